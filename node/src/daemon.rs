@@ -531,8 +531,8 @@ fn advertised_addresses(
     Ok(Some((reach, known)))
 }
 
-/// Sets the addresses of `node` to the ones we last published. Otherwise, a node that runs for just
-/// one command would erase them.
+/// Sets the addresses of `node` to the ones we last published. This keeps a node that runs for a
+/// single command from erasing the published addresses.
 fn keep_published_addresses(node: &mut LocalNode, store_view: &StoreView) {
     let (reader, own) = (&store_view.reader, store_view.membership().own);
     let published = || {

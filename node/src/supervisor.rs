@@ -122,7 +122,8 @@ impl Supervisor {
         });
     }
 
-    /// Runs an endless task until the node stops. If the task exits, the node shuts down.
+    /// Spawns a task that is cancelled when the node stops. If the task exits earlier, the node
+    /// shuts down.
     pub(crate) fn spawn_critical_until_stop(
         &self,
         name: &'static str,

@@ -26,12 +26,13 @@ impl CatchUp {
         self.due.is_some()
     }
 
-    /// Whether announcements are being delayed during a burst of new catalogs.
+    /// Whether a burst of new catalogs is in progress. Announcements are delayed until it ends.
     pub(crate) const fn is_gathering(&self) -> bool {
         self.burst_end.is_some()
     }
 
-    /// Records that a publisher's first catalog was stored. Returns whether to announce it now.
+    /// Records that we have stored a publisher's catalog for the first time. Returns whether to
+    /// announce the catalog now.
     pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
@@ -44,7 +45,8 @@ impl CatchUp {
         self.due = None;
     }
 
-    /// Once the burst has ended, takes the publisher whose catalog has yet to be announced.
+    /// Takes the publisher whose announcement was held back during a burst of new catalogs. Returns
+    /// `None` until the burst has ended.
     pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
         self.burst_end
             .take_if(|end| *end <= now || self.due.is_none())?;

@@ -37,7 +37,7 @@ impl<P: Clone + Ord> Clocks<P> {
         self.due.insert(peer.clone());
     }
 
-    /// Whether a peer has been queried since it connected.
+    /// Whether `peer` has been asked for its time since it connected.
     pub(crate) fn is_queried(&self, peer: &P) -> bool {
         self.origins.contains_key(peer)
     }

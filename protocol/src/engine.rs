@@ -56,7 +56,7 @@ use crate::{
 #[derive(Clone, Copy, Debug)]
 enum Startup {
     Comparing,
-    /// The node is fetching a newer version of its own catalog. Holds the deadline.
+    /// The node is fetching a newer version of its own catalog. The value is the deadline.
     Pulling(u64),
     Done,
 }
@@ -462,7 +462,7 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|head| head.rank() <= target)
     }
 
-    /// Whether we are fetching a catalog of `publisher` from a later epoch than `epoch`.
+    /// Whether we are fetching a catalog of `publisher` whose epoch is greater than `epoch`.
     fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
         self.awaited(publisher)
             .is_some_and(|head| head.epoch > epoch)

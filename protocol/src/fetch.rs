@@ -270,8 +270,8 @@ impl<P: Ord + Clone> Fetches<P> {
         None
     }
 
-    /// Requeues the fetch of a catalog if it has already failed with `peer` and other peers remain
-    /// to be tried. Returns whether it was requeued.
+    /// Requeues a catalog fetch if `peer` has already failed to deliver the catalog and there are
+    /// other peers to try. Returns whether the fetch was requeued.
     ///
     /// This stops hostile peers from using up every attempt.
     fn skip_failed_source(&mut self, publisher: &PublisherId, peer: &P, now: u64) -> bool {
@@ -423,8 +423,8 @@ impl<P: Ord + Clone> Fetches<P> {
         (announce, redundant)
     }
 
-    /// Removes a catalog from the queue because the node already has it. Does nothing if the
-    /// catalog has already been requested.
+    /// Cancels a queued fetch because the node already has the catalog. Does nothing if the request
+    /// has already been sent.
     pub(crate) fn held(&mut self, publisher: &PublisherId, rank: Rank) {
         let is_fulfilled =
             |want: &Want<P>| want.target <= rank && matches!(want.phase, Phase::Waiting);
@@ -581,7 +581,8 @@ impl<P: Ord + Clone> Fetches<P> {
     }
 }
 
-/// Ends the `Storing` phase and subtracts its bytes from `total`. Returns `false` in other phases.
+/// Moves `phase` from `Storing` to `Waiting`, and subtracts the stored bytes from `total`. Returns
+/// `false` if the phase is not `Storing`.
 fn release_stored<P>(phase: &mut Phase<P>, total: &mut u64) -> bool {
     let Phase::Storing { bytes, .. } = phase else {
         return false;

@@ -36,8 +36,8 @@ impl<P: Clone + Ord> Followed<P> {
         self.nodes.values().any(|nodes| nodes.contains(peer))
     }
 
-    /// Returns the nodes to contact in this round. Publishers take turns, at most
-    /// [`FOLLOWED_PER_ROUND_MAX`] per round.
+    /// Returns the nodes to contact in this round. Picks up to [`FOLLOWED_PER_ROUND_MAX`]
+    /// publishers in round-robin order.
     pub(crate) fn round(&mut self) -> Vec<P> {
         let after = self
             .nodes

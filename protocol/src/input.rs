@@ -80,7 +80,7 @@ pub enum Input<P> {
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The set of stored catalogs on the losing side of a fork has changed.
+    /// The set of stored catalogs that lost a fork has changed.
     Losers {
         /// The signed heads of all stored catalogs that lost a fork.
         heads: Vec<Signed<Head>>,

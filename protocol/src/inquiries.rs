@@ -9,7 +9,7 @@ use crate::limits::INQUIRIES_WAITING_MAX;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum InquiryKind {
     Conflict,
-    /// Offers a publisher a fork of its own catalog. Contains the digest of the fork's head.
+    /// Tells a publisher about a fork of its catalog, identified by the digest of the fork's head.
     Offer(Digest),
     Witness,
 }

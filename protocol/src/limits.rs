@@ -11,13 +11,13 @@ use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 
 /// Maximum size of any received gossip message.
 pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
-/// Maximum size of a gossip message that includes a catalog change. Larger changes are cheaper to
-/// request separately, because gossip delivers some messages twice.
+/// Maximum size of a gossip message that carries a catalog change. Gossip delivers some messages
+/// twice, so it is cheaper for peers to request larger changes separately.
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// Size threshold for IDONTWANT: on receiving a larger message, a node asks its peers not to send
-/// it again. An announcement that carries no change is typically smaller.
+/// Message size above which a node sends IDONTWANT, asking its peers not to send it the same
+/// message again. Announcements without an attached change typically stay below this size.
 pub const DECLINED_ABOVE_BYTES: usize = 864;
 /// Percentage of nodes that relay a stored change without delay.
 pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
@@ -41,8 +41,8 @@ pub const CATCH_UP_AFTER: usize = 32;
 pub const CATCH_UP_MS_MIN: u64 = 1_000;
 /// Maximum interval between reconciliations while catching up.
 pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// How long a node that is catching up collects announcements, so that it can request their
-/// catalogs in one batch.
+/// How long to collect announcements while catching up, so that the announced catalogs can be
+/// requested in one batch.
 pub const GATHER_MS: u64 = 10_000;
 /// Maximum number of publishers in a version vector.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
@@ -70,7 +70,7 @@ pub const STRANGERS_WANTED_MAX: usize = 1_024;
 pub const STRANGERS_AT_ONCE: usize = 8;
 /// Maximum number of peers that are asked for a non-member's identity in one round.
 pub const STRANGER_PEERS_MAX: usize = 8;
-/// Maximum number of queued identity requests for non-members that announced themselves.
+/// Maximum number of self-announced non-members whose identity is waiting to be fetched.
 pub const SELF_ANNOUNCED_MAX: usize = 16;
 /// Maximum number of unknown non-members that one peer may announce per minute.
 pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
@@ -79,7 +79,7 @@ pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
 pub const STRANGERS_KNOWN_MAX: usize = 256;
 /// Initial interval at which a non-member announces itself. Doubles each time.
 pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
-/// Maximum interval at which a non-member announces itself.
+/// Maximum interval between a non-member's announcements of itself.
 pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
 /// Maximum number of small requests, such as clock queries, that one peer may send in ten seconds.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
@@ -97,8 +97,8 @@ pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;
 pub const DELTAS_PER_PEER: usize = 4;
 /// Maximum number of requests in flight per peer. The transport must allow this many streams.
 pub const REQUESTS_PER_PEER: usize = DELTAS_PER_PEER + SMALL_REQUESTS_PER_PEER + 2;
-/// Maximum number of entry bytes in flight from one peer. Large catalogs are thus fetched one at a
-/// time, which avoids timeouts on slow links.
+/// Maximum total size of the entries being fetched from one peer. The limit makes large catalogs
+/// download one at a time, which avoids timeouts on slow links.
 pub const PULL_BYTES_PER_PEER: u64 = 8 * 1024 * 1024;
 /// Initial size of the congestion window, in requests.
 pub const WINDOW_START: u32 = 16;
@@ -116,13 +116,13 @@ pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 pub const WANTS_MAX: usize = PUBLISHERS_MAX;
 /// Maximum number of peers that are remembered as sources of one catalog.
 pub const SOURCES_MAX: usize = 8;
-/// Time that a non-member gets to deliver a catalog before we ask members instead.
+/// How long we wait for a catalog from a non-member before asking members instead.
 pub const GUEST_PULL_MS: u64 = 500;
 /// Initial retry interval for fetching a catalog after a key change. Doubles each time.
 pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
 /// Maximum number of retries for fetching a catalog after a key change.
 pub const RECOVERY_FALLBACKS: u32 = 5;
-/// Number of members to ask when a catalog's source is too slow.
+/// Number of members to request a catalog from when its current download is too slow.
 pub const FALLBACK_PEERS: usize = 3;
 /// Maximum number of entry bytes in flight from all peers together. Further requests wait.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
@@ -133,7 +133,7 @@ pub const PEERS_MAX: usize = 1_024;
 /// Maximum number of announcements that a publisher may make in a burst. After that, one
 /// announcement per minute is accepted.
 pub const HEADS_BURST: u32 = 10;
-/// Interval at which a publisher's burst allowance is refilled by one announcement.
+/// Time it takes a publisher to regain one announcement of its burst allowance.
 pub const HEADS_REFILL_MS: u64 = 60_000;
 /// Per-peer rate limit on `hello` requests.
 pub const HELLOS_PER_MINUTE: u32 = 10;
@@ -145,7 +145,8 @@ pub const IDENTITIES_PER_TEN_SECONDS: u32 = 500;
 /// Maximum number of catalog requests that one peer may send in ten seconds. The limit is high
 /// because a new node requests every catalog.
 pub const DELTAS_PER_TEN_SECONDS: u32 = 500;
-/// A peer is penalised once its consecutive refused requests exceed this multiple of its quota.
+/// Penalty threshold, as a multiple of a peer's quota. A peer is penalised if more requests than
+/// this are refused in a row.
 pub const QUOTA_OFFENCE_FACTOR: u32 = 10;
 /// Total timeout of a request.
 pub const REQUEST_MS_MAX: u64 = 120_000;
@@ -160,8 +161,8 @@ pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
 /// Initial delay before we offer a forked catalog to its publisher again. The delay doubles each
 /// time.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// Number of times that a publisher must acknowledge our offer of its forked catalog before we stop
-/// dialling it.
+/// We dial a publisher to offer it a fork of its own catalog until it has acknowledged the offer
+/// this many times.
 pub const OFFER_DIALS_MAX: u32 = 2;
 /// Maximum number of forks of our own catalog that are queued for download from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
@@ -173,8 +174,8 @@ pub const COMPARISONS_MAX: usize = 8;
 pub const RECONCILE_PEERS: usize = 3;
 /// Maximum number of followed publishers to contact per reconciliation round.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// Minimum interval between extra reconciliations with one peer. We start these after refusing its
-/// handshake or failing to read its gossip.
+/// Minimum interval between extra reconciliations with one peer. An extra reconciliation starts
+/// when we refuse the peer's handshake or cannot read its gossip.
 pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
 /// Maximum number of inbound requests that may wait for a catalog that we are still fetching.
 pub const PARKED_MAX: usize = 512;
@@ -279,7 +280,8 @@ const _: () = assert!(
     "a batch must fit in a request, and its first part in the response"
 );
 
-/// Maximum number of known charter versions listed in a request.
+/// Maximum number of digests that a charter request may list. They identify the versions that the
+/// requester already has.
 pub const CHARTER_DIGESTS_MAX: usize = 128;
 /// Maximum number of charter versions in a response.
 pub const CHARTERS_PER_FRAME: usize = 64;
@@ -291,6 +293,6 @@ pub const CHARTER_GUEST_PAUSE_MS: u64 = 20_000;
 
 /// Maximum number of peers that take part in a sync.
 pub const SYNC_PEERS_MAX: usize = 16;
-/// Number of failed attempts to fetch a catalog after which a sync stops waiting for the peer that
-/// offers it.
+/// Maximum number of failed attempts to fetch a catalog during a sync. After that, the sync stops
+/// waiting for the peer that offers the catalog.
 pub const SYNC_TRIES_MAX: u32 = 3;

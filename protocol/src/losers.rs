@@ -49,16 +49,16 @@ impl Offers {
         }
     }
 
-    /// Whether we should dial the publisher's nodes to offer them the forked catalog identified by
-    /// `head`.
+    /// Whether we should dial the publisher's nodes to offer them a catalog that lost a fork.
+    /// `head` identifies that catalog.
     pub(crate) fn needs_dial(&self, publisher: PublisherId, head: Digest) -> bool {
         self.0
             .get(&(publisher, head))
             .is_some_and(|offer| offer.acknowledgements < OFFER_DIALS_MAX)
     }
 
-    /// Resets the back-off for `publisher`, so that its forked catalogs are offered to it again at
-    /// once.
+    /// Resets the back-off for offering `publisher` the forks of its catalog. The offers become due
+    /// immediately.
     pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
         let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
         for (_, offer) in self.0.range_mut(range) {

@@ -68,8 +68,8 @@ messages! {
         /// Requests the given buckets of the peer's version vector.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Tells the receiver that the sender has a fork of the receiver's catalog. `head` is the
-        /// fork's signed head.
+        /// Tells the receiver that its catalog has forked and that the sender has the other branch.
+        /// `head` is the signed head of that branch.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the proof that a publisher has signed two conflicting catalog heads.
@@ -220,9 +220,9 @@ impl Hello {
     }
 }
 
-/// One publisher's part of a batch response. Encoded as `[[inception], [delta]]`.
+/// The part of a batch response that concerns one publisher. Encoded as `[[inception], [delta]]`.
 ///
-/// A missing identity or update must be requested separately.
+/// If the identity document or the delta is left out, it must be requested separately.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {

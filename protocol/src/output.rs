@@ -81,13 +81,12 @@ pub enum Output<P> {
     },
     /// Dial a peer back to test its reachability, and respond with the results.
     DialBack { peer: P, stream: StreamToken },
-    /// Persist an identity before any data that depends on it.
+    /// Persist an identity. It must be written before any data that depends on it.
     StoreIdentity { identity: Arc<Identity> },
     /// Delete the identity of a non-member to make room for another.
     ForgetIdentity { publisher: PublisherId },
-    /// Store new charter versions, then report
-    /// [`Input::CharterChanged`](crate::Input::CharterChanged). Any competing version in `chain`
-    /// must be stored too.
+    /// Store the new charter versions in `chain`, including any competing version. Then report
+    /// [`Input::CharterChanged`](crate::Input::CharterChanged).
     StoreCharter {
         /// The engine's chain of charter versions, including the new ones received from a peer.
         chain: Arc<Chain>,
@@ -113,8 +112,8 @@ pub enum Output<P> {
         /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes long.
         bytes: Vec<u8>,
     },
-    /// All peers that were asked whether they have seen a publisher's catalog have responded, or
-    /// their requests have failed.
+    /// We asked peers whether they have seen a publisher's catalog, and every request has now been
+    /// answered or has failed.
     WitnessesGathered {
         /// The publisher whose catalog the peers were asked about.
         publisher: PublisherId,

@@ -47,8 +47,9 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Picks at most one of `peers` to vote for each publisher. No peer is picked twice. Publishers
-    /// for which `counts` returns `false` are skipped.
+    /// Picks at most one voting peer per publisher from `peers`.
+    ///
+    /// No peer is picked twice. Publishers for which `counts` returns `false` get no vote.
     pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,

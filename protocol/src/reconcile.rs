@@ -159,7 +159,8 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Returns the cheapest step that fetches the `differing` buckets of the peer's version vector.
+    /// Chooses the cheapest way to fetch the buckets in which the peer's version vector differs
+    /// from ours.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
             Self::FullList

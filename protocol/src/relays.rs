@@ -41,7 +41,7 @@ impl<P> Relays<P> {
         self.0.remove(publisher)
     }
 
-    /// Returns the head with the given digest, if its change is waiting to be relayed.
+    /// Looks up a head by digest among the updates waiting to be relayed.
     pub(crate) fn head(&self, digest: Digest) -> Option<&Verified<Head>> {
         self.0
             .values()
@@ -49,7 +49,7 @@ impl<P> Relays<P> {
             .find(|head| head.digest() == digest)
     }
 
-    /// Returns the publisher's pending relay, unless its change has already been stored.
+    /// Returns the publisher's gossiped change if it is still waiting to be stored.
     pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
         self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }

@@ -33,13 +33,14 @@ impl<P> Sent<P> {
         self.at + IDLE_MS_MAX
     }
 
-    /// Returns the deadline for the next frame, given the time of the last `progress`.
+    /// Returns the deadline for the next frame. `progress` is the time at which the request last
+    /// made progress.
     pub(crate) fn next_frame_deadline(&self, progress: u64) -> u64 {
         (progress + IDLE_MS_MAX).min(self.at + REQUEST_MS_MAX)
     }
 }
 
-/// Why a request was sent, and the part of its response received so far.
+/// The purpose of a request, along with any partial response received so far.
 #[derive(Debug)]
 pub(crate) enum Purpose {
     Reconcile(Reconciliation),
@@ -67,8 +68,8 @@ pub(crate) struct DeltaPull {
     pub(crate) publisher: PublisherId,
     /// The part of the catalog received so far. `None` until the signed head arrives.
     pub(crate) pull: Option<Box<Pull>>,
-    /// Time at which the transfer becomes too slow unless more bytes arrive. `None` until the first
-    /// frame.
+    /// Deadline after which the transfer counts as too slow. Incoming bytes extend it. `None` until
+    /// the first frame.
     pub(crate) credit_until: Option<u64>,
 }
 

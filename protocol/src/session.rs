@@ -48,18 +48,17 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
-    /// Whether we have dialled the peer and the handshake is still outstanding.
+    /// Whether we have dialled the peer but not yet exchanged handshake messages with it.
     owes_greeting: bool,
     /// The peer's IP address block, or 0 if unknown.
     block: u64,
     requests: [Bucket; RATES.len()],
     /// Rate limit on checking this peer's catalog heads for forks.
     examinations: Bucket,
-    /// Limits how often this peer's announcements can make us fetch the identity of an unknown
-    /// non-member.
+    /// Rate limit on the identities of unknown non-members that this peer announces or submits.
     self_announcements: Bucket,
-    /// Rate limit on the reconciliations that we start after refusing this peer's handshake or
-    /// failing to read its gossip.
+    /// Limits how often we start an extra reconciliation with this peer. We start one when we
+    /// refuse its handshake or cannot read its gossip.
     reverse_syncs: Bucket,
     last_seen: u64,
 }
@@ -142,20 +141,20 @@ impl<P: Ord + Clone> Sessions<P> {
         }
     }
 
-    /// Rate-limits checking the heads from `peer` for forks. Returns whether a check is allowed
+    /// Rate-limits fork checks on the heads that `peer` sends. Returns whether a check is allowed
     /// now.
     pub(crate) fn allow_examination(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).examinations.take(now) == Taken::Yes
     }
 
-    /// Rate-limits how often `peer` may introduce an unknown non-member. Returns whether it may do
-    /// so now.
+    /// Returns whether the rate limit allows `peer` to introduce another unknown non-member, and
+    /// counts the attempt if so.
     pub(crate) fn allow_self_announcement(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).self_announcements.take(now) == Taken::Yes
     }
 
-    /// Returns whether the rate limit allows an extra reconciliation with `peer`, and counts it if
-    /// so. We start one after refusing the peer's handshake, for example.
+    /// Checks the rate limit for extra reconciliations with `peer`, such as after a refused
+    /// handshake. Returns `true` and consumes a token if one is allowed.
     pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
         self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
     }

@@ -40,7 +40,7 @@ struct Peer {
 }
 
 impl Peer {
-    /// Creates the state of a new peer, with a pessimistic size estimate.
+    /// Creates the state of a new peer, assuming at first that its catalogs are large.
     const fn new() -> Self {
         Self {
             queue: BTreeSet::new(),
@@ -107,8 +107,7 @@ impl<P: Ord + Clone> Sources<P> {
         known.into_iter().flat_map(BTreeMap::keys)
     }
 
-    /// Returns the peers from which the catalog of `publisher` may be requested. Skips peers that
-    /// are deferred beyond the time `by`.
+    /// Returns the peers that may be asked for the catalog of `publisher` at the given time.
     pub(crate) fn due(&self, publisher: &PublisherId, by: u64) -> impl Iterator<Item = &P> {
         let known = self.publishers.get(publisher).into_iter().flatten();
         known
@@ -116,7 +115,8 @@ impl<P: Ord + Clone> Sources<P> {
             .map(|(peer, _)| peer)
     }
 
-    /// Removes `peer` as a source for a catalog. Call `suspend` first.
+    /// Removes `peer` as a source for the publisher's catalog. The catalog must first be dequeued
+    /// with `suspend`.
     pub(crate) fn remove(&mut self, publisher: &PublisherId, peer: &P) {
         if let Some(known) = self.publishers.get_mut(publisher) {
             known.remove(peer);
@@ -155,8 +155,8 @@ impl<P: Ord + Clone> Sources<P> {
             .flat_map(|peer| peer.queue.iter().copied())
     }
 
-    /// Dequeues a catalog to request from `peer`, choosing only among those in `urgent`. Ignores
-    /// the byte limit.
+    /// Dequeues one of the `urgent` catalogs to request from `peer`. Ignores the limit on bytes in
+    /// flight.
     pub(crate) fn take_urgent(
         &mut self,
         urgent: &BTreeSet<PublisherId>,

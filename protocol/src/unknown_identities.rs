@@ -19,8 +19,8 @@ pub(crate) struct UnknownIdentities<P> {
     backlog: VecDeque<PublisherId>,
     /// Publishers that have announced themselves, each with the peer to ask for its identity.
     self_announced: BTreeMap<PublisherId, P>,
-    /// Peers to which we have no more identity requests to send in this round. Skipping them avoids
-    /// a scan of `vouched` after every input.
+    /// Peers that need no further identity requests in this round. They are skipped, so that
+    /// `vouched` is not scanned after every input.
     exhausted: BTreeSet<P>,
     /// Number of the current round.
     round: usize,

@@ -47,8 +47,8 @@ impl Window {
         late
     }
 
-    /// Grows the window when the response to `request` starts to arrive in time. `late` is the
-    /// request's deadline, as returned by `sent`.
+    /// Records that the response to `request` has started, and grows the window if it was on time.
+    /// `late` is the deadline that `sent` returned.
     pub(crate) fn responded(&mut self, request: RequestId, late: u64) {
         if self.waiting.remove(&(late, request)) {
             let more = if self.is_starting {
@@ -60,7 +60,8 @@ impl Window {
         }
     }
 
-    /// Removes a request without changing the window size.
+    /// Stops waiting for `request`, without changing the window size. `late` is the request's
+    /// deadline.
     pub(crate) fn ended(&mut self, request: RequestId, late: u64) {
         self.waiting.remove(&(late, request));
     }
@@ -89,7 +90,8 @@ impl Window {
 mod tests {
     use super::*;
 
-    /// Fills the window and answers `responded` of the requests. Returns the number sent.
+    /// Sends requests until the window is full, then answers the first `responded` of them. Returns
+    /// the number sent.
     fn round(window: &mut Window, next: &mut u64, now: u64, responded: usize) -> usize {
         let mut sent = Vec::new();
         while window.has_capacity() {

@@ -50,8 +50,8 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     }
 }
 
-/// Builds a development binary, because release builds refuse to generate keys from a seed. Returns
-/// `None` if `binary` is already a development build.
+/// Builds a development binary for key generation, or returns `None` if `binary` already is one.
+/// Release builds refuse to generate keys from a seed.
 ///
 /// # Errors
 ///

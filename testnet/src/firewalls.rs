@@ -35,8 +35,7 @@ const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 const HEAD_SAMPLES: usize = 5;
 /// Time to wait for traffic to die down before measuring.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// Time span over which the requests of an idle session are counted. Equal to the long-poll
-/// timeout.
+/// How long to count requests while a session is idle. Equal to the long-poll timeout.
 const IDLE_TIME: Duration = Duration::from_secs(25);
 /// Maximum number of requests per minute in an idle session. Keep-alives account for about 10.
 const REQUESTS_PER_MINUTE_MAX: u64 = 60;

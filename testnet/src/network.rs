@@ -239,7 +239,7 @@ impl Network {
         })
     }
 
-    /// Waits until every node has as many entries as the sum of `counts`.
+    /// Waits until each node's entry count equals the sum of `counts`.
     ///
     /// # Errors
     ///

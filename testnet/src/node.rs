@@ -159,11 +159,12 @@ impl Node {
         })
     }
 
-    /// Repeats a query until `accept` returns `Ok`. Each new error message restarts the timeout.
+    /// Repeats a query until `accept` returns `Ok`. A changed error message counts as progress and
+    /// restarts the timeout.
     ///
     /// # Errors
     ///
-    /// Returns the last error once `timeout` has passed without a new error message.
+    /// Returns the last error after `timeout` passes without progress.
     pub(crate) fn poll_until<T>(
         &self,
         arguments: &[&str],
@@ -304,7 +305,8 @@ impl Node {
     }
 }
 
-/// Returns the arguments that disable the CLI's timeout, unless `arguments` sets one.
+/// Returns the extra arguments that disable the CLI's timeout. Empty if `arguments` already
+/// contains `--timeout`.
 pub(crate) fn no_timeout(arguments: &[&str]) -> &'static [&'static str] {
     if arguments.contains(&"--timeout") {
         &[]

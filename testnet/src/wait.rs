@@ -84,8 +84,8 @@ pub(crate) fn retry<T, E: Display>(
 mod tests {
     use super::*;
 
-    /// Returns the second at which a simulated wait times out. The wait polls `state` once per
-    /// second.
+    /// Simulates a wait that polls `state` once per second. Returns the number of seconds until it
+    /// times out.
     fn fails_after(state: impl Fn(u64) -> u64) -> Option<u64> {
         let start = Instant::now();
         let mut deadline = Deadline::new(Duration::from_secs(10), start);

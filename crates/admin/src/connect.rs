@@ -35,7 +35,7 @@ pub struct Network {
     pub charter: Chain,
     /// The nodes that sent the charter.
     pub contacts: Vec<Contact>,
-    /// The contacts' private IP addresses that are not yet allowed in the settings.
+    /// Private IP addresses of `contacts` that the settings do not allow yet.
     pub private_ranges: Vec<String>,
 }
 
@@ -156,7 +156,7 @@ impl Network {
             .with("name", &self.charter.name))
     }
 
-    /// Returns a copy of the settings in which the contacts' private IP addresses may be dialled.
+    /// Returns a copy of `loaded` that also allows dialling the contacts' private IP addresses.
     #[must_use]
     pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
         let mut loaded = loaded.clone();

@@ -82,8 +82,7 @@ pub trait Operator {
 
 #[derive(Debug)]
 struct Catalog {
-    /// The signed head of the catalog. Some of the changes signed in it may be missing from
-    /// `leaves`.
+    /// The catalog's signed head. It may cover changes that are missing from `leaves`.
     head: Verified<Head>,
     leaves: Vec<Leaf>,
     entries: BTreeMap<Digest, Vec<u8>>,

@@ -88,7 +88,7 @@ pub mod kind {
     #[derive(Debug)]
     pub enum Query {}
 
-    /// Marks an endpoint that the running node handles.
+    /// Marks an endpoint that requires a running node.
     #[derive(Debug)]
     pub enum Operation {}
 

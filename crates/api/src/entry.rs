@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Day, Moment, UntrustedText};
 
-/// Marks the slug of a publisher whose municipality code is disputed. It is inserted between the
-/// usual slug and the short publisher id.
+/// Separator between the usual slug and the short publisher id, used if the publisher's
+/// municipality code is disputed.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
 /// A county, municipality or partner organisation that publishes a catalog.
@@ -115,7 +115,7 @@ pub struct AdoptionCounts {
 }
 
 impl AdoptionCounts {
-    /// Number of counties that have the entry in operation.
+    /// Number of counties that currently operate the entry, whether confirmed or not.
     #[must_use]
     pub const fn running(self) -> u64 {
         self.confirmed + self.unconfirmed
@@ -132,7 +132,7 @@ pub struct FileCounts {
     pub held_bytes: u64,
 }
 
-/// The result of the last check of how many members store an asset's files.
+/// Number of members that store an asset's files, as of the last check.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Copies {
     /// Number of members with a verified copy of the files, including this node's publisher.
@@ -247,15 +247,15 @@ pub struct StatedAddress {
 pub struct Mirror {
     /// Name or URL of the directory, as given by the publisher.
     pub source: UntrustedText,
-    /// Address of the maker's repository.
+    /// URL of the software's upstream repository.
     pub repository: UntrustedText,
-    /// Day of the last comparison with the public directory.
+    /// Day on which the entry was last checked against the public directory.
     pub as_of: Option<Day>,
     /// Whether the public directory no longer lists the software. Delisted entries do not appear in
     /// search results.
     pub delisted: bool,
-    /// Reference to a member's own entry for the same software. That entry does not hide the
-    /// mirrored one, because there is no proof that the member makes the software.
+    /// Reference to an entry that a member has published for the same software. The mirrored entry
+    /// stays visible, because there is no proof that the member is the software's maker.
     pub superseded_by: Option<String>,
 }
 

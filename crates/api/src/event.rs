@@ -39,7 +39,7 @@ pub enum Event {
         total: Option<u64>,
         /// Unit of `done` and `total`.
         unit: Unit,
-        /// Units per second.
+        /// Rate of progress, in `unit` per second.
         rate: Option<u64>,
         /// Estimated time left in seconds.
         eta_s: Option<u64>,

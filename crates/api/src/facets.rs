@@ -187,9 +187,10 @@ impl Facet {
         joined
     }
 
-    /// Returns an error if `word` is not an allowed value.
+    /// Returns an error if `word` is not an allowed value for this facet.
     ///
-    /// Only facets with a single vocabulary are checked.
+    /// Only the kind facet and facets with exactly one vocabulary are checked. All others accept
+    /// any word.
     pub fn invalid_value_error(&self, flag: &str, word: &str) -> Option<Failure> {
         match &self.values {
             Kinds => choice::kind(flag, word).err(),

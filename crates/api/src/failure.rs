@@ -23,8 +23,8 @@ const DETAIL: &str = "detail";
 const HINT: &str = "hint";
 /// Context key for suggested corrections of the command line, separated by newlines.
 const COMMANDS: &str = "commands";
-/// Key in `context` that holds the original error message if this version does not know the error
-/// code.
+/// Key under which `context` keeps the original message when an error with an unknown code is
+/// deserialized.
 const MESSAGE: &str = "message";
 
 /// A user-facing error.
@@ -62,9 +62,9 @@ impl Failure {
         self
     }
 
-    /// Selects a more specific message, the one named `error-<slug>-<detail>`.
+    /// Selects the more specific message `error-<error code>-<detail>`.
     ///
-    /// If no detail is set, each context key is tried in its place.
+    /// By default, the message lookup tries each key of the failure's context as `<detail>`.
     #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)

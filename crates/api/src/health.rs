@@ -87,8 +87,8 @@ checks! {
     RestartNeeded "restart_needed" Warning;
     /// The local publisher is not a member of the network.
     NotAdmitted "not_admitted" Warning;
-    /// Two members claim the same municipality code. The code is that of this county or of a
-    /// publisher that this county vouches for.
+    /// The municipality code of this county, or of a publisher it vouches for, is claimed by two
+    /// members.
     Disputed "disputed" Warning;
     /// Some data from members requires a newer version of the program.
     UpgradeNeeded "upgrade_needed" Warning;
@@ -98,13 +98,14 @@ checks! {
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files that were published under a replaced key and may be forged.
+    /// This county uses files that may be forged. They were published under a key that has since
+    /// been replaced.
     FilesUnconfirmed "files_unconfirmed" Warning;
     /// Fewer than three members are confirmed to store the files of a local or adopted asset.
     FewCopies "few_copies" Warning;
-    /// An unread notice says that support for an adopted entry is ending.
+    /// Support for an adopted entry is ending, and the notice about it is still unread.
     SupportEnding "support_ending" Warning;
-    /// Some local entries have gone a year without a change or confirmation.
+    /// Some local entries have not been changed or confirmed for a year.
     EntriesOld "entries_old" Warning;
 }
 

@@ -129,7 +129,7 @@ endpoints! {
         /// Asks other nodes whether they can reach this one. Takes up to 25 seconds.
         ReachRequest => ApiResponse<ReachData>, Route::post("/v1/reach").body(Body::None);
         /// Offers the local catalog and its files to other members. The response lists the members
-        /// that have them so far.
+        /// that already have a copy.
         HandoverRequest => ApiResponse<HandoverData>, Route::post("/v1/handover").body(Body::None);
         /// Fetches new catalog data from peers. Fails if no peer responds, or after 30 seconds
         /// without progress.
@@ -237,7 +237,7 @@ pub struct ShowRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct CompareRequest {
-    /// References (`[county/]slug`) to 2 to 6 entries of the same kind.
+    /// The entries to compare, each as `[county/]slug`. There must be 2 to 6, all of the same kind.
     #[serde(rename = "ref")]
     #[schemars(length(min = 2, max = 6), transform = entry_ref)]
     pub references: Vec<String>,
@@ -358,7 +358,7 @@ pub struct PubliccodeRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Whether to generate the file even if an imported publiccode.yml exists.
+    /// Whether to ignore an imported publiccode.yml and generate the file from the entry instead.
     pub native: bool,
 }
 
@@ -418,8 +418,8 @@ pub struct ManifestRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of an earlier version of the entry, to read that version's file list instead of the
-    /// current one. This county must have adopted that version.
+    /// SHA-256 of an earlier version of the entry. If set, the file list is read from that version,
+    /// which this county must have adopted.
     pub entry: Option<String>,
 }
 
@@ -441,8 +441,8 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// If set to a day, exports the catalog as it was just before the first erasure of entries on
-    /// or after that day. The `recover` command can read this export.
+    /// If set to a date, finds the first erasure of entries on or after that date, and exports the
+    /// catalog as it was just before. The `recover` command can read this export.
     ///
     /// Requires exactly one `publisher`.
     pub before_erasure: Option<String>,
@@ -486,8 +486,8 @@ pub struct ImportRequest {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum ExpectedHead {
-    /// A sequence number, regardless of the signing key. Sequence numbers restart when the key is
-    /// replaced.
+    /// Matches this sequence number in any epoch. A new epoch begins when the signing key is
+    /// replaced, and restarts the numbering.
     Seq(u64),
     /// An epoch and a sequence number.
     Position { epoch: u64, seq: u64 },
@@ -523,8 +523,8 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Slugs to publish. If empty, all changed drafts are published.
     pub slugs: Vec<String>,
-    /// A former county or former identity whose entries are republished instead of the drafts.
-    /// `slugs` then selects among those entries.
+    /// A former county or former identity to take entries from. If set, its entries are republished
+    /// instead of the drafts, and `slugs` selects which ones.
     pub from: Option<String>,
     /// The expected version of the local catalog. The request fails if the actual version differs.
     pub expect: Option<ExpectedHead>,
@@ -554,8 +554,8 @@ pub struct DraftText {
     pub text: String,
     /// Whether the draft is unmodified since it was last published.
     ///
-    /// If `adopt` or `withdraw` has changed the entry since then, an unmodified draft overwrites it
-    /// only when listed in `slugs`.
+    /// `adopt` or `withdraw` may have changed the published entry since then. In that case, an
+    /// unmodified draft overwrites the entry only if the draft is listed in `slugs`.
     #[serde(default)]
     pub published: bool,
     /// Digest of the entry that was last published from this draft, if known. If the entry has
@@ -626,11 +626,10 @@ impl WithdrawRequest {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct AcknowledgeRequest {
-    /// Number of catalog heads that the operator has reviewed, all signed by another machine. If
-    /// the node knows a different number of such heads, the request has no effect.
+    /// Number of catalog heads that the operator has reviewed, all signed by another machine. The
+    /// request has no effect unless this matches the node's own count of such heads.
     pub count: Option<u64>,
-    /// Whether to only list the catalog heads that another machine signed, without clearing the
-    /// alarm.
+    /// If `true`, only lists the catalog heads signed by another machine. The alarm is not cleared.
     pub dry_run: bool,
 }
 
@@ -692,8 +691,8 @@ pub struct AdoptRequest {
     pub despite_recall: bool,
     /// Whether to skip fetching the entry's files.
     pub no_files: bool,
-    /// Digest of the adoption as the operator approved it. Nothing is signed if the adoption has a
-    /// different digest now.
+    /// Digest of the adoption that the operator approved. If the adoption has changed since then,
+    /// nothing is signed.
     pub shown: Option<String>,
     /// Language of entry text in the response.
     pub lang: Option<String>,

@@ -98,7 +98,7 @@ pub struct ApiResponse<T> {
     #[schemars(extend("const" = T::SCHEMA))]
     schema: String,
     pub data: T,
-    /// Time at which the data was current.
+    /// The data reflects the node's state at this time.
     pub as_of: Moment,
     pub source: Source,
     pub warnings: Vec<Warning>,

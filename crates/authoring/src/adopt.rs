@@ -43,8 +43,8 @@ struct PlannedAdoption {
     adoption_ref: String,
     version: Option<String>,
     version_public: bool,
-    /// The adoption's slug, the adopted entry and its version name. They are stored privately to
-    /// track which version is in use.
+    /// Data for the private record of versions in use: the adoption's slug, the adopted entry and
+    /// the version name.
     record: Option<(Slug, EntryRef, Option<String>)>,
     offered: Option<String>,
     digest: String,
@@ -57,7 +57,7 @@ struct PlannedAdoption {
     recalled: bool,
     discontinued: bool,
     files_unconfirmed: bool,
-    /// Whether an existing adoption switches to another entry for the same software.
+    /// Whether an existing adoption is being moved to another entry for the same software.
     is_moved: bool,
     warnings: Vec<Warning>,
 }
@@ -66,10 +66,11 @@ impl<N: Announce> Authoring<N> {
     /// Publishes an adoption, which states that this county uses an entry or a product. A dry run
     /// only returns the plan.
     ///
-    /// The default stage is `interest`, or `operation` for a product named by URL or title.
+    /// The stage defaults to `operation` for a product given by URL or title, and to `interest`
+    /// otherwise.
     ///
-    /// An update changes only the fields set in the request. It also renews the confirmation date
-    /// in the `operation` stage.
+    /// If the adoption already exists, only the fields set in the request are changed. If its stage
+    /// is `operation`, its confirmation date is renewed too.
     ///
     /// # Errors
     ///
@@ -380,8 +381,10 @@ fn resolve_documents(
     Ok(resolved)
 }
 
-/// Returns the slug of an adoption of ours that can be moved to `subject`. It must refer to an
-/// entry for the same software. Adoptions of a member's own asset are never moved.
+/// Looks for one of our adoptions that can be redirected to `subject`, and returns its slug.
+///
+/// An adoption qualifies if it refers to an entry for the same software, unless that entry is a
+/// member's own asset.
 fn movable(view: &View, subject: &Subject) -> Option<Slug> {
     let solutions = &view.derived.solutions;
     let entries = solutions.entries(subject).into_iter();
@@ -438,7 +441,7 @@ fn resolve_provider<'v>(
     }
 }
 
-/// Returns the adopted entry and the version in use. `before` is our existing adoption.
+/// Returns the entry and version that we have already adopted. `before` is the existing adoption.
 fn existing_version(
     sources: &PlanSources,
     view: &View,
@@ -458,7 +461,7 @@ fn existing_version(
     Ok(Some((about.with_pin(in_use.pin), name)))
 }
 
-/// Whether an adoption states the version in use.
+/// Whether `entry` is an adoption that specifies which version is in use.
 fn states_version(entry: &Entry) -> bool {
     entry.adoption().is_some_and(|view| {
         view.version().is_some() || view.about().is_some_and(|about| about.pin().is_some())
@@ -599,13 +602,13 @@ fn only_confirms(before: &Entry, after: &Entry) -> bool {
     undated(before) == undated(after)
 }
 
-/// Resolves `pin` to a version name. `offered` is the name of the entry's current version. If `pin`
-/// is a sequence number in `seqs`, the result is `offered`.
+/// Resolves `pin` to a version name. A sequence number in `seqs` resolves to `offered`, the name of
+/// the entry's current version.
 ///
 /// # Errors
 ///
-/// For any other `pin`, returns its text as the error if the entry does not name its versions, or
-/// if `pin` is a number but `offered` is not.
+/// Any other `pin` is rejected if the entry has no version name, or if `pin` is numeric and
+/// `offered` is not. The error is the text of `pin`.
 fn resolve_pin<'a>(
     pin: &'a Pin,
     offered: Option<&'a str>,

@@ -163,7 +163,7 @@ pub(super) fn reject_personal_data(flag: &str, note: &str) -> Result<(), Failure
 
 /// Fails if `request` would reveal personal data or a private version number.
 ///
-/// The caller must remove version numbers from the title, which is checked only for personal data.
+/// The title is not checked for version numbers, so the caller must remove them.
 fn reject_private_data(request: &AdoptRequest) -> Result<(), Failure> {
     let title = request.title.as_deref().unwrap_or_default();
     if let Some(found) = privacy::personal_data(title) {
@@ -399,8 +399,8 @@ fn set_stage(
     Ok(())
 }
 
-/// Returns the stage that the adoption had in `before`. Returns `None` if resetting `after` to that
-/// stage would not undo the whole change.
+/// Returns the adoption's old stage, if switching back to that stage would fully undo the change
+/// from `before` to `after`.
 pub(super) fn previous_stage<'a>(before: &'a Entry, after: &Entry, today: Date) -> Option<&'a str> {
     let stage = before.state()?;
     let mut body = after.body()?.clone();
@@ -423,13 +423,13 @@ fn set_end(body: &mut TreeMap, stage: &str, options: &AdoptOptions) -> Result<()
     Ok(())
 }
 
-/// Sets this year's cost of the type `basis`, such as `per-year`.
+/// Sets this year's cost item for `basis`, such as `per-year`.
 ///
-/// If the list of costs is full, drops the oldest one of that type.
+/// If the list of costs is full, drops the oldest item with the same basis.
 ///
 /// # Errors
 ///
-/// `usage` if this year already has a hand-written cost item of that type.
+/// `usage` if there is already a hand-written item for this year and basis.
 fn set_cost(
     body: &mut TreeMap,
     basis: &str,

@@ -114,8 +114,8 @@ impl DraftContext {
         }
     }
 
-    /// Looks up `pin` among the entry versions that we have adopted or reviewed. This keeps a draft
-    /// valid after the referenced entry is updated.
+    /// Resolves a pinned reference against the entry versions that we have adopted or reviewed.
+    /// This lets a draft keep referring to an older version after the entry is updated.
     fn find_referenced_version(
         &self,
         publisher: &PublisherId,

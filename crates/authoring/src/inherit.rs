@@ -33,13 +33,13 @@ struct Outcome {
     entries: Vec<Entry>,
     /// The entries that could not be copied.
     skipped: Vec<String>,
-    /// Whether our old and new identities name different counties as predecessors or successors.
+    /// Whether our new identity has different predecessor or successor counties than the old one.
     lost_lineage: bool,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Copies another publisher's entries into our catalog. `from` names that publisher. A dry run
-    /// only returns the plan.
+    /// Copies the entries of the publisher named by `from` into our catalog. A dry run only returns
+    /// the plan.
     ///
     /// Returns the response and all copied entries, including those from earlier runs.
     pub async fn inherit(
@@ -197,15 +197,16 @@ struct Copier<'a> {
     today: String,
     /// Sequence number of the catalog version to be signed.
     seq: u64,
-    /// The entries copied so far. Maps each original slug to references to the original and to our
-    /// copy.
+    /// References to the original and the copy of each entry copied so far, keyed by the original's
+    /// slug.
     copied: BTreeMap<Slug, (EntryRef, EntryRef)>,
     change_set: ChangeSet,
     outcome: Outcome,
 }
 
 impl Copier<'_> {
-    /// Returns the entries that we have not copied yet.
+    /// Selects the entries to copy: those in `named`, or all if it is empty. Skips entries that
+    /// were already copied.
     fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
         let (old, copies) = (self.old.identity.publisher(), self.existing_copies()?);
         let mut selected = BTreeMap::new();

@@ -67,7 +67,7 @@ use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, S
 /// Maximum number of planning attempts if the catalog changes concurrently.
 const PLAN_ATTEMPTS_MAX: usize = 4;
 
-/// Writes the county's own catalog.
+/// Publishes changes to the county's own catalog.
 #[derive(Clone, Debug)]
 pub struct Authoring<N> {
     sources: PlanSources,

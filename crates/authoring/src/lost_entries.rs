@@ -26,10 +26,10 @@ const NAME_DIGITS: usize = 8;
 /// Number of bytes to read to get the first line of a draft.
 const FIRST_LINE_BYTES: u64 = 128;
 
-/// Saves the entries that a catalog merge overwrote, as drafts in `conflicts/`.
+/// Saves the entries lost in a catalog merge as drafts in `conflicts/`. Returns their leaves, which
+/// the store may then drop.
 ///
-/// Blocks until the data is on disk, and never overwrites a file. Returns the saved entries. The
-/// store may then drop them.
+/// Blocks until the data is on disk, and never overwrites a file.
 ///
 /// # Errors
 ///
@@ -182,8 +182,10 @@ impl Converter<'_> {
         }
     }
 
-    /// Formats a reference as the value of the draft field `key`. A pin to an outdated version is
-    /// dropped, except in the `about` field.
+    /// Formats the reference `to` for use in the draft field `key`.
+    ///
+    /// If the reference is pinned to an outdated version, the version is omitted. Only the `about`
+    /// field keeps it.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.reader.identity(&publisher) {

@@ -149,8 +149,8 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
 
 /// Returns the publishers that would lose their membership if `changes` were published.
 ///
-/// Only a limited number of our vouches count. Even a new vouch can therefore end a membership, by
-/// displacing an existing one.
+/// Even adding a vouch can end a membership. Only a limited number of our vouches count, so a new
+/// one may displace an existing one.
 fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {
@@ -187,8 +187,8 @@ fn select_drafts<'d>(
         .collect())
 }
 
-/// Converts drafts into entries and collects all errors. When publishing the whole drafts folder,
-/// an invalid draft does not block the valid ones.
+/// Converts drafts into entries and collects all errors. Invalid drafts are skipped if the whole
+/// drafts folder is being published.
 fn resolve(
     texts: &[&DraftText],
     context: &DraftContext,

@@ -34,11 +34,11 @@ pub(crate) fn personal_data(text: &str) -> Option<String> {
 
 /// A number in a text, such as `5` or `7.13.2`.
 struct Number<'a> {
-    /// Position of the number in the text, including a prefix such as `v`.
+    /// Byte range of the number in the text, including a prefix such as `v`.
     range: Range<usize>,
     is_marked: bool,
-    /// Number of dot-separated components. Dates, amounts and the `4.0` in `Verwaltung 4.0` are not
-    /// versions and count as one component.
+    /// Number of dot-separated components, such as 3 for `7.13.2`. It is 1 for numbers that only
+    /// look like versions: dates, amounts and the `4.0` in `Verwaltung 4.0`.
     parts: usize,
     word_before: &'a str,
 }
@@ -112,8 +112,8 @@ fn split_origin(url: &str) -> (&str, &str) {
     url.split_at(rest.map_or(url.len(), |at| host + at))
 }
 
-/// Whether `url` points to an internal installation. Hosts that contain `own_domain` count as
-/// internal.
+/// Whether `url` appears to be internal, such as an intranet address or a login page. A host name
+/// that contains `own_domain` also counts as internal.
 pub(crate) fn is_internal(url: &str, own_domain: Option<&str>) -> bool {
     let (origin, rest) = split_origin(url);
     let host = origin.rsplit('/').next().unwrap_or_default();

@@ -21,8 +21,7 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
-/// Maximum length in bytes of the prefix that a recall's slug copies from the recalled entry's
-/// slug.
+/// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
 const STEM_BYTES_MAX: usize = 46;
 /// Link types that identify a product.
 const ADDRESS_LINKS: [&str; 2] = ["repository", "homepage"];
@@ -232,8 +231,8 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
     .collect()
 }
 
-/// Returns copies of our active recalls of `slug`, with `text` added as the all-clear message. If
-/// `versions` is not empty, only recalls limited to those versions are included.
+/// Returns our active recalls of `slug`, each updated with `text` as its all-clear message. A
+/// non-empty `versions` selects only the recalls that affect no other versions.
 fn cleared(
     sources: &PlanSources,
     view: &View,

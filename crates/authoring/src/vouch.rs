@@ -220,10 +220,9 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns the label for the publisher that is vouched for: its municipality code or its shortened
-/// ID.
+/// Returns a label for the subject of a vouch: its municipality code or its shortened ID.
 ///
-/// The label avoids the publisher's name, which the publisher could not erase from our catalog.
+/// The subject's name is not used, because the subject could not erase it from our catalog.
 fn subject(vouch: &Vouch) -> String {
     vouch.ags().map_or_else(
         || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),

@@ -114,8 +114,8 @@ impl<N: Announce> Authoring<N> {
         Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
     }
 
-    /// Returns a warning if the withdrawal `reason` is a recall, but no recall has been published
-    /// for the entry.
+    /// Returns a warning if an entry is withdrawn as recalled, but no recall has been published to
+    /// explain why.
     fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
         let view = self.sources.view();
         let subject = (view.own(), slug.parse().ok()?);
@@ -124,7 +124,8 @@ impl<N: Announce> Authoring<N> {
             .then(|| Warning::new("recall_unexplained", Some(slug.to_owned())))
     }
 
-    /// Returns a warning if withdrawing a copied entry makes the original visible again.
+    /// Returns a warning if the entry was copied from a predecessor and withdrawing it makes the
+    /// original visible again.
     fn predecessor_warning(&self, slug: &str) -> Option<Warning> {
         let view = self.sources.view();
         let own = (view.own(), slug.parse().ok()?);

@@ -34,7 +34,7 @@ impl Neighbours {
         Some(Self(indices.filter_map(row).collect()))
     }
 
-    /// Whether these neighbours prove that `slug` is not in the catalog of `head`.
+    /// Whether this is a valid proof that `slug` is absent from the catalog of `head`.
     #[must_use]
     pub fn proves_absence(&self, slug: &Slug, head: &Head) -> bool {
         let Some(rows) = self

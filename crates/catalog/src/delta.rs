@@ -334,8 +334,8 @@ fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
 
 /// Checks that `tree` matches the signed head and is within the entry limit.
 ///
-/// A mismatch is reported first, because even a valid delta can exceed the limit if it is applied
-/// to the wrong fork.
+/// The limit is checked last, because a valid delta can exceed it when applied to the wrong fork.
+/// That case must be reported as a mismatch.
 fn check_summary(head: &Head, tree: &LeafTree) -> Result<(), CatalogError> {
     let summary = (tree.root(), tree.count() as u64, tree.bytes());
     // Stored leaves from another epoch may have a `rev` that peers would reject in a full list.

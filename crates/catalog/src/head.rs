@@ -182,8 +182,8 @@ impl Head {
         }
     }
 
-    /// Whether the head contains `delegation`. Signatures are ignored, because the same delegation
-    /// can have several valid ones.
+    /// Whether the head contains `delegation`. Signatures are not compared, because the same
+    /// delegation can be validly signed in several ways.
     #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()

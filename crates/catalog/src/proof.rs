@@ -34,7 +34,7 @@ pub struct ProofInput<'a> {
     pub slug: &'a Slug,
     /// The encoded entry, or `None` if it is withdrawn or absent.
     pub entry: Option<&'a [u8]>,
-    /// Witness statements from other counties that have seen the catalog, each with its author's
+    /// Witness statements from other counties about the catalog, each paired with its signer's
     /// identity. Statements about an earlier or unrelated catalog version are ignored.
     pub witnesses: Vec<(VerifiedWitness, Identity)>,
 }

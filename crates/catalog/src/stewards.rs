@@ -22,8 +22,8 @@ use kreisnetz_identity::{Ags, Digest, PublisherId};
 pub const STEWARDS: usize = 5;
 /// Number of counties shortlisted to store an asset's files: the stewards and their substitutes.
 pub const SHORTLIST_LEN: usize = 3 * STEWARDS;
-/// Maximum weight of a county when choosing who stores an asset. The weight is the disk space that
-/// the county offers, in GiB.
+/// Cap on a county's weight in the selection of stewards. The weight is the disk space that the
+/// county offers, in GiB.
 pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 
 /// A member that may be chosen to store copies of an asset's files.

@@ -45,7 +45,7 @@ pub enum WitnessError {
     /// The head of the witnessing county was not signed by the given identity.
     #[error(transparent)]
     Refused(#[from] HeadVerifyError),
-    /// The publisher of the head is also its witness.
+    /// A publisher is acting as the witness of its own catalog head.
     #[error("a county cannot witness its own head")]
     SelfWitness,
     /// The Merkle path does not prove that the witnessing county has seen the head.
@@ -53,7 +53,7 @@ pub enum WitnessError {
     Path,
 }
 
-/// How the head that a witness has seen relates to another head.
+/// The result of comparing a witnessed head with a given head.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum HeadRelation {
     /// The witness has seen the given head.
@@ -109,7 +109,7 @@ impl Witness {
         &self.item
     }
 
-    /// Returns the claimed generation number of the witness's signing key.
+    /// Returns the epoch of the witness's signing key. The value has not been verified.
     #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.head.claims().epoch

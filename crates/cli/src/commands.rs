@@ -129,8 +129,7 @@ impl Command {
         Self::custom(move |invocation, args| invocation.run(&run, args))
     }
 
-    /// Creates a command that is itself responsible for loading the settings and dropping root
-    /// privileges.
+    /// Creates a command whose `main` must load the settings and drop root privileges itself.
     fn custom<A: Parser>(
         main: impl Fn(Invocation<'_, '_>, A) -> Result<u8, Failure> + Send + Sync + 'static,
     ) -> Self {

@@ -6,8 +6,8 @@ use kreisnetz_api::i18n::Language;
 use crate::render::command_names::translate;
 use crate::shell::shell_quote;
 
-/// If the user named an entry without its publisher, adds corrected commands to `failure` as
-/// suggestions.
+/// Adds corrected command lines to `failure` if the user left out the publisher in an entry
+/// reference.
 pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Failure {
     let context = failure.context();
     let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {

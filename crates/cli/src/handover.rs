@@ -26,8 +26,8 @@ const NOTE_DELAY: Duration = Duration::from_secs(1);
 const OFFLINE_AFTER: Duration = Duration::from_secs(6);
 /// Initial pause between attempts to copy a change to peers.
 const PAUSE_MIN: Duration = Duration::from_millis(200);
-/// Maximum pause between attempts to copy a change to peers. It exceeds one second because peers
-/// allow only one attempt per second.
+/// Maximum pause between attempts to copy a change to peers. It is just over one second because
+/// peers allow only one attempt per second.
 const PAUSE_MAX: Duration = Duration::from_millis(1_200);
 /// Default time without progress after which copying to peers is abandoned.
 const STALL_TIMEOUT: Duration = Duration::from_secs(60);

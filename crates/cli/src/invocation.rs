@@ -124,7 +124,7 @@ pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Re
 /// If running as root, tries to re-execute the program as the owner of the home directory. Ignores
 /// errors.
 ///
-/// Root never reads the settings, so messages would otherwise not use the configured language.
+/// This lets messages use the configured language, because the settings are not read as root.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
     let sources = process.sources(style::flag_value("--home", process).map(Path::new));
     let _ = Home::new(sources.location.home).become_owner(&[]);

@@ -19,7 +19,7 @@ use crate::shell::shell_quote;
 use crate::style::{self, Widths};
 use crate::{fields, fit};
 
-/// Context key that marks a broken-pipe error.
+/// Key that is added to a `Failure` to mark it as a broken pipe.
 const BROKEN_PIPE_KEY: &str = "closed_pipe";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]

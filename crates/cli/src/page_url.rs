@@ -27,10 +27,10 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
     }
 }
 
-/// Returns the URL in `text`, unless it points to a catalog entry.
+/// Returns the URL in `text` if it is an external link rather than a link to a catalog entry.
 ///
-/// A `ref` query parameter counts as an entry reference only if it looks like `county/slug`,
-/// because other websites use `ref` for tracking.
+/// A `ref` query parameter identifies an entry only if it looks like `county/slug`, because other
+/// websites use `ref` for tracking.
 pub(crate) fn outside(text: &str) -> Option<&str> {
     let url = without_brackets(text);
     let is_entry =

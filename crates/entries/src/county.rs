@@ -163,7 +163,7 @@ impl County {
         self.row.population
     }
 
-    /// Returns the date of the population figure: `2018-12-31`.
+    /// Returns the date on which the population was recorded, such as `2018-12-31`.
     #[must_use]
     pub fn population_date(&self) -> &str {
         &self.row.population_date
@@ -248,7 +248,7 @@ pub fn all() -> &'static [County] {
     &list().counties
 }
 
-/// Returns the date of the list in use.
+/// Returns the date of the active county list.
 #[must_use]
 pub fn list_date() -> &'static str {
     &list().date

@@ -267,7 +267,7 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the entry that this one takes over from a predecessor county.
+    /// Returns the predecessor county's entry that this entry continues.
     #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)

@@ -10,8 +10,8 @@ const PART_BYTES_MAX: usize = 800;
 
 /// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, part?}`.
 ///
-/// The optional `seq` and `digest` select one version of the entry. They can reveal which version
-/// the author runs, so they are included only if the author names a version.
+/// The optional `seq` and `digest` pin one version of the entry. They are included only if the
+/// author explicitly asks for a version, because they can reveal which version the author runs.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct EntryRef {
     publisher: PublisherId,

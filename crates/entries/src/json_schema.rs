@@ -69,7 +69,7 @@ pub fn document(kind: Kind) -> Value {
     root
 }
 
-/// Options that relax the generated schema for a value.
+/// Options that make the generated schema less strict.
 #[derive(Clone, Copy)]
 struct Rules {
     /// Whether the draft is a copy from a public directory.

@@ -69,7 +69,7 @@ impl LocalNode {
 
     /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
     ///
-    /// If no listed node has this peer id, the first one is overwritten.
+    /// Updates the item in `nodes` that has this peer id, or else the first item.
     pub(crate) fn write_to(&self, body: &mut TreeMap) {
         let index = self.index_in(body);
         if body.get("nodes").is_none() {

@@ -29,14 +29,14 @@ pub struct Reference {
 pub struct Pin(Version);
 
 impl Pin {
-    /// Returns the text after the `@`, taken as a version name.
+    /// Returns the pin as a version name.
     #[must_use]
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
 
-    /// Returns the pin as a sequence number, if it is a positive integer. A version name can also
-    /// be numeric, so try `version` first.
+    /// Parses the pin as a sequence number, which must be a positive integer. Try `version` first,
+    /// because version names can be numeric too.
     #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();

@@ -15,8 +15,8 @@ use super::{Home, SECRET_MODE, io_failure, write_new};
 
 /// Name of the credential.
 const NAME: &str = "signing.key";
-/// Permission bits that the credential file must not have. Group read is allowed, because systemd's
-/// ACL sets that bit.
+/// Permission bits that must not be set on the credential file. Read access for the group is
+/// allowed, because systemd's ACL sets that bit.
 const FORBIDDEN_MODE: u32 = 0o037;
 
 impl Home {

@@ -14,12 +14,13 @@ use rustix::io::Errno;
 
 use crate::{Home, SECRET_MODE};
 
-/// Percentage of the disk that must be free to accept other counties' catalogs.
+/// Minimum free disk space, in percent, for storing other counties' catalogs.
 const OTHERS_FREE_PERCENT: u64 = 5;
-/// Cap on the free space that `OTHERS_FREE_PERCENT` requires, in bytes.
+/// Free space in bytes that is always enough to accept other counties' catalogs, regardless of
+/// `OTHERS_FREE_PERCENT`.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
-/// Number of bytes released from the disk space reserve at a time. Before publishing, space is
-/// released until at least this much is free.
+/// Step size in bytes for shrinking the disk space reserve. Before publishing, the reserve shrinks
+/// until at least this many bytes are free.
 const RESERVE_STEP: u64 = 8 << 20;
 /// Free disk space required to start a write, in bytes. This avoids filling the disk during a
 /// transaction, after which the store would have to be reopened.

@@ -27,7 +27,7 @@ static FILE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
     file.map(PathBuf::from)
 });
 
-/// A write during which a test can kill the process.
+/// A write operation that tests can interrupt by killing the process.
 #[derive(Clone, Copy, Debug)]
 pub enum Failpoint {
     /// The transaction that signs and stores a new version of our own catalog.

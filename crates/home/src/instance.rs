@@ -18,7 +18,8 @@ const SETTINGS_FOLDER: &str = "instances";
 pub struct Instance(String);
 
 impl Instance {
-    /// Returns the instance that `home` refers to, either by path or as `@NAME`.
+    /// Parses the instance name from `home`, which is either the path of an instance's home or
+    /// `@NAME`.
     #[must_use]
     pub fn of_home(home: &Path) -> Option<Self> {
         let text = home.to_str()?.trim_end_matches('/');

@@ -159,7 +159,7 @@ impl Home {
         self.root.join("drafts")
     }
 
-    /// Directory for our entries that were overwritten in a catalog merge.
+    /// Directory for our own entries that were overwritten during a catalog merge.
     pub fn conflicts(&self) -> PathBuf {
         self.root.join("conflicts")
     }

@@ -78,8 +78,8 @@ impl Home {
         }
     }
 
-    /// Makes the service user the owner of an unused system-wide home, creating the folder if
-    /// necessary. This prevents root from creating files that the service cannot read.
+    /// Hands a system-wide home that is not in use yet over to the service user, creating the
+    /// folder if necessary. This prevents root from creating files that the service cannot read.
     ///
     /// Does nothing unless the process runs as root.
     ///

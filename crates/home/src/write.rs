@@ -13,7 +13,7 @@ use super::text::DecodeError;
 /// The path argument that denotes standard output.
 pub const DASH: &str = "-";
 
-/// Rejects the path `-`, because users expect it to mean standard output.
+/// Fails if `path` is `-`. Users would expect that to mean standard output, not a file named `-`.
 pub(super) fn reject_dash(path: &Path) -> Result<(), Failure> {
     if path == Path::new(DASH) {
         Err(Failure::new(ErrorCode::Usage).detail("dash"))

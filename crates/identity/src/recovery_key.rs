@@ -52,7 +52,7 @@ impl RecoveryKey {
         SecretKey::from_seed(&Zeroizing::new(hasher.finalize().into()))
     }
 
-    /// Returns the groups separated by spaces, such as `7K2MA 0QWXE …`.
+    /// Formats the key as space-separated groups of characters, such as `7K2MA 0QWXE …`.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
         let mut text = Zeroizing::new(String::with_capacity(Self::GROUPS * (DATA_PER_GROUP + 2)));
@@ -134,8 +134,9 @@ fn parse_group(number: usize, typed: &[Option<u8>]) -> Option<[u8; DATA_PER_GROU
     (check_symbol(number, data) == check?).then_some(data)
 }
 
-/// Computes a group's check character as a polynomial over GF(32). It detects one wrong character,
-/// two swapped characters or a misplaced group.
+/// Computes the check character for one group of a recovery key, using a polynomial over GF(32).
+///
+/// The check detects one wrong character, two swapped characters, or a group in the wrong position.
 fn check_symbol(number: usize, data: [u8; DATA_PER_GROUP]) -> u8 {
     /// The field's reduction polynomial, x⁵ + x² + 1.
     const MODULUS: u8 = 0b10_0101;

@@ -34,7 +34,8 @@ pub enum Format {
     RdfXml,
 }
 
-/// Selects the entries and vocabularies to export.
+/// The export profile. It determines which entries are exported and which RDF vocabularies are
+/// used.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Profile {
     /// Datasets for data portals, following DCAT-AP.de 3.0 and DCAT-AP 3.0.
@@ -76,7 +77,7 @@ pub struct Item<'a> {
     pub is_recalled: bool,
 }
 
-/// A file that belongs to an asset and that another entry refers to.
+/// An asset file referenced by another entry.
 #[derive(Clone, Debug)]
 pub struct Document {
     /// Reference to the asset. Its `part` is the file path.
@@ -117,8 +118,7 @@ impl Format {
         }
     }
 
-    /// Returns the media type. Data portals choose their parser by it, and otherwise assume
-    /// RDF/XML.
+    /// Returns the media type. Data portals need it to select a parser, as they default to RDF/XML.
     #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {
@@ -143,7 +143,7 @@ impl Profile {
         }
     }
 
-    /// Returns the stem of the file that serves this profile, if there is one.
+    /// Returns the name, without extension, of the file in which this profile is served, if any.
     #[must_use]
     pub const fn file_stem(self) -> Option<&'static str> {
         match self {

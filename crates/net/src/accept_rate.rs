@@ -9,15 +9,15 @@ use std::time::Duration;
 use super::ip_block::IpBlock;
 use super::translate::Carrier;
 
-/// Average interval allowed between new connections from one IP block.
+/// Rate limit for new connections from one IP block, as an average interval.
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
-/// Rate limit for new connections from a member's IP block, as an average interval. It is looser
-/// than for other blocks, because several counties may share a data centre.
+/// Average interval allowed between new connections from a member's IP block. It is shorter than
+/// for other blocks, because several counties may share a data centre.
 const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
 
-/// Burst size of the rate limiter, as a duration. Dividing it by the interval between connections
-/// gives the number allowed at once.
+/// Burst allowance of the rate limiter. The number of connections accepted at once is this duration
+/// divided by the interval between connections.
 const ARRIVAL_BURST: Duration = Duration::from_secs(120);
 
 /// How long an IP block is remembered after a member has connected from it.

@@ -27,7 +27,7 @@ pub enum AddressSource {
     Entry,
     /// The network's charter lists the address.
     Charter,
-    /// The peer answered at this address when we were dialling a different peer.
+    /// We dialled the address to reach another peer, but this peer answered.
     Answered,
 }
 

@@ -66,9 +66,9 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
     }
 }
 
-/// Decides whether to dial `address` from the listening port.
+/// Decides whether to reuse the listening port when dialling `address`.
 ///
-/// QUIC always reuses that port, because a new endpoint costs 3 MB.
+/// QUIC always reuses it, because a new endpoint costs 3 MB.
 fn port_use(address: &Multiaddr, requested: PortUse) -> PortUse {
     let is_quic = address.iter().any(|part| part == Protocol::QuicV1);
     if is_quic { PortUse::Reuse } else { requested }

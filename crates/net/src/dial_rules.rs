@@ -103,8 +103,8 @@ impl DialRules {
         Self { proxy, ..self }
     }
 
-    /// Returns a copy of the rules that allows no private address except `ip`. If the original
-    /// rules forbid `ip`, it stays forbidden.
+    /// Returns a copy of the rules that forbids all private addresses except `ip`. The copy allows
+    /// `ip` only if the original rules do.
     #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));

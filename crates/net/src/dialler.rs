@@ -31,8 +31,8 @@ use super::peer_address::Contact;
 /// Target number of outbound connections.
 pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
 
-/// Minimum number of outbound connections. A node with fewer also redials peers that recently had
-/// no free slot.
+/// Minimum number of outbound connections. Below this number, the node even redials peers that
+/// recently had no free connection slot.
 pub const OUTBOUND_NEEDED: usize = 3;
 
 /// A new connection that closes within this time counts as rejected. The peer is assumed to have no
@@ -44,7 +44,8 @@ const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
 
 /// Maximum pause between dials while the node has enough connections.
 const SEEK_PAUSE_MS: u64 = 120_000;
-/// Delay before trying another additional peer after a dial to one has failed.
+/// Maximum delay before trying the next peer after a failed dial. Applies only to dials for extra
+/// connections.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
 /// Maximum number of peers whose addresses are stored. Equals the maximum number of publishers.
 const CONTACTS_MAX: usize = 16_384;
@@ -58,8 +59,8 @@ const DIAL_EVERY: Duration = Duration::from_secs(1);
 /// Dial interval while the node has no connections.
 const ALONE_DIAL_EVERY: Duration = Duration::from_secs(5);
 
-/// Maximum back-off in milliseconds for long-term peers, and for peers that rejected us because
-/// they had no free slot.
+/// Maximum back-off in milliseconds for long-term peers. Also applies to peers that rejected us
+/// because they were full.
 const ANCHOR_PAUSE_MS_MAX: u64 = 60_000;
 
 /// A connection that lasts this long resets the peer's back-off.
@@ -101,8 +102,7 @@ struct Known {
     addresses: PeerAddresses,
     /// Whether any of the addresses may be dialled.
     is_dialable: bool,
-    /// A random number that determines the dial order. It keeps nodes from all trying the same
-    /// peers first.
+    /// Position in the dial order. It is random so that nodes do not all try the same peers first.
     rank: u64,
     held: Duration,
     is_anchor: bool,
@@ -112,7 +112,7 @@ struct Known {
     avoid_until: Duration,
     /// Per-address failures of the last dial.
     failures: Vec<(Multiaddr, DialFailure)>,
-    /// Addresses of this peer at which a different peer answered, with that peer's ID.
+    /// Maps an address of this peer to the ID of a different peer that answered there instead.
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
@@ -150,7 +150,8 @@ impl Dialler {
         }
     }
 
-    /// Updates the contacts' addresses from `source`. A new address resets the peer's back-off.
+    /// Records the addresses of `contacts`, as learned from `source`. A new address resets that
+    /// peer's back-off.
     pub fn learn(
         &mut self,
         source: AddressSource,
@@ -540,11 +541,10 @@ impl Dialler {
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
-    /// Returns a peer's addresses, except those at which a different, currently connected peer has
-    /// answered.
+    /// Returns a peer's addresses, excluding those known to belong to another connected peer.
     ///
-    /// Dialling such an address would make that other peer assume that its connection to us is
-    /// dead.
+    /// Dialling such an address would make the other peer assume that its existing connection to us
+    /// is dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
         addresses.retain(|it| {

@@ -466,7 +466,7 @@ impl Driver {
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
     }
 
-    /// Passes the current long-term peers to the connection limits.
+    /// Updates the connection limiter with the current set of long-term peers.
     fn refresh_anchors(&mut self) {
         let anchors = self.dialler.anchors().map(|(peer, _)| peer).collect();
         self.swarm.behaviour_mut().limits.set_anchors(anchors);

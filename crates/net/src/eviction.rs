@@ -14,8 +14,8 @@ use libp2p::PeerId;
 /// second is excluded, because a single dial can arrive over both TCP and QUIC.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// How long a member that has just gained a connection slot can neither be evicted nor evict
-/// others.
+/// Protection period after a member gains a connection slot. During this time, the member cannot be
+/// evicted and cannot evict others.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
 /// An inbound connection from a member.

@@ -53,8 +53,8 @@ const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 /// to fetch an unknown county's identity and catalog.
 pub const VERDICT_HEARTBEATS: usize = 60;
 
-/// How long the score of a disconnected peer is kept. With the default of one hour, an attacker
-/// could fill our memory by using new peer IDs.
+/// How long the score of a disconnected peer is kept. The gossipsub default of one hour would let
+/// an attacker fill our memory by reconnecting under new peer IDs.
 const SCORES_KEPT: Duration = Duration::from_secs(60);
 
 /// Gossipsub restricted to a whitelist of topics, for both local and remote subscriptions.

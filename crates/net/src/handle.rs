@@ -250,8 +250,8 @@ pub struct PeerReport {
     pub version: Option<String>,
     /// Round-trip time of the last ping.
     pub round_trip: Option<Duration>,
-    /// Result of the last catalog comparison: for how many catalogs the peer was ahead, and for how
-    /// many we were ahead.
+    /// Result of the last catalog comparison, as `(newer on the peer, newer on this node)`. Both
+    /// values count catalogs.
     pub compared: Option<(usize, usize)>,
     /// When we last compared catalogs with the peer.
     pub reconciled_at: Option<Timestamp>,
@@ -326,8 +326,8 @@ impl NetworkHandle {
         waited.map(drop).map_err(|_| NetworkStopped)
     }
 
-    /// Asks peers for signed statements that they have seen `publisher`'s catalog. The statements
-    /// are not verified.
+    /// Asks peers for signed statements that they have seen `publisher`'s catalog. Returns the
+    /// statements without verifying them.
     pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
         self.call(|reply| Command::Witnesses { publisher, reply })
             .await
@@ -521,8 +521,8 @@ impl NetworkHandle {
         self.call(|reply| Command::Frontier { reply }).await
     }
 
-    /// Returns when each of a publisher's recent catalog versions arrived by gossip, as a duration
-    /// since the Unix epoch.
+    /// Returns the times at which a publisher's recent catalog versions arrived by gossip. Times
+    /// are measured from the Unix epoch.
     pub async fn heard(
         &self,
         publisher: PublisherId,

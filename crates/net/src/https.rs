@@ -63,7 +63,7 @@ const HTTP_BUFFER_BYTES: usize = 32 * 1024;
 /// typically 30 or 60 s.
 const HELD: Duration = Duration::from_secs(25);
 
-/// An HTTP body is sent once no more data has arrived for this long.
+/// How long to wait for more data before sending an HTTP body.
 const GATHERED: Duration = Duration::from_millis(3);
 
 /// Maximum time spent buffering data for one HTTP body.

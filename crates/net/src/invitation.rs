@@ -193,7 +193,8 @@ impl fmt::Display for Invitation {
     }
 }
 
-/// Returns a single-address range for each IP in `addresses` that `rules` reject as not public.
+/// Returns the IPs in `addresses` that `rules` reject for not being public, each as its own
+/// `IpNet`.
 pub fn refused_ranges<'a>(
     rules: &DialRules,
     addresses: impl IntoIterator<Item = &'a Multiaddr>,

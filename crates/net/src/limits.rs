@@ -108,15 +108,15 @@ const _: () = assert!(
     "the TCP idle timeout must allow for a slow ping"
 );
 
-/// Maximum number of concurrent inbound handshakes per transport. Separate counts keep spoofed QUIC
-/// handshakes from blocking TCP.
+/// Maximum number of concurrent inbound handshakes. The limit is per transport, so that spoofed
+/// QUIC handshakes cannot block TCP.
 pub const PENDING_IN_MAX: usize = 256;
 
 /// Number of pending handshakes at which stricter per-IP limits apply.
 pub const PENDING_CROWDED: usize = 64;
 
-/// Maximum number of pending handshakes per IP block under heavy load. Applies to blocks that a
-/// member uses.
+/// Maximum number of pending handshakes from a member's IP block while the node is under heavy
+/// load.
 pub const PENDING_PER_MEMBER_BLOCK_CROWDED: usize = 8;
 
 /// Connections from unknown addresses are refused once this many handshakes are pending.
@@ -203,8 +203,10 @@ impl GossipRate {
     };
 }
 
-/// Number of gossip messages that an IP block may send over its rate limit before its non-member
-/// peers are banned. The count resets when the block's token bucket has refilled.
+/// Ban threshold for gossip floods. If an IP block exceeds its rate limit by this many messages,
+/// its non-member peers are banned.
+///
+/// The count resets when the block's token bucket has refilled.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
 /// Duration of a ban for flooding gossip.
@@ -222,7 +224,8 @@ pub const EVENT_BUFFER: usize = 7;
 /// Ping interval on outbound connections.
 pub const PING_EVERY: Duration = Duration::from_secs(25);
 
-/// Ping interval on inbound connections. The peer's own pings already keep these connections alive.
+/// Ping interval on inbound connections. It can be long, because the peer's own pings keep these
+/// connections alive.
 pub const PING_BACK_EVERY: Duration = Duration::from_secs(600);
 
 /// Ping timeout. Generous, because a ping may be queued behind file data.

@@ -23,7 +23,7 @@ pub struct NetworkMemory {
     /// Peers with penalties or bans.
     pub standing: Vec<ReputationRecord>,
     pub anchors: Vec<AnchorRecord>,
-    /// Addresses that last worked, and those entered by the operator.
+    /// Peer addresses that worked most recently or were entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
     /// The saved back-off state of each peer.

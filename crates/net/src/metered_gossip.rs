@@ -41,7 +41,8 @@ const GUEST_CONTROL_BYTES_MAX: usize = 512;
 /// The event type of gossipsub's connection handler.
 type HandlerEvent = THandlerOutEvent<Gossip>;
 
-/// A `Hasher` that only counts bytes, to measure gossipsub's private message types.
+/// A `Hasher` that only counts the bytes written to it. Used to measure the size of gossipsub
+/// messages, whose types are private.
 struct ByteCount(usize);
 
 impl ByteCount {
@@ -75,7 +76,7 @@ pub struct MeteredGossip {
     members: Arc<BTreeSet<PeerId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
-    /// Remaining number of control packets that each peer may send without being rate-limited.
+    /// Number of control packets that each peer may still send before rate limiting applies.
     free: BTreeMap<PeerId, u32>,
     /// The token bucket of each connected member.
     of_members: BTreeMap<PeerId, Bucket>,

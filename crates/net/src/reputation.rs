@@ -168,8 +168,8 @@ impl Reputation {
             .collect()
     }
 
-    /// Restores the output of [`Reputation::records`], dropping invalid records and capping long
-    /// bans.
+    /// Restores the records saved by [`Reputation::records`]. Skips invalid records and caps the
+    /// duration of bans.
     pub fn restore(&mut self, now: Duration, records: impl IntoIterator<Item = ReputationRecord>) {
         for record in records.into_iter().take(PEERS_MAX) {
             let Ok(peer) = record.peer.parse() else {

@@ -10,7 +10,7 @@ use crate::ip_block::IpBlock;
 /// two, one for each direction.
 const GUARANTEED: usize = 2;
 
-/// The IP blocks that occupy a slot, with one item per slot, oldest first.
+/// The IP block that holds each occupied slot, oldest slot first.
 type Holders = Vec<(IpBlock, Arc<Notify>)>;
 
 /// A concurrency limiter that shares its slots fairly between IP blocks.

@@ -31,7 +31,7 @@ use super::web_address::PORT_HTTPS;
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-/// Head start for the proxy or HTTPS transport if the last successful dial used it.
+/// Extra delay for all other transports if the last successful dial used the proxy or HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);
 
 /// Capacity of the channel that reports inbound connections.
@@ -58,8 +58,8 @@ impl<T> StaggeredDial<T> {
 
 /// The TCP handshakes in progress.
 ///
-/// A QUIC dial waits for any handshake with the same peer, to avoid a redundant connection. Closing
-/// such a connection could lose the peer's gossip subscriptions.
+/// A QUIC dial waits until a pending handshake with the same peer has ended. This avoids a
+/// duplicate connection, which could drop the peer's gossip subscriptions when it is closed.
 #[derive(Clone, Debug)]
 pub(super) struct Handshakes {
     begun: watch::Sender<BTreeMap<PeerId, Instant>>,

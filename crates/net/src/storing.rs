@@ -35,8 +35,7 @@ pub enum StoreJob {
     /// Check a catalog version for conflicts with the stored versions.
     Examine {
         head: Box<Verified<Head>>,
-        /// Channel for the result. If no conflict or unmerged version is found, the sender is just
-        /// dropped.
+        /// Channel for the result. The sender is dropped if the check fails.
         reply: oneshot::Sender<Examined>,
     },
     /// Verify and store a downloaded catalog. Our own catalog is merged instead.
@@ -53,8 +52,8 @@ pub enum StoreJob {
 pub struct Examined {
     /// The conflict with a stored catalog version, if any.
     pub conflict: Option<Box<Conflict>>,
-    /// Whether the examined version is our own catalog, signed on another machine and not yet
-    /// merged.
+    /// Whether this is a version of our own catalog that another machine signed and that we have
+    /// not merged yet.
     pub is_unmerged: bool,
 }
 

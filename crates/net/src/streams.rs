@@ -58,8 +58,8 @@ const REFUSED_BYTES_MAX: usize = 8 * 1024;
 
 /// Maximum size of a write, and thus of a yamux frame.
 ///
-/// For larger frames, jemalloc has to get the receive buffer from the kernel. That costs an eighth
-/// of a transfer's CPU time.
+/// Larger frames would make jemalloc request each receive buffer from the kernel, which costs an
+/// eighth of a transfer's CPU time.
 const WRITE_BYTES_MAX: usize = 14 * 1024;
 
 /// A bidirectional byte stream.

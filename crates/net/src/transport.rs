@@ -39,8 +39,10 @@ const READ_BYTES: usize = 32 * 1024;
 #[error("cannot generate a certificate from the transport key: {0}")]
 pub struct TransportError(#[from] tls::certificate::GenError);
 
-/// Wraps an I/O error and returns it from `source()`. libp2p's upgrade errors only expose the
-/// source of their inner error, so an unwrapped I/O error would be lost.
+/// Wrapper that exposes an I/O error as its `source()`.
+///
+/// Without it the I/O error would be lost, because libp2p's upgrade errors skip their inner error
+/// and return only its source.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);

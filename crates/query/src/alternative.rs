@@ -27,8 +27,7 @@ impl QueryView {
         }
     }
 
-    /// Searches for `words` and returns the hit that shares the most keywords with the entry in
-    /// `found`.
+    /// Searches for `words` and returns the hit that has the most keywords in common with `found`.
     fn most_similar(
         &self,
         found: &ResolvedEntry<'_>,

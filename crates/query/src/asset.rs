@@ -69,8 +69,8 @@ impl QueryView {
         Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
     }
 
-    /// Whether the files of `entry` may have been published with a stolen key. This applies after a
-    /// key replacement, until the publisher publishes the files again.
+    /// Whether the files of `entry` may have been published with a stolen key. Files are suspect
+    /// from the time the key is replaced until they are published again.
     pub(super) fn has_unconfirmed_files(
         &self,
         publisher: PublisherId,

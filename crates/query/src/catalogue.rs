@@ -261,7 +261,8 @@ impl QueryView {
             .map_err(|error| write_failure(&error))
     }
 
-    /// Resolves a reference to an asset file. Returns `None` if the asset is no longer available.
+    /// Looks up the asset file that a reference points to. Returns `None` if the asset is no longer
+    /// available.
     fn document(&self, to: EntryRef) -> Result<Option<Document>, Failure> {
         let Some(known) = self.derived.publisher(&to.publisher()) else {
             return Ok(None);

@@ -269,7 +269,8 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Returns the first trustee approval that `chain` still lacks.
+/// Checks that enough trustees have signed the charter in `chain`. Returns the first approval that
+/// is short of signatures, if any.
 ///
 /// A new charter needs a majority of the previous charter's trustees. A merge of two charters needs
 /// a majority of the trustees of each.

@@ -320,7 +320,8 @@ fn address(product: &kreisnetz_api::Product) -> Option<UntrustedText> {
     Some(Vec::from_iter(stated).join("; ").into())
 }
 
-/// Returns the kind of an entry, counting services and products as assets.
+/// Returns the kind that an entry is treated as in a comparison. Services and products count as
+/// assets.
 fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
     let is_product = (found.entry.adoption()).is_some_and(|it| it.product().is_some());
     match found.entry.kind() {

@@ -13,8 +13,8 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::in_use;
 
-/// How long an asset may have too few copies before a warning appears. Other nodes need this time
-/// to fetch a new asset.
+/// Grace period before warning that an asset has too few copies. It gives other nodes time to fetch
+/// a new asset.
 const LOW_COPIES_GRACE_SECONDS: u64 = 120;
 /// Maximum number of entries listed in the warning.
 const LISTED_MAX: usize = 5;

@@ -10,9 +10,9 @@ use kreisnetz_api::{
 };
 use kreisnetz_replica::derived::{Effort, KnownPublisher};
 
-/// A figure can count as an outlier only if it is off by more than this factor.
+/// Factor by which two figures must differ before one can count as an outlier.
 const OUTLIER_FACTOR: u64 = 3;
-/// A cost that differs from another by at most this many cents never counts as an outlier.
+/// Tolerance for outlier detection, in cents. Cost differences up to this amount are ignored.
 pub(super) const TOLERANCE_CENTS: u64 = 50_000;
 /// An effort within this many person-days of the median is never an outlier.
 pub(super) const TOLERANCE_DAYS: u64 = 5;
@@ -243,8 +243,8 @@ impl<'a> Sources<'a> {
 
     /// Returns the lower and upper bound of a cost component.
     ///
-    /// If at least three sources state prices but only two state this component, the higher amount
-    /// could be false. In that case, the lower amount is used for both bounds and marked with
+    /// A single source must not be able to inflate the cost. So if three or more sources give
+    /// prices but only two include this component, both bounds are the lower amount, marked with
     /// `partly_missing`.
     fn bounds(&self, range: CostRange, partly_missing: MissingCosts) -> [Amount; 2] {
         let amount = |cents, missing: MissingCosts| Amount {
@@ -289,7 +289,8 @@ impl<'a> Sample<'a> {
         self.doubted.iter().map(remark).collect()
     }
 
-    /// Returns the source with the most typical figure, usually the median.
+    /// Returns the source that reported the median figure. If there are only two sources, the
+    /// publisher is preferred.
     fn typical(&self) -> Option<&'a Source<'a>> {
         let is_pair = self.accepted.len() == 2 && self.outliers == 0;
         let best = self.accepted.iter().max_by_key(|(value, source)| {

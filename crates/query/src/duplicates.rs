@@ -128,7 +128,8 @@ impl QueryView {
         Ok(duplicates)
     }
 
-    /// Looks up `link` in the search index, and returns the entries of members other than `own`.
+    /// Returns the entries that have the given `link`. Only entries of members other than `own` are
+    /// included.
     fn linked(&self, link: Option<String>, own: &PublisherId) -> Result<Vec<Subject>, Failure> {
         let Some(link) = link else {
             return Ok(Vec::new());

@@ -12,10 +12,10 @@ const JUDGEMENTS_MAX: usize = 5;
 /// Maximum number of informational inbox messages per county.
 const MESSAGES_MAX: usize = 5;
 
-/// Selects the reviews to show, with a limit per county.
+/// Selects the reviews to show, limiting the number per county.
 ///
-/// The third tuple element is the number of reviews omitted for that county. It is set only on the
-/// county's first review.
+/// The `u64` is the number of reviews omitted from that county. It is zero for all but the county's
+/// first review.
 pub(super) fn judgements<'a>(
     all: impl IntoIterator<Item = (&'a KnownPublisher, &'a Judgement)>,
 ) -> Vec<(&'a KnownPublisher, &'a Judgement, u64)> {

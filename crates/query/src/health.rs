@@ -18,7 +18,8 @@ use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 
-/// Causes of dial failures that lie in the local network, in the order they should be fixed.
+/// Causes of dial failures that point to a problem in the local network, in the order they should
+/// be fixed.
 const LOCAL_CAUSES: [&str; 4] = [
     "proxy_unreachable",
     "proxy_password",

@@ -44,7 +44,7 @@ pub struct Thresholds {
     pub lag_max_seconds: u64,
     /// Minimum free disk space.
     pub disk_free_min: Size,
-    /// Maximum age of the latest backup.
+    /// Age above which the latest backup counts as too old.
     pub backup_max_age_seconds: u64,
 }
 

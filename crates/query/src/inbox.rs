@@ -77,8 +77,8 @@ impl QueryView {
             .count() as u64)
     }
 
-    /// Returns the ids of the messages that are already read, plus `id`. If `id` is `all`, returns
-    /// the ids of all messages.
+    /// Returns the ids of the messages that would count as read after marking `id` as read. The id
+    /// `all` marks every message.
     ///
     /// # Errors
     ///

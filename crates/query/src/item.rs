@@ -165,10 +165,10 @@ impl QueryView {
         }
     }
 
-    /// Returns the third-party product described by the adoption entry `found`.
+    /// Returns the third-party product that an adoption entry describes.
     ///
-    /// If the product's URL is unconfirmed, the result lists the URLs of all adopters. This keeps a
-    /// single member from choosing the URL that everybody sees.
+    /// If the product's URL is unconfirmed, the result lists the URLs given by all adopters. This
+    /// way, no single member can choose the URL that everybody sees.
     fn product(&self, found: &ResolvedEntry<'_>) -> Option<Product> {
         let product = found.entry.adoption()?.product()?;
         let groups = (self.derived.solutions).unconfirmed_addresses(&found.subject());
@@ -212,8 +212,10 @@ impl QueryView {
         }
     }
 
-    /// Adds a warning if the response marks a publisher as inactive (`reports_silence`) but this
-    /// node's own data is stale.
+    /// Adds an `out_of_touch` warning if this node's data is stale and `reports_silence` is set.
+    ///
+    /// `reports_silence` means that the response shows a publisher as inactive, which may be due to
+    /// the stale data.
     pub(super) fn warn_if_out_of_touch<T: Document>(
         &self,
         response: ApiResponse<T>,
@@ -231,8 +233,7 @@ impl QueryView {
         count_classes(counted.into_iter().map(|(.., class)| class))
     }
 
-    /// Returns the version in use according to `adoption`, or `None` if the adopter has not
-    /// published it.
+    /// Returns the version that the adopter uses, or `None` if `adoption` does not reveal it.
     pub(super) fn version_in_use(
         &self,
         adoption: &Adoption,

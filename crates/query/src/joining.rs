@@ -137,7 +137,7 @@ impl QueryView {
 
 /// Selects the counties that should vouch for `newcomer`, nearest first.
 ///
-/// The first [`QUORUM`] counties come from enough different federal states to get it admitted.
+/// The first [`QUORUM`] counties span enough federal states for the newcomer to be admitted.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();

@@ -158,8 +158,8 @@ impl QueryView {
         })
     }
 
-    /// Returns the replies to a review from the publishers of the reviewed entries. Only the newest
-    /// reply of each publisher is included.
+    /// Returns the replies that a review received from the publishers of the reviewed entries. Only
+    /// each publisher's newest reply is included.
     fn replies(&self, judgement: &Judgement, lang: &str) -> Result<Vec<ReplyInfo>, Failure> {
         let mut replies = Vec::new();
         let mut counted = self

@@ -89,8 +89,8 @@ impl QueryView {
         }
     }
 
-    /// Returns a publisher's profile. Counties are profiled from official figures only, so that a
-    /// county cannot make itself look similar to another.
+    /// Returns a publisher's profile. For a county, only official figures are used, so that it
+    /// cannot fake a similarity to another county.
     fn trusted_profile(&self, known: &KnownPublisher) -> Result<Option<Profile>, Failure> {
         let is_county = known.identity.class() == Class::County;
         match known.county().filter(|_| is_county) {
@@ -99,7 +99,7 @@ impl QueryView {
         }
     }
 
-    /// Returns the solutions that `peers` use. Each is weighted by the number of peers that use it.
+    /// Returns the solutions used by `peers`, each weighted by how many of them use it.
     pub(super) fn peer_weights(&self, peers: &Peers<'_>) -> Vec<(PublisherKey, String, u32)> {
         let mut users: BTreeMap<&Subject, Vec<PublisherId>> = BTreeMap::new();
         for (known, _) in &peers.members {

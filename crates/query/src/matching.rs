@@ -34,8 +34,7 @@ pub(super) struct Match<'a> {
 }
 
 impl QueryView {
-    /// Lists the matches for the support request or offer `found`, as they appear in the `show`
-    /// response.
+    /// Lists the entries that match a support request or offer, for the `show` response.
     pub(super) fn match_list(
         &self,
         found: &ResolvedEntry<'_>,
@@ -105,10 +104,9 @@ impl QueryView {
         Ok(matches)
     }
 
-    /// Compares two entries and returns a match if `other` is relevant to `found`.
+    /// Returns a match if the entry `other` is relevant to the entry `found`.
     ///
-    /// `terms` holds the key terms of `found`, and `about` holds the entries that `found` refers
-    /// to.
+    /// `terms` are the key terms of `found`, and `about` are the entries that it refers to.
     fn compare_with<'a>(
         &self,
         found: &ResolvedEntry<'_>,

@@ -16,8 +16,7 @@ use super::QueryView;
 use super::index::search_failure;
 use super::resolve::ResolvedEntry;
 
-/// Maximum number of entries loaded per lookup of the entries that refer to a support request or
-/// offer.
+/// Maximum number of results when looking up the entries that refer to a support request or offer.
 const REFERRERS_MAX: usize = 1_000;
 /// Maximum number of support requests that `newest_needs` examines.
 const NEWEST_MAX: usize = 40;
@@ -45,7 +44,8 @@ impl QueryView {
         Ok(listed)
     }
 
-    /// Describes the support request `found`, or the original request if `found` has joined one.
+    /// Describes an open support request. If it has joined another request, describes that one
+    /// instead.
     ///
     /// Returns `None` if `found` is not an open support request.
     pub(super) fn need(
@@ -99,8 +99,9 @@ impl QueryView {
         Ok(joiners)
     }
 
-    /// Returns the open request that `request` has joined. Returns `None` if there is none, or if
-    /// other counties have in turn joined `request`.
+    /// Returns the open request that `request` has joined.
+    ///
+    /// Returns `None` if it has joined none, or if it has itself been joined by other counties.
     fn original(&self, request: &ResolvedEntry<'_>) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         match self.joined(request)? {
             Some(joined) if self.joiners(request)?.is_empty() => Ok(Some(joined)),
@@ -124,10 +125,9 @@ impl QueryView {
         self.current_pool(found) == Some(needs::REQUESTS)
     }
 
-    /// Returns the key under which the search index groups entries of this category, such as open
-    /// support requests.
+    /// Returns the entry's matchmaking pool, such as the pool of open support requests.
     ///
-    /// Returns `None` if the entry has no category, or is expired, recalled, unreadable or
+    /// Returns `None` if the entry belongs to no pool, or is expired, recalled, unreadable or
     /// superseded.
     pub(super) fn current_pool(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
         needs::pool(&found.entry).filter(|_| {

@@ -151,8 +151,8 @@ impl QueryView {
         }))
     }
 
-    /// Returns notices that support for an entry has ended or may end soon, for example because its
-    /// maintenance period is over.
+    /// Returns notices about the actual or upcoming end of support for an entry, such as an expired
+    /// maintenance period.
     fn support_losses(
         &self,
         live: &ResolvedEntry<'_>,

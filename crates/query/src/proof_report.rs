@@ -16,7 +16,7 @@ use kreisnetz_identity::Class;
 
 use kreisnetz_home::system::clock::moment_of;
 
-/// Number of digits in a publisher's fingerprint.
+/// Number of check digits, which serve as the fingerprint of a publisher.
 const CHECK_DIGITS: usize = 32;
 
 /// Parses user-entered check digits: 32 digits, ignoring whitespace.

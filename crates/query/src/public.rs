@@ -153,8 +153,8 @@ impl PublicView {
 
     /// Returns the path of an entry's picture. See [`QueryView::picture`].
     ///
-    /// This does not reveal what the staff have viewed, because the node downloads the pictures of
-    /// all members.
+    /// The node downloads the pictures of all members, so the presence of a picture does not reveal
+    /// what the staff have viewed.
     #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
         self.view.picture(publisher, slug, name)

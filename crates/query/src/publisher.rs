@@ -103,8 +103,10 @@ fn head_info(head: &Verified<Head>, before: Option<Digest>, known: &KnownPublish
     }
 }
 
-/// Checks whether a head directly follows the previous stored head. `prev` is the predecessor that
-/// the head names, and `before` is the digest of the stored head.
+/// Classifies how a head links to the stored head that precedes it.
+///
+/// `prev` is the digest that the head gives for its predecessor. `before` is the digest of the
+/// stored head.
 fn classify_link(prev: Option<Digest>, before: Option<Digest>) -> HeadLink {
     match (prev, before) {
         (None, _) => HeadLink::First,

@@ -60,8 +60,8 @@ impl QueryView {
 
     /// Returns the recalls of an entry and of the software it is based on.
     ///
-    /// If the entry is a mirror or adopts a product, also returns the unverified recalls of entries
-    /// that claim to be the same product.
+    /// For a mirror or a product adoption, the result also includes recalls of other entries that
+    /// claim to describe the same product. These recalls are unverified.
     pub(super) fn recalls(
         &self,
         found: &ResolvedEntry<'_>,
@@ -237,8 +237,8 @@ impl QueryView {
         adoptions.filter(|(_, adoption)| adoption.stage != "ended")
     }
 
-    /// Whether a recall of `subject` can affect us only indirectly, because we neither publish nor
-    /// use that entry ourselves.
+    /// Whether we neither publish nor use `subject`. In that case, its recall can affect us only
+    /// indirectly.
     fn needs_indirect_message(&self, subject: &Subject) -> bool {
         let own = self.membership.own;
         subject.0 != own && in_use(&self.derived, own, subject).is_none()
@@ -273,9 +273,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the recalls that affect `subject` through other entries claiming to be the same
-    /// product. There is at most one per county. Anybody can make such a claim, so the recalls are
-    /// marked as unverified.
+    /// Returns the recalls of other entries that claim to describe the same product as `subject`,
+    /// at most one per county. They are marked as unverified, because anybody can make that claim.
     fn claimed_recalls(
         &self,
         subject: &Subject,

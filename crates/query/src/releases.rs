@@ -25,8 +25,8 @@ const WORDING: [&str; 8] = [
 ];
 
 impl QueryView {
-    /// Returns the version of the adopted product that our county uses. It may be confidential, so
-    /// it must not be published.
+    /// Returns which version of an adopted product our county uses. The version may be confidential
+    /// and must not be published.
     pub(super) fn own_version(
         &self,
         adoption: &Adoption,
@@ -44,7 +44,8 @@ impl QueryView {
         Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
-    /// Whether the publisher offers an update to the version that we use.
+    /// Whether `upstream` offers an update to the version that we use. A recalled or discontinued
+    /// entry never does.
     pub(super) fn is_newer(
         &self,
         upstream: &ResolvedEntry<'_>,

@@ -184,11 +184,11 @@ impl QueryView {
         Ok(subject)
     }
 
-    /// Whether the entry that `text` refers to is erased or blocked. If so, local copies must be
-    /// deleted.
+    /// Whether local copies of an entry must be deleted because it is erased or blocked. `text` is
+    /// a reference to the entry.
     ///
-    /// Erasures in our own catalog are ignored if another machine has signed with our key, until
-    /// the operator acknowledges that alarm.
+    /// If another machine has signed with our key, erasures in our own catalog are ignored until
+    /// the operator acknowledges the alarm.
     ///
     /// # Errors
     ///
@@ -210,10 +210,11 @@ impl QueryView {
         Ok(subject.0 != self.membership.own || trusted.is_none())
     }
 
-    /// Looks up the live entry that the reference `text` names.
+    /// Resolves the reference `text` to a live entry.
     ///
-    /// If the entry is recalled but this county still uses it, returns the adopted version. A
-    /// reference without a version resolves to the entry's successor, if any.
+    /// If the entry is recalled but this county still uses it, returns the adopted version. If the
+    /// entry has moved to another publisher, the reference is redirected unless it specifies a
+    /// version.
     pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let (known, reference) = self.current_reference(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
@@ -230,7 +231,7 @@ impl QueryView {
         }
     }
 
-    /// Adds the reason for the entry's recall to `failure`, if there is one.
+    /// If the entry was recalled, adds the reason to `failure`.
     fn with_recall_reason(&self, known: &KnownPublisher, slug: &Slug, failure: Failure) -> Failure {
         let reason = failure.context().get("reason");
         if reason.is_none_or(|reason| is_erasure(reason)) {

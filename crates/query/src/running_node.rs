@@ -88,7 +88,7 @@ pub struct MailProblem {
 }
 
 impl MailProblem {
-    /// Returns the arguments for the localised texts of the `mail` health check.
+    /// Returns the values to insert into the localised messages of the `mail` health check.
     #[must_use]
     pub fn args(&self) -> Args {
         let MailError { cause, detail } = &self.error;

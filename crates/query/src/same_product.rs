@@ -60,8 +60,8 @@ pub fn has_same_source(a: &KnownRequest, b: &KnownRequest) -> bool {
         || keys_as(&b.name, a).iter().any(|key| other.contains(key))
 }
 
-/// Whether `a` and `b` describe the same product. Equal names are enough, unless the URLs or
-/// vendors point to different makers.
+/// Whether `a` and `b` describe the same product. Products with equal names match, unless their
+/// URLs or vendors indicate different makers.
 #[must_use]
 pub fn is_same(a: &KnownRequest, b: &KnownRequest) -> bool {
     let (one, other) = (name_key(&a.name), name_key(&b.name));

@@ -30,8 +30,8 @@ impl QueryView {
         Ok(response)
     }
 
-    /// Returns an entry's details. Skips the search for an alternative entry and the verification
-    /// of witness signatures.
+    /// Returns an entry's details, without suggesting an alternative entry or verifying witness
+    /// signatures.
     pub(super) fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());

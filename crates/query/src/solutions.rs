@@ -116,8 +116,8 @@ impl QueryView {
         Ok(known)
     }
 
-    /// Returns inbox messages that suggest switching our adoptions from a copy to the original
-    /// entry published by a member.
+    /// Returns inbox messages for cases where we adopted a copy and a member publishes the
+    /// original. Each message suggests switching to the original.
     pub(super) fn move_offers(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (own, solutions) = (self.membership.own, &self.derived.solutions);
         let ours: Vec<_> = self.derived.adoptions.by_adopter(own).collect();

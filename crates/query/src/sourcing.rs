@@ -17,7 +17,7 @@ use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Subject, Voice, links};
 
-/// Maximum number of assets with reusable documents to list for each county.
+/// Maximum number of assets listed per county as sources of reusable documents.
 const PAPERS_MAX: usize = 4;
 /// Maximum number of entries per county to consider in each lookup.
 const CANDIDATES_MAX: usize = 8;
@@ -38,7 +38,7 @@ impl Shares {
         }
     }
 
-    /// Counts one item for the county `voice`. Returns `false` if the item exceeds the limit.
+    /// Increments a county's item count. Returns whether the count is still within the limit.
     fn take(&mut self, voice: Voice) -> bool {
         let count = self.counts.entry(voice).or_default();
         *count += 1;
@@ -172,8 +172,10 @@ impl QueryView {
         })
     }
 
-    /// Returns a summary of an asset that provides reusable documents. Returns `None` unless
-    /// `is_document` is set or one of the asset's files has a role such as "contract".
+    /// Summarises an asset as a source of reusable documents. Returns `None` if it is not one.
+    ///
+    /// An asset qualifies if `is_document` is set or one of its files has a role such as
+    /// "contract".
     fn paper_source(
         &self,
         found: &ResolvedEntry<'_>,

@@ -11,7 +11,8 @@ use kreisnetz_api::{
 use super::{Context, Query, QueryView};
 
 impl Context<'_> {
-    /// Rejects references to entries of non-members. This keeps outsiders' text off our site.
+    /// Fails if any of the referenced entries belongs to a non-member. This keeps text written by
+    /// non-members off our website.
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {

@@ -35,8 +35,8 @@ impl QueryView {
             .collect())
     }
 
-    /// Counts the other counties that have confirmed seeing `head`. A later head counts too if it
-    /// was signed with the same key.
+    /// Counts the other counties that have confirmed seeing `head`, or a later head from the same
+    /// key epoch.
     pub(super) fn witness_count(
         &self,
         known: &KnownPublisher,

@@ -289,8 +289,8 @@ impl CachedNodes {
     }
 }
 
-/// Forwards changes of the charter and the address book to the network task, until `stop` is
-/// cancelled. `charter` is the version that the network was started with.
+/// Forwards charter and address book updates to the network task until `stop` is cancelled.
+/// `charter` is the version that the network task started with.
 pub async fn forward_changes(
     book: AddressBook,
     network: NetworkHandle,

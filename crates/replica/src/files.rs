@@ -26,8 +26,8 @@ pub struct AssetFiles {
 }
 
 impl AssetFiles {
-    /// Returns the key that determines which nodes keep copies of the files. It consists of the
-    /// publisher and the manifest digest.
+    /// Returns the publisher and the manifest digest. This pair determines which nodes keep copies
+    /// of the files.
     pub const fn key(&self) -> (PublisherId, Digest) {
         (self.subject.0, self.summary.digest)
     }
@@ -58,7 +58,7 @@ pub struct NamedAsset {
     pub files: Option<AssetFiles>,
     /// The digest of the entry, if a specific revision was requested.
     pub entry: Option<Digest>,
-    /// The publisher's key epoch at the time of the lookup.
+    /// Epoch of the publisher's signing key when the asset was looked up.
     pub epoch: u64,
 }
 

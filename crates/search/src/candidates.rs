@@ -13,21 +13,22 @@ use crate::scores::Scope;
 use crate::snapshot::Snapshot;
 use crate::term_expr::{Expansion, TermExpr};
 
-/// Maximum number of documents from a single publisher that are drawn from each pool.
+/// Maximum number of candidates per publisher and pool.
 const PER_PUBLISHER_MAX: usize = 5;
 
 /// A set of documents from which candidates are drawn.
 #[derive(Clone, Debug)]
 pub struct Pool {
-    /// The pool consists of the documents that have this key in their [`crate::Document::links`].
+    /// The key that selects the pool's documents. It must appear in their
+    /// [`crate::Document::links`].
     pub link: String,
     pub filter: PoolFilter,
     /// Maximum number of candidates to return.
     pub limit: usize,
 }
 
-/// Where in a document the search terms must occur. A document passes the filter if it contains the
-/// first term, or more than half of the terms.
+/// Selects which parts of a document are searched for the terms. A document passes if these parts
+/// contain the first term or more than half of all terms.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PoolFilter {
     /// Accepts every candidate and returns the newest first.

@@ -17,7 +17,7 @@ pub(crate) struct Row {
     pub(crate) is_evaluated: bool,
     pub(crate) was_in_use: bool,
     pub(crate) is_author_counted: bool,
-    /// Position of the document within its segment when sorted by entry reference.
+    /// Sort key that orders the documents of a segment by their entry reference.
     pub(crate) reference: u32,
     /// A small numeric ID of the publisher, valid within this snapshot.
     pub(crate) publisher: u32,

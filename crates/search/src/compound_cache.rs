@@ -19,10 +19,10 @@ pub(crate) struct Compounds {
     pub(crate) words: Vec<String>,
     /// Number of live documents containing any of the compounds.
     pub(crate) live_documents: u64,
-    /// The documents that contain any of the compounds, including deleted ones. IDs are relative to
-    /// the snapshot, not to a segment.
+    /// The documents that contain any of the compounds. Deleted documents are included. IDs are
+    /// relative to the snapshot, not to a segment.
     pub(crate) documents: Vec<DocId>,
-    /// For each item of `documents`, the text fields in which one of the compounds occurs.
+    /// The text fields that contain one of the compounds, with one mask per item of `documents`.
     pub(crate) classes: Vec<ClassMask>,
 }
 

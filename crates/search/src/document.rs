@@ -36,23 +36,23 @@ pub struct Document {
     pub is_author_counted: bool,
     /// Whether the entry has an independent evaluation. Boosts the score slightly.
     pub is_evaluated: bool,
-    /// Whether a county uses the entry but has not confirmed this for a year.
+    /// Whether a county has reported using the entry but has not reconfirmed this for a year.
     pub has_unconfirmed_use: bool,
 }
 
 /// A document's links to related documents, used to group hits.
 ///
-/// Links refer to documents by numeric IDs called anchors. The caller must ensure that a publisher
-/// cannot use another publisher's anchors.
+/// Each link names its target by a numeric ID called an anchor. The caller must ensure that a
+/// publisher cannot use another publisher's anchors.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Family {
     /// IDs by which other documents link to this one.
     pub anchors: Vec<u64>,
-    /// Anchors of candidate parent documents. If any of them is indexed, the first such parent
-    /// replaces this document in search results.
+    /// Anchors of this document's possible parents. The first parent that exists in the index is
+    /// shown in search results instead of this document.
     pub part_of: Vec<u64>,
-    /// Anchors of the documents that this document reports on. When this document matches a query,
-    /// the first of them that exists in the index is returned as a hit too.
+    /// Anchors of the documents that this document is a report about. If this document matches a
+    /// query, the first target found in the index is also returned as a hit.
     pub report_on: Vec<u64>,
 }
 
@@ -66,6 +66,7 @@ pub struct LocalText {
     pub summary: String,
     /// The description, in Markdown. Matches in it have the lowest weight.
     pub description: String,
-    /// Keywords, features, places and other names. Weighted above the summary.
+    /// Keywords, features, places and other names. Matches here score higher than matches in the
+    /// summary.
     pub other: String,
 }

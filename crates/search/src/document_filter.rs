@@ -17,8 +17,8 @@ pub(crate) enum Visibility {
     Hidden,
 }
 
-/// Returns one flag per document, set if it is live and `query` excludes neither it nor its
-/// publisher.
+/// Returns whether each document may appear in the results. Deleted documents may not, nor may the
+/// entries and publishers that `query` excludes.
 pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
     let mut admitted = Vec::with_capacity(snapshot.len());
     for (_, segment) in snapshot.segments() {
@@ -40,7 +40,7 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
     Ok(admitted)
 }
 
-/// Returns each document's visibility, or `None` if it does not match the query.
+/// Returns the visibility of each document, with `None` for documents that do not match the query.
 pub(crate) fn visibilities(
     snapshot: &Snapshot,
     query: &Query,

@@ -60,11 +60,10 @@ impl FacetTable {
         })
     }
 
-    /// Counts the hits for each facet value.
+    /// Counts the `visible` hits for each facet value.
     ///
-    /// `folded` and `represented` are documents that were merged into one of the `visible` hits.
-    /// They only add to the counts of values that this hit does not have itself. `represented` must
-    /// be grouped by hit.
+    /// A hit also counts towards the values of the documents merged into it, which are listed in
+    /// `folded` and `represented`. `represented` must be grouped by hit.
     pub(crate) fn count(
         &self,
         visible: &[usize],

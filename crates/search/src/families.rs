@@ -20,8 +20,9 @@ pub(crate) struct Member {
     pub(crate) is_folded: bool,
 }
 
-/// Finds the root document of every document that links to a parent. `segments` pairs the number of
-/// each segment's first document with its reader.
+/// Finds the root of every document that has a parent.
+///
+/// Each item of `segments` holds a segment's first document number and its reader.
 pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<Vec<Member>> {
     let anchors: HashMap<u64, usize> = values(segments, column::ANCHOR)?.into_iter().collect();
     let mut links = BTreeMap::new();
@@ -50,8 +51,8 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
     Ok(members.collect())
 }
 
-/// Resolves the anchors (see [`crate::Family`]) in each group to document numbers. Groups with
-/// fewer than two documents are dropped.
+/// Converts groups of anchor IDs (see [`crate::Family`]) to groups of document numbers. Drops
+/// groups with fewer than two documents.
 pub(crate) fn solutions(
     segments: &[(usize, &SegmentReader)],
     groups: &[Vec<u64>],

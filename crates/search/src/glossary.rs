@@ -82,8 +82,8 @@ impl Glossary {
 
     /// Returns the translations of `word`.
     ///
-    /// An unknown word is translated by its longest known prefix, which must be longer than `skip`
-    /// bytes.
+    /// If the word is unknown, falls back to its longest known prefix. That prefix must be longer
+    /// than `skip` bytes.
     fn get(&self, word: &str, skip: usize) -> &[&'static str] {
         let singular = || self.words.get(word.strip_suffix('s')?);
         let prefix = || {

@@ -241,7 +241,7 @@ impl Interpreter<'_> {
         Ok(TermExpr::Word(expansion))
     }
 
-    /// Expands a German word to its stem, its compounds and matching labels.
+    /// Expands a German query word so that it also matches by stem, within compounds and in labels.
     fn expand_german(&self, word: &Word) -> tantivy::Result<Expansion> {
         let compounds = self.snapshot.compounds_of(word)?;
         Ok(Expansion {
@@ -360,8 +360,10 @@ impl Interpreter<'_> {
         Ok(())
     }
 
-    /// Adds spelling corrections to `word`. If the word is in the thesaurus, it must be long and
-    /// sound the same as the correction, so that *Flug* does not become *Flur*.
+    /// Adds spelling corrections to `word`.
+    ///
+    /// A word found in the thesaurus is corrected only if it is long and the correction sounds the
+    /// same. This keeps *Flug* from becoming *Flur*.
     fn correct(&self, word: &mut QueryWord, form: &QueryForm) -> tantivy::Result<()> {
         let is_listed = !thesaurus::official_words(&form.german).is_empty()
             || !thesaurus::similar_words(&form.german).is_empty();
@@ -481,10 +483,10 @@ impl Interpreter<'_> {
         Ok(Vec::new())
     }
 
-    /// Makes the compound `word` also match documents that contain its `parts`.
+    /// Lets the compound `word` also match documents that contain its `parts`.
     ///
-    /// A single part can be misleading: *Winterreifen* is not about *Winter*. A match on one part
-    /// therefore has lower certainty, and never counts in a description.
+    /// A match on a single part can be misleading: *Winterreifen* (winter tyres) is not about
+    /// *Winter*. Such a match has lower certainty, and is ignored in descriptions.
     ///
     /// `is_listed` is true if the compound is in the thesaurus.
     fn add_parts(

@@ -17,8 +17,8 @@ use crate::thesaurus;
 pub(crate) const TERMS_MAX: usize = 16;
 /// Minimum number of letters for a term to count as specific.
 const SPECIFIC_LETTERS_MIN: usize = 8;
-/// Generic endings of compound words, such as *antrag* (application). They do not affect what the
-/// word is about.
+/// Generic suffixes of compound words, such as *antrag* (application). They say nothing about the
+/// word's topic.
 const CARRIERS: [&str; 12] = [
     "app",
     "software",
@@ -65,7 +65,7 @@ pub struct Headline<'a> {
     pub summary: &'a str,
 }
 
-/// How well an entry matches a title, best first.
+/// How well an entry matches a title. The variants are ordered from best to worst.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Fit {
     /// The entry contains all key terms of the title, or the other way round.
@@ -194,7 +194,8 @@ fn contains(text: &[Word], word: &Word) -> bool {
     })
 }
 
-/// Returns a predicate that accepts known words that could be part of `compound`.
+/// Returns a predicate that tests whether a string is a known word and could be a component of
+/// `compound`.
 fn lexicon(compound: &str) -> impl Fn(&str) -> bool + use<> {
     let (listed, letters) = (thesaurus::words_in(compound), compound.len());
     // The first condition excludes inflections of the compound itself.

@@ -16,7 +16,7 @@ pub const HITS_MAX: usize = 1_000;
 /// Maximum `offset`. To reach later hits, narrow the query.
 pub const OFFSET_MAX: usize = 10_000;
 
-/// Size of the blocks of consecutive hits to which [`PUBLISHER_HITS_PER_BLOCK`] applies.
+/// Number of consecutive hits that form one block for [`PUBLISHER_HITS_PER_BLOCK`].
 pub const BLOCK_HITS: usize = 10;
 
 /// Maximum number of hits from one publisher in each block of results. The limit is lifted once no
@@ -53,8 +53,8 @@ pub const COMPOUND_BASE_LETTERS_MIN: usize = 3;
 /// Maximum number of compound words that a query word expands to. The shortest are kept.
 pub const COMPOUNDS_MAX: usize = 1_024;
 
-/// Capacity of the compound cache, in bytes. It fits several hundred common words for an index of
-/// 100,000 entries.
+/// Capacity of the compound cache, in bytes. With 100,000 indexed entries, this is enough for
+/// several hundred common words.
 pub const COMPOUND_CACHE_BYTES: usize = 32 * 1024 * 1024;
 
 /// Maximum number of bytes of a description that are stored for snippets. The rest is still
@@ -77,6 +77,6 @@ const _: () = assert!(
 );
 const _: () = assert!(COMPOUND_BASE_LETTERS_MIN < TYPO_LETTERS_MIN);
 
-/// Maximum length of an indexed link or facet value, in bytes. Includes the facet's name. Longer
-/// values are not indexed.
+/// Maximum length in bytes of a link or facet value, including the facet's name. Longer values are
+/// not indexed.
 pub const FACET_VALUE_BYTES_MAX: usize = 512;

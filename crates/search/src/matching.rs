@@ -26,11 +26,11 @@ const NON_NOUN_FACTOR: f32 = 0.6;
 
 /// A weak match is kept only if it reaches this fraction of the best score.
 const WEAK_MATCH_SHARE: f32 = 0.4;
-/// Replaces `WEAK_MATCH_SHARE` if some document matches the whole query.
+/// The higher threshold for weak matches that applies if some document matches the whole query.
 const WEAK_MATCH_SHARE_BESIDE_COMPLETE: f32 = 0.6;
 
-/// Threshold for a word to count as prominent in a document, as a fraction of the word's best score
-/// across all documents.
+/// A word is prominent in a document if it scores at least this fraction of its best score in any
+/// document.
 const PROMINENT_SHARE: f32 = 0.4;
 
 /// Score multiplier for a document whose title consists of exactly the query words.
@@ -58,11 +58,11 @@ pub(crate) enum Tier {
     Approximate,
     /// All words match literally or through a synonym.
     Literal,
-    /// The query names the document: it consists of just the publisher and the slug or title.
+    /// The query is exactly the document's publisher plus its slug or title.
     Named,
 }
 
-/// The query words and the resulting match for each document.
+/// The result of matching the query words against each document.
 pub(crate) struct Matches {
     pub(crate) words: Vec<QueryWord>,
     pub(crate) by_document: Vec<Option<Match>>,
@@ -99,7 +99,8 @@ impl Matches {
         Ok(matches)
     }
 
-    /// Passes each document's match on to the root document of its group, with a reduced score.
+    /// Lets the root document of each group inherit the matches of the group's members, at a
+    /// reduced score.
     pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
         for member in members.iter().filter(|member| admitted[member.solution]) {
             let Some(found) = self.by_document[member.document] else {
@@ -193,8 +194,8 @@ impl Matches {
         confident
     }
 
-    /// Whether `document` matches every non-generic query word well. Its score for each word must
-    /// be at least `PROMINENT_SHARE` of the best score for that word.
+    /// Whether `document` is a strong match for the query. For each non-generic word, it must reach
+    /// at least `PROMINENT_SHARE` of the best score for that word.
     fn is_prominent(&self, document: usize) -> bool {
         let mut words = self.words.iter().filter(|word| !word.is_generic);
         words.all(|word| word.scores[document] >= PROMINENT_SHARE * word.best_score)

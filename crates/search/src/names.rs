@@ -16,8 +16,8 @@ pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     titles.chain([term('r', &document.reference)]).collect()
 }
 
-/// Returns two index terms for the query `text`. The first matches an entry's reference, the second
-/// its title.
+/// Returns the index terms for looking up an entry by the name `text`, as `[reference term, title
+/// term]`.
 pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }

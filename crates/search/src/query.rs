@@ -15,7 +15,7 @@ use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_
 /// [`crate::limits::PUBLISHER_HITS_PER_BLOCK`].
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Sort {
-    /// Best match first, boosted by adopters, evaluation and recency.
+    /// Best match first. Adopters, evaluations and recent updates raise a hit's score.
     #[default]
     Relevance,
     /// Most recently updated first.
@@ -39,7 +39,7 @@ pub struct Query {
     pub updated_since: Option<i64>,
     /// Publishers to search, or `None` for all.
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
-    /// Groups of publishers that count as one when limiting a publisher's hits per page.
+    /// Groups of publishers. The publishers in a group share one limit on hits per page.
     pub allied_publishers: Vec<Vec<PublisherKey>>,
     /// Entries to ignore entirely, including for corrections, suggestions and counts.
     pub excluded: Vec<(PublisherKey, String)>,
@@ -60,8 +60,8 @@ pub struct Query {
     pub hide_expired: bool,
     /// Whether to merge related documents into one hit. See [`crate::Family`].
     pub collapse: bool,
-    /// Groups of documents that are each shown as a single hit. A group lists its documents by
-    /// anchor ID (see [`crate::Family`]). The first one that passes the filters is shown.
+    /// Groups of documents to collapse into one hit each. A group is a list of anchor IDs (see
+    /// [`crate::Family`]), and its hit is the first document that passes the filters.
     ///
     /// Reuse the same `Arc` across queries, because lookups are cached by pointer.
     pub solutions: Arc<Vec<Vec<u64>>>,
@@ -79,8 +79,8 @@ pub struct SearchResults {
     pub terms: Vec<String>,
     /// The query words that were searched, as typed, plus their synonyms.
     pub words: Vec<String>,
-    /// Replacements for query words that had no match, in normalized spelling. See
-    /// [`crate::original_spelling`].
+    /// Words that were searched in place of query words that had no match. Their spelling is
+    /// normalized; see [`crate::original_spelling`].
     pub substituted_words: Vec<String>,
     /// Query words that match no entry in any form, regardless of filters.
     pub unknown: Vec<String>,

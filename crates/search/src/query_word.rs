@@ -20,7 +20,7 @@ pub(crate) struct Reading {
 /// Confidence that an interpretation of a query word is correct.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Certainty {
-    /// A thesaurus word or a single part of a compound. Counts as half a matched word.
+    /// A word from the thesaurus, or just one part of a compound word. Counts as half a match.
     Vague,
     /// A probable equivalent, such as the administrative term for an everyday word.
     Likely,
@@ -46,10 +46,10 @@ pub(crate) struct QueryWord {
     pub(crate) token: Token,
     /// Whether the word is generic, like *digital*.
     pub(crate) is_generic: bool,
-    /// Whether related words have been added.
+    /// Whether this query word has been expanded to also match related words.
     pub(crate) is_widened: bool,
-    /// Whether the word is the subject of some document, i.e. it or a synonym occurs in a title,
-    /// keyword or summary.
+    /// Whether the word or a synonym occurs in the title, keywords or summary of any document.
+    /// Always true for a generic word.
     pub(crate) is_subject: bool,
     /// The interpretations of the word that match at least one document. There are at most 256.
     pub(crate) readings: Vec<Reading>,
@@ -78,7 +78,8 @@ impl QueryWord {
         })
     }
 
-    /// Returns the most certain interpretation that matches `document`.
+    /// Returns the interpretation of this word that matches `document`. If several match, the most
+    /// certain one wins.
     pub(crate) fn reading(&self, document: usize) -> Option<&Reading> {
         (self.scores[document] > 0.0)
             .then(|| &self.readings[usize::from(self.best_reading[document])])

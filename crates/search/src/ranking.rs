@@ -16,7 +16,8 @@ use crate::snapshot::Snapshot;
 const BOOST_PER_DOUBLING: f64 = 0.8;
 const ADOPTER_BOOST_MAX: f64 = 2.0;
 
-/// Boost for unconfirmed use. Smaller than the boost for one confirmed adopter.
+/// Boost for an entry whose adopters have not confirmed their use for a year. It is smaller than
+/// the boost for one confirmed adopter.
 const UNCONFIRMED_USE_BOOST: f64 = 0.6;
 
 /// Boost for an independent evaluation.
@@ -48,8 +49,8 @@ type Ranked<R> = (Reverse<SortKey>, R, usize);
 /// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
-    /// Maps each publisher number to the number of its group. Allied publishers form one group and
-    /// share its limit on hits.
+    /// The group number of each publisher, indexed by publisher number. Allied publishers form one
+    /// group and share its limit on hits.
     counted_as: Vec<u32>,
     /// Number of top hits to keep: the query's offset plus its limit.
     keep: usize,
@@ -78,8 +79,8 @@ impl<'a> Dealer<'a> {
         self.counted_as[self.rows[document].publisher as usize]
     }
 
-    /// Sorts `hits` and limits how many each publisher gets per block of results. The limit does
-    /// not apply to pinned hits, or to hits ranked by date or adopter count.
+    /// Sorts `hits` and caps the number of hits per publisher in each block of results. Pinned hits
+    /// and hits ranked by date or adopter count are exempt.
     fn deal<R: Ord>(&self, mut hits: Vec<Ranked<R>>) -> share::Dealt<Ranked<R>> {
         hits.sort_unstable();
         share::deal(hits, self.keep, |(Reverse(key), _, document)| {

@@ -17,7 +17,8 @@ use crate::text_index::{StemCount, TextField};
 /// Score multiplier for a match inside a compound.
 const COMPOUND_FACTOR: f32 = 0.9;
 
-/// Weight of a word's weaker matches in a document. Its best match has weight 1.
+/// Weight of the weaker matches when a word matches a document in several ways. The best match has
+/// weight 1.
 const TIE_BREAKER: f32 = 0.2;
 
 /// Weight of a match in a document's labels.
@@ -163,8 +164,8 @@ impl Snapshot {
 
     /// Calls `on_match` for each document that contains one of `compounds`.
     ///
-    /// All compounds are scored as a single term. Otherwise each would count as rarer than the
-    /// query word and outrank it.
+    /// All compounds are scored as a single term. Scored separately, each would be rarer than the
+    /// query word and would therefore outrank it.
     fn compound_matches(
         &self,
         compounds: &Compounds,

@@ -23,7 +23,7 @@ struct Search<'a> {
     snapshot: &'a Snapshot,
     query: &'a Query,
     matches: Matches,
-    /// The visibility of each document, or `None` if it does not match.
+    /// The visibility of each document, or `None` for documents that do not match the query.
     visibility: Vec<Option<Visibility>>,
     /// The documents that are grouped under another document.
     members: &'a [Member],
@@ -177,8 +177,8 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Returns results that have no hits yet and only describe the query words: which were searched
-    /// for, which were substituted, and which are unknown.
+    /// Sorts the query words into searched, substituted and unknown words. The returned results
+    /// contain no hits yet.
     fn describe_words(&self) -> SearchResults {
         let mut results = SearchResults::default();
         for word in &self.matches.words {

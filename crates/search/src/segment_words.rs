@@ -10,8 +10,8 @@ use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
 use crate::text_index::{TextField, TextIndex};
 
-/// Minimum length of an indexed word that may be treated as part of a compound. Words in the
-/// built-in list may be shorter.
+/// Minimum number of letters for an indexed word to count as part of a compound. Does not apply to
+/// the built-in word list.
 pub(crate) const UNLISTED_PART_LETTERS_MIN: usize = 5;
 
 const _: () = assert!(
@@ -89,8 +89,8 @@ impl SegmentWords {
     }
 }
 
-/// Calls `on_line` for each line that contains one of the substrings in `bases`. The shortest
-/// substring must come first.
+/// Calls `on_line` for each line that contains any of the strings in `bases`. The shortest string
+/// must be first in `bases`.
 pub(crate) fn for_each_line_with(
     lines: &str,
     bases: &[String],

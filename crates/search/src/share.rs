@@ -10,7 +10,7 @@ use crate::limits::{BLOCK_HITS, PUBLISHER_HITS_PER_BLOCK};
 
 /// Hits in display order, rearranged so that no publisher dominates a page.
 pub(crate) struct Dealt<T> {
-    /// The leading hits: enough whole blocks to cover the requested page and all earlier ones.
+    /// The hits up to the end of the requested page, rounded up to a whole block.
     pub(crate) kept: Vec<T>,
     pub(crate) rest: Vec<T>,
     /// Whether all blocks in `kept` are full, so that no lower-ranked hit can enter the requested
@@ -18,8 +18,8 @@ pub(crate) struct Dealt<T> {
     pub(crate) is_full: bool,
 }
 
-/// Rearranges `ranked` into blocks, each with a limited number of hits per publisher. Keeps as many
-/// whole blocks as are needed for `keep` hits, and returns the rest separately.
+/// Splits the ranked hits into blocks, limiting the number of hits per publisher in each block.
+/// Returns enough leading blocks to cover `keep` hits and, separately, the remaining hits.
 ///
 /// Hits for which `publisher` returns `None` are exempt from the limit and must come first.
 pub(crate) fn deal<T>(

@@ -35,7 +35,7 @@ pub(crate) struct Snapshot {
     endings: OnceLock<EndingFilter>,
     previous_words: WordsBySegment,
     members: OnceLock<Vec<Member>>,
-    /// Cache of recent `solutions` results: groups of anchors, paired with their document numbers.
+    /// Cache for the `solutions` method. Each pair is a recent argument and its result.
     solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
     facet_table: OnceLock<FacetTable>,
     table: OnceLock<Table>,
@@ -95,7 +95,7 @@ impl Snapshot {
         Ok(self.endings.get_or_init(all))
     }
 
-    /// Returns whether a live document has this term.
+    /// Returns whether `term` occurs in any document that has not been deleted.
     pub(crate) fn is_alive(&self, term: &Term) -> tantivy::Result<bool> {
         for segment in self.searcher.segment_readers() {
             if has_live_document(segment, term)? {
@@ -206,9 +206,9 @@ impl Snapshot {
         .map(Vec::as_slice)
     }
 
-    /// Resolves the anchors (see [`crate::Family`]) in each group to document numbers.
+    /// Replaces the anchors (see [`crate::Family`]) in `groups` with document numbers.
     ///
-    /// The cache holds two results, because the staff pages and the public page use different
+    /// The last two results are cached, because the staff pages and the public page use different
     /// groups.
     pub(crate) fn solutions(&self, groups: &Groups<u64>) -> tantivy::Result<Groups<usize>> {
         if groups.is_empty() {

@@ -38,8 +38,7 @@ impl Snapshot {
         Ok(distinct_stems(best.collect(), Language::German))
     }
 
-    /// Returns the shortest German words in the index that start with `stem` and are at least three
-    /// bytes longer.
+    /// Returns the shortest indexed German words that extend `stem` by at least three bytes.
     pub(crate) fn words_with_prefix(&self, stem: &str) -> tantivy::Result<Vec<Word>> {
         let mut found = BTreeSet::new();
         for words in self.words()?.values() {

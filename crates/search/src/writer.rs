@@ -52,7 +52,7 @@ pub struct Writer {
     added: HashSet<u64>,
     fields: Fields,
     searcher: Searcher,
-    /// Whether removed documents must still be erased from disk. Persisted with each commit.
+    /// Whether removed documents have yet to be erased from disk. Persisted with each commit.
     needs_purge: bool,
 }
 
@@ -120,7 +120,8 @@ impl Writer {
             .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));
     }
 
-    /// Removes every document. If there were any, marks the index as needing a purge from disk.
+    /// Removes every document. Unless the index was already empty, it is flagged so that the
+    /// deleted data is later purged from disk.
     ///
     /// # Errors
     ///

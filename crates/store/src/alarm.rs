@@ -21,8 +21,8 @@ use crate::{ReadError, Reader, StorageError, entries, record};
 const LISTED_MAX: usize = 32;
 /// Maximum number of slugs in each of the alarm's lists.
 const SLUGS_MAX: usize = 100;
-/// Maximum number of discarded entries kept during one alarm. The limit stops an attacker with a
-/// stolen key from filling the disk.
+/// Maximum number of entries that are kept after a merge has discarded them, per alarm. Stops an
+/// attacker with a stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
@@ -49,13 +49,12 @@ pub struct ForeignHead {
     pub issued: Timestamp,
     /// The first 100 slugs that the merge changed.
     pub changed: Vec<Slug>,
-    /// Number of sequence numbers between the stored head and this one, i.e. heads that this node
-    /// missed.
+    /// Number of heads that this node missed between its stored head and this one.
     pub skipped: u64,
     /// Whether this head's changes have been merged into the local catalog.
     pub is_merged: bool,
-    /// Number of changes that the merge discarded. The total across all heads of an alarm is capped
-    /// at 1,000.
+    /// Number of changes that the merge discarded. At most 1,000 are counted per alarm, across all
+    /// of its heads.
     pub lost_count: u64,
     /// Number of slugs that the merge changed.
     pub changed_count: u64,
@@ -79,7 +78,8 @@ pub(crate) struct MergeOutcome<'a> {
     pub(crate) entries: &'a BTreeMap<Digest, Vec<u8>>,
 }
 
-/// Records a catalog head that another machine signed. Returns whether anything was written.
+/// Records that another machine signed `head` with this node's key. Returns whether anything was
+/// written.
 ///
 /// Call this before applying the head's changes.
 pub(crate) fn record(
@@ -213,8 +213,8 @@ fn retain_lost(
     entries::retain(transaction, &added, merged.entries)
 }
 
-/// Adds `leaves` to the recovery copy of the catalog. The entry of each leaf must be either stored
-/// or blocked.
+/// Adds `leaves` to the trusted copy of our catalog, which is kept for recovery. Their entries must
+/// already be stored, unless they are blocked.
 fn add_trusted(
     transaction: &WriteTransaction,
     own: &PublisherId,
@@ -239,8 +239,8 @@ fn add_trusted(
     entries::release(transaction, &replaced)
 }
 
-/// Drops the given entries from the recovery copy of our catalog. Their leaves stay in the copy and
-/// are returned.
+/// Discards the content of the given entries from the recovery copy of our catalog. Returns their
+/// leaves, which remain in the copy.
 ///
 /// The caller must decrement the entries' reference counts.
 pub(crate) fn omit_trusted(
@@ -266,8 +266,8 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Reads the copy of our catalog that is kept for recovery. Each leaf is paired with `true` if the
-/// store retains its entry.
+/// Reads the recovery copy of our catalog. Returns each leaf and whether the store retains its
+/// entry.
 fn trusted_rows(
     table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
 ) -> Result<Vec<(Leaf, bool)>, StorageError> {
@@ -317,8 +317,8 @@ impl Reader {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
 
-    /// Returns the leaves of the local catalog, excluding changes that another machine signed.
-    /// Returns `None` if no alarm is active.
+    /// Returns the leaves of the local catalog, without the changes that another machine signed
+    /// with our key. Returns `None` unless such changes have raised an alarm.
     ///
     /// The leaves are sorted by slug, and their entries are kept in the store. An erased entry is
     /// kept only until its [quarantine](Self::quarantined) ends.

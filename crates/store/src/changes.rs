@@ -13,8 +13,8 @@ use crate::difference::Difference;
 use crate::tables::{CHANGES, LoggedChange, META, META_SEQUENCE};
 use crate::{StorageError, record};
 
-/// Minimum number of recent changes that the log keeps. A search index that is further behind must
-/// be rebuilt.
+/// Number of recent changes after which the log starts to drop the oldest ones. A search index that
+/// falls further behind must be rebuilt.
 pub const CHANGES_MAX: u64 = 65_536;
 /// Maximum number of changes per row. At about 100 bytes each, a row stays well below 1 MB.
 const CHANGES_PER_ROW: usize = 1_000;
@@ -138,7 +138,7 @@ pub(crate) fn since(
     Ok(Changes::Since(changes))
 }
 
-/// Returns the first sequence number of a table row that holds `count` changes and ends at `last`.
+/// Returns the first of `count` consecutive sequence numbers that end at `last`.
 const fn first_sequence(last: u64, count: usize) -> u64 {
     last.saturating_sub(count as u64) + 1
 }

@@ -53,12 +53,12 @@ impl Store {
         Ok(added)
     }
 
-    /// Blocks and deletes entries in the catalog of a county's former identity.
+    /// Blocks and deletes entries in the catalog of a county's former identity. The blocks last
+    /// until that catalog is deleted.
     ///
-    /// The blocks last until that catalog is deleted.
-    ///
-    /// If `erased` is set, the data stays in the file for a quarantine period that starts at that
-    /// time. Otherwise the store [needs a rewrite](Reader::needs_rewrite) immediately.
+    /// `erased` is the time of erasure, if any. The deleted data then stays in the database file
+    /// for a quarantine period from that time. With `None`, the store [needs a
+    /// rewrite](Reader::needs_rewrite) immediately.
     ///
     /// # Errors
     ///
@@ -165,8 +165,8 @@ impl Reader {
         Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
     }
 
-    /// Returns the former identities for which `Store::inherit_blocks` has blocked entries. Each is
-    /// paired with the digest of its catalog head at that time.
+    /// Returns the former identities whose entries were blocked by `Store::inherit_blocks`. Each is
+    /// paired with the digest of its catalog head at the time of blocking.
     ///
     /// # Errors
     ///

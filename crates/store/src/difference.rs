@@ -18,7 +18,7 @@ pub(crate) struct Difference<'a> {
     pub(crate) put: Vec<&'a Leaf>,
     /// Slugs removed from the catalog.
     pub(crate) removed: Vec<Slug>,
-    /// Slugs that had a live entry, which the update replaces or removes.
+    /// Slugs whose live entry is replaced or removed by the update.
     pub(crate) replaced: BTreeSet<Slug>,
     /// Slugs with a new revision number but unchanged content.
     pub(crate) renumbered: BTreeSet<Slug>,

@@ -110,8 +110,8 @@ pub(crate) fn release(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result
     update_refcounts(transaction, [], &BTreeMap::new(), &references(leaves, -1))
 }
 
-/// Returns how each entry's reference count changes: by `delta` for every leaf that points to the
-/// entry.
+/// Returns the change in each entry's reference count. Every leaf adds `delta` to the entry that it
+/// points to.
 fn references(leaves: &[Leaf], delta: i64) -> BTreeMap<Digest, i64> {
     let mut references = BTreeMap::new();
     for (digest, _) in leaves.iter().filter_map(Leaf::entry) {

@@ -25,12 +25,13 @@ use crate::{
 const DAY: u64 = 24 * 60 * 60;
 /// How long an erased entry stays in quarantine before it is destroyed.
 pub const QUARANTINE_SECONDS: u64 = 30 * DAY;
-/// How early a quarantine may end. This slack allows file rewrites to be batched.
+/// Maximum time by which a quarantine may be cut short, so that file rewrites can be batched.
 pub const QUARANTINE_SLACK_SECONDS: u64 = DAY / 4;
 /// Maximum number of catalog snapshots per publisher. A snapshot is taken before entries are
 /// erased.
 ///
-/// Old snapshots are never evicted to make room, because an attacker could trigger new ones.
+/// Old snapshots are never evicted to make room. Otherwise, an attacker could push them out by
+/// triggering new ones.
 pub const SNAPSHOTS_MAX: usize = 8;
 /// Earliest plausible Unix time (2020-01-01). An earlier time means that the system clock was not
 /// set.
@@ -232,8 +233,8 @@ impl Reader {
         read_quarantined(&self.begin()?.open_table(QUARANTINE)?, publisher, leaf)
     }
 
-    /// Lists the snapshots taken of a publisher's catalog before erasures, oldest first. Each item
-    /// is the snapshot's time and head digest.
+    /// Returns the time and head digest of each snapshot of a publisher's catalog, oldest first.
+    /// Snapshots preserve the catalog as it was before an erasure.
     ///
     /// # Errors
     ///

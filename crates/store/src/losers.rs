@@ -10,13 +10,13 @@ use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
 
 /// How long a catalog version is kept after losing a fork.
 pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Maximum number of losing fork versions kept per publisher.
+/// Maximum number of catalog versions per publisher that are kept after losing a fork.
 pub const LOSERS_MAX: usize = 4;
 
-/// Deletes catalog versions that lost a fork and have outlived their retention period. A version's
-/// period starts when this function first sees it.
+/// Deletes the losing versions of forked catalogs once their retention period has passed. The
+/// period starts when this function first sees a version.
 ///
-/// Returns the number of periods started and the number of versions deleted.
+/// Returns how many periods were started and how many versions were deleted.
 pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,

@@ -20,8 +20,8 @@ const ITEM_BYTES_MAX: usize = 128;
 /// Lowest and highest possible publisher IDs.
 const BOUNDS: [[u8; 32]; 2] = [[0; 32], [0xff; 32]];
 
-/// The heads of one publisher's catalog that we have seen. Each is paired with the `(epoch, seq)`
-/// that our own catalog had when we saw it.
+/// The history of one publisher's catalog heads. Each head is paired with our own catalog's
+/// `(epoch, seq)` at the time that we saw it.
 type ItemHistory = Vec<((u64, u64), FrontierItem)>;
 
 /// A version vector: the newest known catalog head of each publisher.
@@ -96,7 +96,7 @@ fn write_changes(
     Ok(())
 }
 
-/// Moves the changes recorded for our head `(epoch, seq)` into the base version vector.
+/// Applies the diff stored for our head `(epoch, seq)` to the base frontier, then deletes the diff.
 fn merge_into_base(
     transaction: &WriteTransaction,
     (epoch, seq): (u64, u64),
@@ -145,8 +145,8 @@ fn frontier_at(
 }
 
 impl Reader {
-    /// Returns the version vector that this node signed with its catalog head at position `head`,
-    /// if it is stored.
+    /// Returns the version vector that this node signed as part of the given catalog head, or
+    /// `None` if it is not stored.
     ///
     /// # Errors
     ///
@@ -175,8 +175,8 @@ impl Reader {
         self.witness_at(&transaction, newest, publisher)
     }
 
-    /// Returns this node's earliest witness statement for `head`, or for a later version signed
-    /// with the same key.
+    /// Returns the first statement in which this node confirms having seen the catalog version
+    /// `head`. A later version counts too, if it has the same signing key.
     ///
     /// # Errors
     ///

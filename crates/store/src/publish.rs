@@ -22,7 +22,7 @@ pub struct Publication {
     /// The changes to the entries. Empty if the catalog is signed again only to show that the
     /// publisher is active.
     pub changes: Vec<Change>,
-    /// The current time.
+    /// Timestamp of the new catalog version, taken from the current time.
     pub issued: Timestamp,
     /// The newest catalog head seen from each other publisher.
     pub seen: Vec<FrontierItem>,

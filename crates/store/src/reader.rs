@@ -215,8 +215,8 @@ impl Reader {
 
     /// Returns the sequence number of the last catalog head that is at least `age` seconds old.
     ///
-    /// Scans the heads in the epoch of `newest`, from sequence number `from` up to `newest`. Stops
-    /// at the first head that is too recent.
+    /// Only heads in `from..=newest.seq` with the same epoch as `newest` are considered. The scan
+    /// stops at the first head that is too recent.
     pub(crate) fn last_issued_before(
         &self,
         newest: &Head,

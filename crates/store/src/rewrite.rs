@@ -51,7 +51,7 @@ impl Store {
         Ok(stats.allocated_pages() * stats.page_size() as u64)
     }
 
-    /// Copies the store's rows to a new file next to `path`, the current file.
+    /// Copies the store's rows to a new file next to the current database file at `path`.
     ///
     /// # Errors
     ///

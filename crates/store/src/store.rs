@@ -111,9 +111,9 @@ impl Store {
         })
     }
 
-    /// Sets the current time. Entries that are erased after this call are quarantined from `now`.
+    /// Sets the current time, which is used as the start of the quarantine when an entry is erased.
     ///
-    /// If the time is never set, their quarantine starts at the next call to
+    /// If the time is never set, the quarantine starts at the next call to
     /// [`expire_erasures`](Self::expire_erasures).
     pub const fn set_time(&mut self, now: Timestamp) {
         self.now = now;
@@ -147,8 +147,8 @@ impl Store {
         self.put_with_base(update, Base::UNKNOWN)
     }
 
-    /// Like [`put`](Self::put), but faster if the update was verified against the catalog that is
-    /// still stored. `base` identifies that catalog version.
+    /// Like [`put`](Self::put), but faster if the stored catalog is still at `base`, the version
+    /// that `update` was verified against.
     ///
     /// # Errors
     ///
@@ -277,10 +277,11 @@ impl Store {
         Ok(is_stored)
     }
 
-    /// Deletes the expired catalog versions that lost a fork. Returns whether any were deleted.
+    /// Deletes losing versions of forked catalogs once they have expired. Returns whether any were
+    /// deleted.
     ///
     /// A version expires [`LOSER_RETENTION_SECONDS`](crate::LOSER_RETENTION_SECONDS) after this
-    /// method first finds it.
+    /// method first sees it.
     ///
     /// # Errors
     ///

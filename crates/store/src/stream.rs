@@ -35,11 +35,12 @@ struct Scan {
     rest: Option<Range<'static, u64, &'static [u8]>>,
     /// The next entry, if already read ahead.
     lookahead: Option<(Digest, Vec<u8>)>,
-    /// Number of consecutive entries that the scan did not find.
+    /// Number of consecutive lookups for which the scan's next entry was not the requested one.
     misses: u32,
 }
 
-/// Number of consecutive misses after which the scan restarts at a new position.
+/// Number of consecutive entries that a `Scan` may fail to find before it is restarted at a new
+/// position.
 const MISSES_MAX: u32 = 2;
 
 impl Scan {

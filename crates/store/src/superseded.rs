@@ -91,7 +91,7 @@ pub(crate) fn insert(
     catalog.write(transaction, table, key)
 }
 
-/// Returns the key of each retained catalog version, and the start of its retention period.
+/// Lists the retained catalog versions as pairs of key and retention start time.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -126,9 +126,9 @@ pub(crate) fn set_since(
     catalog.write(transaction, table, key)
 }
 
-/// Marks the entries in `slugs` as omitted from each of the publisher's superseded catalogs.
+/// Omits the entries in `slugs` from all superseded catalogs of `publisher`.
 ///
-/// Returns the leaves of those entries. The caller must decrement the entries' reference counts.
+/// Returns the leaves of the omitted entries. The caller must decrement their reference counts.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,

@@ -44,10 +44,11 @@ pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// Entries of a county's former identity that are blocked because they were erased or blocked in
-/// the catalog of a later identity.
+/// Inherited blocks. When an entry is erased or blocked, it is also blocked in the catalogs of the
+/// county's former identities.
 ///
-/// Maps (publisher, slug) to the digest of the catalog head at the time of the block.
+/// Maps (former identity, slug) to the digest of that identity's catalog head at the time of the
+/// block.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
 
@@ -84,24 +85,24 @@ pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::ne
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");
 
-/// A row for a replaced catalog: (retention start, signed head, leaves, omitted slugs).
+/// A row for a replaced catalog: (start of the retention period, signed head, leaves, omitted
+/// slugs).
 ///
-/// The retention start is a Unix time, or `None` if the period has not started.
+/// The start is a Unix time, or `None` if the period has not begun.
 pub(crate) type SupersededRow<'a> = (Option<u64>, &'a [u8], Vec<&'a [u8]>, Vec<&'a str>);
 
 /// The known heads signed with our key, by digest. The value is `true` if this machine has signed
 /// or merged the head.
 pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new("own_heads_1");
 
-/// The trusted copy of this node's catalog, kept for recovery. It omits the changes that another
-/// machine signed.
+/// A copy of this node's catalog without the changes that another machine signed. It is kept for
+/// recovery, and is empty unless the key misuse alarm is active.
 ///
-/// Maps each slug to its encoded leaf and a flag that is set if the entry is retained. Empty unless
-/// the key misuse alarm is active.
+/// Maps each slug to its encoded leaf and a flag. The flag protects the entry from deletion.
 pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
     TableDefinition::new("trusted_1");
 
-/// The leaves of the entries that a merge discarded, by entry digest.
+/// Maps the digest of each entry that was discarded in a merge to its leaf.
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
 
 /// Metadata of the store. The `META_…` constants define the keys and the formats of their values.
@@ -130,9 +131,10 @@ pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
 pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
     TableDefinition::new("own_frontier_base_1");
 
-/// Changes to the version vector in [`OWN_FRONTIER_BASE`].
+/// The changes that each later head made to the version vector in [`OWN_FRONTIER_BASE`].
 ///
-/// Maps (epoch, sequence number, publisher) to the new item. An empty value marks a removal.
+/// Maps (epoch, sequence number, publisher) to that publisher's new item in the vector. An empty
+/// value marks a removal.
 pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
     TableDefinition::new("own_frontier_changes_1");
 
@@ -151,8 +153,8 @@ pub(crate) const META_REWRITE: &str = "rewrite";
 pub(crate) const META_NETWORK: &str = "network";
 /// Metadata key for the 32-byte ID of this node's publisher.
 pub(crate) const META_OWN: &str = "own";
-/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. The key may be
-/// absent until the sum next changes.
+/// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. If the key is
+/// absent, the sum is computed from that table.
 pub(crate) const META_REFERENCES: &str = "references";
 /// Metadata key for the sequence number of the last change, a `u64` that starts at 0.
 pub(crate) const META_SEQUENCE: &str = "sequence";
@@ -163,7 +165,7 @@ pub const FORMAT: u64 = 1;
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;
 
-/// Maximum number of its own version vectors that this node keeps. Older ones are dropped.
+/// Maximum number of this node's own version vectors to keep. Older ones are dropped.
 pub const OWN_FRONTIERS_MAX: u64 = 64;
 
 /// Maximum number of witness statements stored per publisher. It exceeds the number of counties in

@@ -64,8 +64,9 @@ impl County {
         Self::with_keys(network, &ags, &name, root, key)
     }
 
-    /// Creates a publisher with the given root key and signing key. See [`identity`] for the format
-    /// of `ags`.
+    /// Creates a publisher with the given root key and signing key.
+    ///
+    /// `ags` is a municipality code, or empty for a partner organisation.
     #[must_use]
     pub fn with_keys(
         network: NetworkId,

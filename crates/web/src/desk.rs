@@ -79,9 +79,11 @@ pub enum Action {
     Change { slug: String },
     /// Creates or changes our adoption of the entry named by `reference`.
     ///
-    /// The form contains the adoption's fields and the checkboxes `update` and `despite_recall`.
-    /// `update` means that we use the current version. The node fills in `about` and
-    /// `confirmed_on`, and the date of the current stage if it is missing.
+    /// The form contains the adoption's fields and two checkboxes: `update` (we use the entry's
+    /// current version) and `despite_recall`.
+    ///
+    /// The node sets `about` and `confirmed_on` itself. It also fills in the date of the current
+    /// stage if the form omits it.
     Use { reference: String },
     /// Confirms that one of our entries is still correct.
     Confirm { slug: String },
@@ -146,8 +148,8 @@ pub struct Proposal {
     pub seen: String,
     /// The proposal's files, both newly uploaded and already published.
     pub files: Vec<ProposalFile>,
-    /// The fields that two people changed in different ways. A conflict counts as resolved once a
-    /// user has seen it in the form and saved.
+    /// Fields for which two people made conflicting edits. A conflict is resolved once a user has
+    /// seen it and saved the form.
     pub conflicts: Vec<Conflict>,
 }
 
@@ -170,14 +172,14 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// The action for the proposal, used only if this edit creates the proposal.
+    /// The action to propose. Ignored if the proposal already exists.
     pub action: Action,
     /// The proposal's fingerprint ([`Proposal::seen`]) when the form was rendered. Used to detect
     /// concurrent edits.
     pub seen: String,
     /// The top-level fields that the form contains. Other fields keep their values.
     pub fields: BTreeSet<String>,
-    /// The posted values. Uploads that no value refers to are deleted.
+    /// The posted form values. Uploaded files that they do not reference are deleted.
     pub values: Values,
 }
 
@@ -194,8 +196,8 @@ pub struct Submission {
 pub struct Upload {
     /// Name of the form's `<input type="file">` element.
     pub input: String,
-    /// Sanitised file name, without a directory part. If a published file or an earlier upload by
-    /// the same user has this name, it is replaced.
+    /// Sanitised file name, without a directory part. The upload replaces a file of the same name
+    /// that is already published or that the same user uploaded earlier.
     pub name: String,
     /// The file's original name, if it was renamed to avoid a name collision.
     pub renamed_from: Option<String>,

@@ -3,7 +3,7 @@
 /// The map of Germany, followed by the maps of the 16 federal states.
 pub(crate) static MAPS: [Geometry; 17] = include!(concat!(env!("OUT_DIR"), "/maps.rs"));
 
-/// One map, in pixels.
+/// The size and shapes of one map, in pixels.
 pub(crate) struct Geometry {
     /// Two-digit code of the federal state. Empty for the map of Germany.
     pub(crate) land: &'static str,

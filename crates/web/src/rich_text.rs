@@ -118,7 +118,7 @@ fn spans(text: &str) -> Vec<Span> {
     spans
 }
 
-/// Whether `chars` has no letter or digit before its first whitespace.
+/// Whether `chars` reaches whitespace or its end before any letter or digit.
 fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
     chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())

@@ -38,7 +38,7 @@ pub(crate) struct Cell {
     pub(crate) is_numeric: bool,
 }
 
-/// A vertically centred rectangle in a 100 by 16 unit chart.
+/// A bar in a chart that is 100 units wide and 16 units high. The bar is centred vertically.
 #[derive(Clone)]
 pub(crate) struct Bar {
     pub(crate) class: &'static str,

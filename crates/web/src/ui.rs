@@ -33,8 +33,8 @@ pub(crate) struct Ui<'a> {
     pub(crate) overview: OverviewData,
     pub(crate) now: Moment,
     pub(crate) path: String,
-    /// Whether the URL specifies the language. There is no language cookie, so links must carry the
-    /// choice forward.
+    /// Whether the URL specifies the language. If so, links must specify it too, because there is
+    /// no language cookie.
     pub(crate) is_language_chosen: bool,
     /// Non-empty query parameters, excluding `lang`.
     pub(crate) parameters: Vec<(String, String)>,
@@ -82,8 +82,8 @@ impl<'a> Ui<'a> {
         self.text(key, &Args::default())
     }
 
-    /// Returns the localised message for `key`, or for the fallback key `neutral` if this node has
-    /// no county.
+    /// Returns the localised message for `key`. Uses the key `neutral` instead if this node does
+    /// not belong to a county.
     pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
         self.say(if self.has_county() { key } else { neutral })
     }
@@ -184,7 +184,8 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", encode_segments(reference)))
     }
 
-    /// Returns one member per municipality code, preferring our own publisher.
+    /// Returns the members, deduplicated by municipality code. If we share a code with another
+    /// member, we are the one listed.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;
         let is_chosen = |member: &&Publisher| {
@@ -243,8 +244,8 @@ impl<'a> Ui<'a> {
         name.trim_end_matches('-').to_owned()
     }
 
-    /// Like [`Self::file_name`], but names the file after the titles of the entries that the URL
-    /// refers to.
+    /// Like [`Self::file_name`], with the subject taken from the titles of the entries in the URL's
+    /// `ref` parameters.
     pub(crate) fn file_name_by_titles(&self, key: &str) -> String {
         let links = self.all("ref").into_iter();
         let titles = links.filter_map(|reference| Some(self.entry_link(&reference)?.text));
@@ -269,7 +270,7 @@ impl<'a> Ui<'a> {
         Some(self.language.tag().to_owned())
     }
 
-    /// Returns a search request for all kinds that are not hidden.
+    /// Returns a search request that covers all searchable entry kinds.
     pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
         let kinds = schema::names(|schema| schema.listing >= Listing::Search);
         SearchRequest {

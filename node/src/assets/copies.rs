@@ -67,7 +67,8 @@ struct Auditor {
     /// The publishers with unsaved audit results.
     unsaved: BTreeSet<PublisherId>,
     schedule: Schedule,
-    /// Whether the last round changed which members are excluded from keeping a replica.
+    /// Whether the last round changed the set of excluded members for any asset. Other members keep
+    /// the replicas in their place.
     has_substitutes: bool,
     unwatched_timer: UnwatchedTimer,
 }
@@ -342,8 +343,8 @@ impl Assets {
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
     digest: Digest,
-    /// Number of files in the asset. `None` if the manifest is unavailable. No node can pass the
-    /// check in that case.
+    /// Number of files in the asset. `None` if the manifest is unavailable, in which case the audit
+    /// fails for every node.
     files: Option<u64>,
     /// The file and the chunk group to request. `None` if the manifest is unavailable or all files
     /// are empty.

@@ -75,8 +75,10 @@ impl Assets {
         }
     }
 
-    /// Returns whether the asset's entry has been erased. If so, records that in the store, because
-    /// a new entry with the same slug would hide the erasure.
+    /// Returns whether the asset's entry has been erased, and if so marks the asset as erased in
+    /// the store.
+    ///
+    /// Without the mark, the erasure would go unnoticed once a new entry reuses the slug.
     fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         if record.is_erased {
             return true;
@@ -93,8 +95,8 @@ impl Assets {
     /// Deletes unneeded manifests, either now or after a grace period. Returns whether garbage
     /// collection should run. This call blocks.
     ///
-    /// A manifest in `kept` is needed if it is listed in `needed` or belongs to an asset in
-    /// `referenced`. Those are the assets that are published or that this county uses.
+    /// `kept` holds the stored manifests. Those in `needed` are retained. So are those of the
+    /// `referenced` assets, which are published or used by this county.
     pub(super) fn reconcile<'a>(
         &self,
         kept: &BTreeMap<Digest, RetainedAsset>,
@@ -143,8 +145,8 @@ impl Assets {
 
     /// Deletes the manifest of a blocked entry.
     ///
-    /// The publisher's outdated manifests may contain the blocked content too. They are also
-    /// deleted if they share a file with this one.
+    /// Also deletes the publisher's outdated manifests that share a file with it, since they may
+    /// contain the blocked content.
     fn discard_blocked(&self, digest: &Digest, kept: &RetainedAsset) -> Result<bool, WriteError> {
         let files_of = |digest: &Digest| -> Result<BTreeSet<Blob>, WriteError> {
             let manifest = self.store.manifest(digest)?;

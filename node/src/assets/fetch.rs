@@ -33,7 +33,7 @@ const STALL_TIMEOUT: Duration = Duration::from_secs(20);
 const FLUSH_BYTES: u64 = 64 * 1024 * 1024;
 /// Completed files are synced once their total size reaches this many bytes.
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
-/// Completed files are synced once this many are pending.
+/// Number of completed files that triggers a sync to disk.
 const SYNC_FILES: usize = 64;
 const SLEEP_MAX: Duration = Duration::from_secs(60);
 
@@ -193,8 +193,8 @@ impl Assets {
 
 /// Returns the size and the missing chunk groups of each file in the manifest.
 ///
-/// Duplicates and files outside `selection` never count as missing. If `mark_complete` is set,
-/// fully stored files are marked as complete.
+/// No groups are reported for duplicate files or for files outside `selection`. If `mark_complete`
+/// is set, fully stored files are marked as complete.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,

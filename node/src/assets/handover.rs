@@ -26,7 +26,7 @@ use super::{Assets, session};
 const ROUND_ASSETS_MAX: usize = 16;
 /// Timeout for one node's progress report.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long a confirmation that another member has a copy stays valid, in seconds.
+/// Maximum age, in seconds, of a confirmation that another member has a copy.
 const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
 
 /// Our own assets that still have to be replicated.

@@ -19,8 +19,8 @@ use kreisnetz_replica::files::AssetFiles;
 /// Default storage space that a member offers for replicas, in GiB.
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
-/// Time after startup during which a member counts as a possible replica holder even if its catalog
-/// has not arrived yet.
+/// Grace period after startup. During it, members whose catalogs have not arrived yet still count
+/// as possible replica holders.
 const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.

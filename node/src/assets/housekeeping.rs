@@ -43,7 +43,7 @@ const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of failed downloads retried in an idle round.
 const IDLE_RETRIES_MAX: usize = 12;
-/// Maximum number of idle rounds between two retries of failed downloads.
+/// Maximum back-off for retrying failed downloads, in idle rounds.
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
@@ -358,9 +358,10 @@ impl Assets {
         Ok(Some(manifests.collect()))
     }
 
-    /// Records the publisher's key epoch for each manifest that we use. Blocking.
+    /// Records under which key epoch each manifest in use was seen. This call blocks.
     ///
-    /// If a signing key turns out to be stolen, these records show which files are suspect.
+    /// If a publisher's signing key turns out to be stolen, these records show which files are
+    /// suspect.
     fn record_sightings(
         &self,
         known: &AssetCache,
@@ -450,8 +451,8 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that we have adopted. The `bool` is `true` if we have published which
-    /// version we use.
+    /// Returns the assets that we have adopted. Each is paired with `true` if our adoption publicly
+    /// pins its version.
     fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived

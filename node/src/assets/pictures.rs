@@ -36,8 +36,8 @@ const SKIPPED_MAX: usize = 3;
 /// Approximate disk quota for pictures, per remote publisher.
 const PUBLISHER_BYTES_MAX: u64 = 32 << 20;
 const TOTAL_BYTES_MAX: u64 = 1 << 30;
-/// An entry's pictures count as at least this many bytes against the quotas. The quotas therefore
-/// also limit the number of entries and download attempts.
+/// Minimum number of bytes charged against the quotas for one entry's pictures. With this minimum,
+/// the quotas also limit the number of entries and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
 /// Maximum average download rate for one publisher's pictures.
 ///
@@ -98,10 +98,10 @@ struct Queue {
     failures: u32,
     /// The error of the last attempt to write pictures to disk.
     write_error: Option<Failure>,
-    /// Selects which of the entries with missing pictures to try next. Advances after a failure, so
-    /// that one entry cannot block the others.
+    /// Round-robin position among the entries with missing pictures. It advances after a failure,
+    /// so that one entry cannot block the others.
     turn: usize,
-    /// The time until which past downloads have used up the rate limit.
+    /// Rate limiter state: the time at which all downloads so far would finish at the allowed rate.
     paid_until: Instant,
 }
 
@@ -379,7 +379,8 @@ impl Assets {
         QueryView::from_node(&self.store_view, self.clock.now())
     }
 
-    /// Fetches and converts the pictures of an entry, and adds their original size to `received`.
+    /// Fetches and converts the pictures of an entry. Adds their size before conversion to
+    /// `received`.
     async fn convert_pictures(
         &self,
         source: &PictureSource,

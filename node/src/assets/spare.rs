@@ -58,7 +58,8 @@ impl SpareCopies {
         }
     }
 
-    /// Returns the replicas that may be deleted, with their sizes. `owner` filters by publisher.
+    /// Returns the replicas that may be deleted, with their sizes. If `owner` is set, returns only
+    /// that publisher's assets.
     fn evictable(&self, store: &BlobStore, owner: Option<PublisherId>) -> Vec<(Digest, u64)> {
         let kept = store.retained();
         let victim = |digest: &Digest| {

@@ -19,8 +19,8 @@ pub(crate) struct Withheld {
 }
 
 impl Withheld {
-    /// Creates a set of `manifests` and their files that must not be served. Files shared with any
-    /// other retained manifest are exempt.
+    /// Withholds `manifests` and their files from being served. A file is still served if another
+    /// retained manifest also lists it.
     pub(super) fn new(store: &BlobStore, manifests: BTreeSet<Digest>) -> Self {
         let files_of = |digest: &Digest| -> Vec<Blob> {
             let manifest = store.manifest(digest).ok().flatten();

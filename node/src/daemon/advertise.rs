@@ -23,8 +23,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Minimum interval between two publications of this node's addresses. This keeps a flapping
 /// address from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
-/// Interval between checks of the published addresses while another machine is using our key. It is
-/// long so that the two machines do not keep overwriting each other's addresses.
+/// Interval between checks of our published addresses while another machine is using our key.
+/// Frequent checks would make the two machines keep overwriting each other's addresses.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// The configured addresses at which others can reach this node.

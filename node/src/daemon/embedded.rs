@@ -33,7 +33,7 @@ pub(super) struct Link {
     pub(super) stop: CancellationToken,
     pub(super) contacts: Vec<Contact>,
     pub(super) has_web: bool,
-    /// Channel that reports the node's start, with its web address if it has one.
+    /// Signals that the node has started. Carries the address of its web server, if any.
     pub(super) ready: mpsc::Sender<Option<SocketAddr>>,
 }
 

@@ -23,7 +23,7 @@ use kreisnetz_replica::storage::StoreView;
 
 use crate::service::Node;
 
-/// Maximum time between two checks.
+/// Maximum interval between checks for erased or blocked entries.
 const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
 /// Minimum time between two checks.
 const INTERVAL_MIN: Duration = Duration::from_secs(1);

@@ -15,7 +15,7 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Tells the network task about catalog versions that lost a conflict. Never returns.
+/// Keeps the network task informed of the catalog versions that lost a fork. Runs forever.
 pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     let mut changes = store_view.fork_changes();
     loop {
@@ -34,7 +34,7 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
     }
 }
 
-/// Creates a draft from each of our entries that a merge overwrites. Runs forever.
+/// Saves our entries as drafts when a merge overwrites them. Runs forever.
 pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
     let mut changes = store_view.fork_changes();
     loop {

@@ -36,8 +36,8 @@ pub(super) struct IsolationMonitor {
 }
 
 impl IsolationMonitor {
-    /// Detects misuse of our signing key while no member is connected, by polling peers for our own
-    /// catalog head. Never returns.
+    /// Polls peers for our own catalog head while no member is connected, to detect misuse of our
+    /// signing key. Never returns.
     pub(super) async fn run(self) {
         let mut interval = INITIAL_DELAY;
         loop {

@@ -27,8 +27,8 @@ pub(super) fn retry_while_in_use<T>(open: impl Fn() -> Result<T, Failure>) -> Re
     }
 }
 
-/// Locks the home folder. If a CLI command is running an embedded node there, waits without a
-/// timeout for it to stop.
+/// Locks the home folder. If a CLI command is running an embedded node there, waits indefinitely
+/// for that node to stop.
 pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
     let mut is_logged = false;
     loop {

@@ -14,16 +14,17 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Tracks how long ago our catalog was last signed.
 ///
-/// For a version that appears after startup, the age counts from when it was first seen, not from
-/// its timestamp. Otherwise two copies of a node with different clocks could keep re-signing each
-/// other's version.
+/// If a new head appears after startup, its age is measured from when we first saw it rather than
+/// from its timestamp. Otherwise, two copies of a node with different clocks could take turns
+/// re-signing the catalog forever.
 #[derive(Debug, Default)]
 struct HeadAge(Option<(Rank, Timestamp)>);
 
 impl HeadAge {
-    /// Returns the age of the current head in seconds. The first head observed is dated by
-    /// `issued`, and later heads by when they were first observed. A date in the future yields the
-    /// absolute difference.
+    /// Returns the age of the current head in seconds.
+    ///
+    /// The age is measured from `issued` for the first head observed, and from the time of first
+    /// observation for later heads. If that time is in the future, returns the absolute difference.
     fn observe(&mut self, rank: Rank, issued: Timestamp, now: Timestamp) -> u64 {
         let since = match self.0 {
             None => issued,

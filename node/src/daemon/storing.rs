@@ -246,8 +246,8 @@ impl CatalogServer {
         }
     }
 
-    /// Returns our earliest witness statement for the publisher's latest catalog. If there is none,
-    /// returns our newest statement for any version of that catalog.
+    /// Returns our earliest witness statement for the latest version of the publisher's catalog.
+    /// Falls back to our newest statement for any version.
     fn earliest_witness(
         &self,
         publisher: &PublisherId,

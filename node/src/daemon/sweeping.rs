@@ -8,9 +8,10 @@ use tokio::time::{Instant, timeout};
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
-/// How long the set of members must be stable before former members' catalogs are deleted. The
-/// delay gives late vouches time to restore a membership. It starts once the node has synced with a
-/// peer.
+/// How long membership must be stable before the catalogs of former members are deleted. This gives
+/// late vouches time to restore a membership.
+///
+/// The timer starts once the node has synced with a peer.
 const SETTLE_TIME: Duration = Duration::from_secs(20);
 /// Maximum time to wait for membership to become stable. Without this limit, a member could delay
 /// deletions forever by constantly changing its vouches.

@@ -23,8 +23,8 @@ use kreisnetz_replica::storage::StorageHandle;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
-/// Number of watchdog timeouts after which a busy but unresponsive component counts as stuck. Busy
-/// means that it is using CPU.
+/// Number of watchdog timeouts after which an unresponsive component counts as stuck even though it
+/// is still using CPU.
 const BUSY_TIMEOUTS_MAX: u32 = 30;
 
 /// Checks whether one component of the node is making progress.

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 /// Maximum number of queued messages per audience.
 pub(super) const MESSAGES_MAX: usize = 100;
 
-/// The group of recipients of a message. Its addresses are looked up at delivery, so changed
-/// settings also apply to queued messages.
+/// The recipient group of a message. The addresses are looked up at delivery time, so changes to
+/// the settings also affect queued messages.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(super) enum Audience {
     Staff,
@@ -118,8 +118,8 @@ impl Outbox {
 
     /// Refreshes the details of all queued messages, so that erased or blocked text is never sent.
     ///
-    /// `current` returns the up-to-date details of a section. If it returns `None`, they are
-    /// replaced by `note`.
+    /// `current` looks up the latest details of a message section. If it returns `None`, the
+    /// section shows `note` instead.
     pub(super) fn redact(
         &mut self,
         note: &str,

@@ -35,7 +35,7 @@ const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 const EXIT_POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// Limits the number of threads that send mail. Threads whose delivery has timed out count too.
+/// Limits the number of threads that send mail, including those still running after a timeout.
 static THREADS: Semaphore = Semaphore::const_new(8);
 
 /// Whether `error` is the relay's refusal of one message or recipient, rather than a general
@@ -160,8 +160,8 @@ struct Tunnel {
 }
 
 impl Tunnel {
-    /// Connects to the relay and starts listening on a loopback port. `limit` is the connect
-    /// timeout for each address of `host`.
+    /// Connects to the relay and starts listening on a loopback port. Each address that `host`
+    /// resolves to is tried for at most `limit`.
     async fn open(host: &str, port: u16, limit: Duration) -> io::Result<Self> {
         let mut relay = Err(io::Error::from(ErrorKind::NotFound));
         for address in lookup_host((host, port)).await? {

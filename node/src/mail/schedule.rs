@@ -28,7 +28,7 @@ const ITEMS_PER_VOICE: usize = 10;
 /// Maximum number of hits per saved search in the summary mail.
 const HITS_MAX: usize = 10;
 const HITS_PER_VOICE: usize = 3;
-/// Time in seconds after which an unchanged health check result counts as stable.
+/// Seconds for which a health check's result must stay the same to count as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
 const TRANSIENT: [CheckId; 7] = [
@@ -51,7 +51,7 @@ const COVERED: [CheckId; 4] = [
 /// The result of a saved search.
 pub(super) struct Hits {
     pub(super) entries: Vec<Entry>,
-    /// The earliest modification time among the hits. `None` unless the list of hits was truncated.
+    /// If the list of hits was truncated, the earliest modification time among the listed hits.
     pub(super) horizon: Option<Moment>,
 }
 
@@ -149,8 +149,8 @@ impl Schedule {
         }
     }
 
-    /// Queues alerts for new urgent inbox items, one message per county. The very first call skips
-    /// everything but recalls.
+    /// Queues alerts for new urgent inbox items, one message per county. On the very first call,
+    /// only recalls trigger an alert.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
@@ -270,8 +270,8 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items.map(|item| item.id.clone()).collect()
 }
 
-/// Selects up to `total` items, with at most `per_voice` from any one county. Also returns how many
-/// items were left out.
+/// Selects up to `total` items, at most `per_voice` per county. Returns them together with the
+/// number of omitted items.
 fn fair_share<'a, T: 'a>(
     items: impl Iterator<Item = &'a T>,
     voice: impl Fn(&'a T) -> &'a str,

@@ -12,7 +12,7 @@ use kreisnetz_protocol::DialBackResult;
 
 /// Maximum number of peers asked to dial back.
 const PEERS_MAX: usize = 4;
-/// Dial failures that are the dialling peer's fault.
+/// Dial failures that indicate a problem at the peer that dials us, rather than at this node.
 const PEER_SIDE_FAILURES: [DialFailure; 8] = [
     DialFailure::ProxyPassword,
     DialFailure::ProxyRefused,

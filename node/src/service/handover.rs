@@ -21,8 +21,8 @@ use crate::assets::Uploads;
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to wait for further peers after the first confirmation.
 const COMPARE_GRACE: Duration = Duration::from_millis(300);
-/// Minimum interval between the handshakes that we send to make peers download our catalog. A peer
-/// accepts at most ten handshakes per minute.
+/// Minimum interval between the handshakes that prompt peers to download our catalog. Peers accept
+/// at most ten handshakes per minute.
 const GREET_INTERVAL: Duration = Duration::from_secs(15);
 
 /// The progress of copying our catalog and its files to other members.

@@ -21,7 +21,8 @@ impl Node {
             .await
     }
 
-    /// Renders an entry's file list, or the error in `list`.
+    /// Renders the page that lists an entry's files. If `list` is an error, renders the error
+    /// instead.
     pub(crate) async fn files_page(
         &self,
         request: kreisnetz_web::Request,

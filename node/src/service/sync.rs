@@ -36,8 +36,8 @@ const PATIENCE_MAX: Duration = Duration::from_secs(1);
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
-/// If a download has failed, a sync completes only once at least this many peers report nothing
-/// new.
+/// Minimum number of peers that must have nothing new for a sync to complete despite a failed
+/// download.
 const QUORUM: usize = 2;
 /// Interval between syncs on a long-running read-only node.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
@@ -112,8 +112,8 @@ impl Tally {
 
     /// Whether the sync is complete.
     ///
-    /// Failed downloads are ignored if most peers have nothing new, because a peer may offer a
-    /// catalog that does not exist.
+    /// A peer may offer a catalog that does not exist. Failed downloads are therefore ignored if
+    /// most peers have nothing new to offer.
     fn is_complete(&self) -> bool {
         let needed = match self.failed {
             0 => 1,

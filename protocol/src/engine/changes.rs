@@ -98,7 +98,7 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Schedules the relaying of a gossiped change that the store has processed.
+    /// Schedules a change received by gossip to be relayed, now that the store has processed it.
     pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
         let Some(relay) = self.relays.storing(publisher) else {
             return;

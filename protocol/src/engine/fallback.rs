@@ -13,8 +13,8 @@ use crate::limits::{
 };
 use crate::reconcile::ReconcileStep;
 
-/// A timer for a catalog download that may stall. When it expires, the catalog is requested from
-/// members instead.
+/// A timer that guards against a stalled catalog download. When it expires, the node requests the
+/// catalog from members.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Fallback {
     due: u64,
@@ -40,11 +40,11 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Schedules a fallback request to the members, in case an untrusted source fails to deliver
+    /// Schedules a request to the members as a fallback, in case an untrusted peer fails to deliver
     /// the catalog.
     ///
-    /// After the publisher has changed its key, no source is trusted, because a thief with the old
-    /// key could pose as a member.
+    /// After a key change, all peers count as untrusted, because someone who stole the publisher's
+    /// old key could pose as a member.
     pub(super) fn plan_fallback(&mut self, publisher: PublisherId, peer: &P, not_before: u64) {
         let has_guest = self
             .fetches

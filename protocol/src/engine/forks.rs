@@ -95,7 +95,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Offers the losing side of each fork to its publisher for merging.
+    /// Offers each catalog that lost a fork to its publisher, so that the publisher can merge it.
     pub(super) fn offer_losers(&mut self) {
         for (publisher, head) in self.offers.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
@@ -111,7 +111,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles a peer's offer of a fork of our own catalog. `bytes` is the signed head of the fork.
+    /// Handles a peer's offer to send us a fork of our own catalog. `bytes` is the fork's signed
+    /// head.
     pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,
@@ -147,7 +148,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Handles one response frame while downloading `loser`, a fork of our own catalog.
+    /// Handles one response frame while downloading the losing fork (`loser`) of our own catalog.
     pub(super) fn loser_response(
         &mut self,
         sent: &Sent<P>,

@@ -76,8 +76,8 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Emits `WitnessesGathered` if `inquiry` was the last pending request for a publisher's
-    /// witnesses.
+    /// Emits `WitnessesGathered` if `inquiry` was the last pending witness request about its
+    /// publisher.
     pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
         if inquiry.kind == InquiryKind::Witness
             && !self.inquiries.contains(inquiry)

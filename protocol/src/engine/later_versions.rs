@@ -18,8 +18,8 @@ use crate::reconcile::ReconcileStep;
 pub(super) struct Unreadable {
     heads: Recent<Digest>,
     inceptions: Recent<PublisherId>,
-    /// Members whose newest catalog has an unsupported format. The value is the older version that
-    /// we have stored, if any.
+    /// Members whose newest catalog has an unsupported format, each with the older version that we
+    /// have stored, if any.
     catalogs: BTreeMap<PublisherId, Option<Rank>>,
     has_charter: bool,
 }
@@ -122,7 +122,8 @@ impl<P: Clone + Ord> Engine<P> {
         self.cancel_fetch(&publisher);
     }
 
-    /// Reconciles with a member that has sent gossip in an unsupported format.
+    /// Handles gossip in an unsupported format. If `peer` belongs to a member, schedules a
+    /// reconciliation with it.
     pub(super) fn unreadable_gossip(&mut self, peer: &P) {
         if self.is_members_node(peer) && self.sessions.allow_reverse_sync(peer, self.now.millis) {
             self.reconciles.plan(peer, ReconcileStep::List);

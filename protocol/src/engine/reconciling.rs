@@ -119,10 +119,10 @@ impl<P: Clone + Ord> Engine<P> {
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
-    /// Whether a peer has our latest catalog, according to its version vector `theirs`.
+    /// Whether a peer has our latest catalog, according to its version vector.
     ///
-    /// If the vector is partial, the `of` argument lists the buckets it covers. The other buckets
-    /// are assumed to match ours.
+    /// For a partial vector, `of` holds the buckets that it covers. All other buckets are assumed
+    /// to match ours.
     fn holds_own(&self, theirs: &[FrontierItem], of: Option<Buckets>) -> bool {
         let Some(own) = self.own().filter(|_| self.is_own_listed()) else {
             return false;

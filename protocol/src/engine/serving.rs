@@ -145,8 +145,9 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Serves a request for catalog changes.
     ///
-    /// If we are still fetching that catalog, the response may be delayed until it arrives. To
-    /// avoid a deadlock, the peer that we are fetching it from is answered at once.
+    /// If we are still fetching that catalog ourselves, the response may be delayed until the fetch
+    /// completes. Requests from the peer we are fetching from are never delayed, as that would
+    /// deadlock.
     fn handle_delta_request(
         &mut self,
         peer: &P,
@@ -187,8 +188,8 @@ impl<P: Clone + Ord> Engine<P> {
         });
     }
 
-    /// Returns the version at which a delta for a peer should start. `theirs` is the peer's version
-    /// of the catalog. Returns `None` if we have nothing newer.
+    /// Returns the starting point of the delta for a peer whose catalog is at version `theirs`.
+    /// Returns `None` if we have nothing newer.
     pub(super) fn served_since(
         &self,
         publisher: &PublisherId,

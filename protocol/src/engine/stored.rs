@@ -66,8 +66,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles a catalog that failed verification.
     ///
-    /// Penalises the sender if it sent the full catalog, or if `is_certain` says that it is at
-    /// fault. Otherwise it gets no penalty, because a valid delta can fail if our copy has forked.
+    /// The sender is penalised only if it sent the full catalog, or if `is_certain` says that it is
+    /// at fault. A failed delta alone proves nothing, because our copy may have forked.
     fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
         if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
             && (was_full || is_certain)

@@ -37,7 +37,7 @@ pub struct PeerOffer {
     pub members: Vec<PublisherId>,
     /// Non-members for which the peer has a newer catalog.
     pub strangers: Vec<PublisherId>,
-    /// Whether the peer's charter may be newer than ours.
+    /// Whether the peer has a different charter, which may be newer than ours.
     pub has_other_charter: bool,
     /// Whether the peer has disconnected, or has failed to deliver the data that it offered.
     pub has_failed: bool,
@@ -77,8 +77,8 @@ impl<P: Ord> Syncing<P> {
         }
     }
 
-    /// Handles a peer's reply that it lacks the identity of `publisher`. Marks the peer as failed
-    /// if it offered that publisher's catalog.
+    /// Records that `peer` could not provide the identity of `publisher`. This counts as a failure
+    /// if the peer had offered that publisher's catalog.
     pub(super) fn lacks(&mut self, peer: &P, publisher: PublisherId) {
         if let Some(state) = self.get_mut(peer) {
             state.has_failed |= state.heads.iter().flatten().any(|(id, _)| *id == publisher);
@@ -196,7 +196,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Queues a request to each peer whose charter may be newer.
+    /// Queues a charter request to each peer that may have a newer charter.
     pub(super) fn request_offered_charters(&mut self) {
         let peers = (self.syncing.iter()).filter(|(_, state)| self.has_other_charter(state));
         for peer in Vec::from_iter(peers.map(|(peer, _)| peer.clone())) {

@@ -96,8 +96,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Fetches the catalogs that were announced before their publishers became members.
     ///
-    /// Reconciliation alone would miss a publisher that is admitted only by our allowlist, because
-    /// such a publisher omits itself from its own version vector.
+    /// Reconciliation does not find all of them: a publisher that is a member only through our
+    /// allowlist does not list itself in its version vector.
     pub(super) fn want_announced_too_early(&mut self) {
         let announced = self.announced_too_early.iter();
         let admitted: Vec<_> = announced

@@ -576,7 +576,8 @@ fn importing_a_wanted_catalog_completes_the_pending_fetch() {
     );
 }
 
-/// Returns an engine with a request waiting for a catalog, and that catalog's head.
+/// Returns an engine that a peer has asked for a catalog it is still fetching. Also returns that
+/// catalog's head.
 fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);

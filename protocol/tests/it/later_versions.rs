@@ -49,7 +49,7 @@ fn uelzen() -> Engine<usize> {
     engine
 }
 
-/// Reconciles with a peer that claims to have `heads`.
+/// Runs a reconciliation with a peer that claims to have `heads`.
 fn offer(
     engine: &mut Engine<usize>,
     peer: usize,

@@ -222,8 +222,7 @@ fn offences(all: &Outputs) -> Vec<(usize, Reason)> {
         .collect()
 }
 
-/// Asserts that at exactly `millis` the engine relays the head of `change` instead of the full
-/// change.
+/// Asserts that the engine waits until exactly `millis`, and then relays only the head of `change`.
 fn assert_head_alone(engine: &mut Engine<usize>, change: &Published, millis: u64) {
     assert_eq!(
         verdict(&outputs_at(engine, millis - 1, Input::DeadlineReached)),

@@ -117,7 +117,7 @@ fn fill(filling: Rebuilding) -> anyhow::Result<StoreCost> {
     }
 }
 
-/// Measures the redb and SHA-256 baselines on the entries of the given catalogs.
+/// Runs the baseline benchmarks (redb and SHA-256) on the entries of the given catalogs.
 pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
 }

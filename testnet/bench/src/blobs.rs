@@ -96,8 +96,8 @@ pub(crate) struct Workspace {
 }
 
 impl Workspace {
-    /// Warms up memory by writing and deleting a large file. Cold memory is slow in virtual
-    /// machines.
+    /// Writes and deletes a large file to warm up memory. In virtual machines, the first access to
+    /// a memory page is slow.
     fn warm(&self) -> anyhow::Result<()> {
         let path = self.folder.join("warm");
         let mut file = File::create(&path)?;

@@ -20,8 +20,7 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
-    /// Creates a first catalog with `own` entries, and further catalogs that bring the total to
-    /// `held`.
+    /// Creates catalogs with `held` entries in total. The first catalog has `own` entries.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);
         let others = if rest == 0 {

@@ -59,7 +59,7 @@ pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
     entry
 }
 
-/// Returns search words that match only this version of an entry.
+/// Returns a search query that matches only this version of an entry.
 pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
     let title = asset(number, seed(catalog, number, version), 200).title.de;
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")

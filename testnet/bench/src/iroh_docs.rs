@@ -59,7 +59,7 @@ pub(crate) struct Outcome {
     pub(crate) flushed_change: Duration,
 }
 
-/// The source node, which is filled once and reused for every run.
+/// The node that holds the benchmark entries. It is populated once and reused for every run.
 pub(crate) struct Filled {
     node: Node,
     doc: Doc,

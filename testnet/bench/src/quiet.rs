@@ -7,7 +7,7 @@ use crate::metering::cpu;
 
 /// Interval for sampling CPU time.
 const LOOK: Duration = Duration::from_millis(250);
-/// Number of consecutive idle intervals after which the process counts as idle.
+/// Number of consecutive samples with little CPU use after which the process counts as idle.
 const BY_SKELETON: u32 = 4;
 /// Maximum CPU time per interval that still counts as idle.
 const IDLE: Duration = Duration::from_millis(8);

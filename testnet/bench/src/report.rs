@@ -158,8 +158,8 @@ pub(crate) struct Row {
     pub(crate) kreisnetz_payload_bytes: u64,
     #[serde(flatten)]
     pub(crate) line: Line,
-    /// Sync throughput divided by the throughput of bulk-inserting the same entries into redb in
-    /// random order.
+    /// Sync throughput relative to a baseline. The baseline bulk-inserts the same entries into redb
+    /// in random order.
     pub(crate) share_of_redb_bulk: f64,
     pub(crate) one_change_kreisnetz_ms: f64,
     /// Milliseconds until a stored change becomes searchable.
@@ -209,7 +209,7 @@ pub(crate) struct GrowthRow {
     pub(crate) held: usize,
     pub(crate) catalogs: usize,
     pub(crate) changes: u64,
-    /// Latency of the slowest change during initial indexing.
+    /// Maximum latency of a change while the search index is first being built.
     pub(crate) filling_ms: f64,
     /// Time from the publish request until the second node has stored the change.
     pub(crate) latency_ms: f64,

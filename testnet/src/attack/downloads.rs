@@ -103,8 +103,8 @@ impl<'a> Downloads<'a> {
         })
     }
 
-    /// Retries downloading `asset` until exactly `expected` download methods succeed, or until the
-    /// timeout. Returns how many succeeded in the last attempt.
+    /// Repeats all methods of downloading `asset` until exactly `expected` of them succeed or the
+    /// timeout expires. Returns the number of successes in the last round.
     pub(super) fn settle(&self, asset: &Asset, expected: u64) -> Result<u64, Failure> {
         let deadline = Instant::now() + GRACE;
         loop {

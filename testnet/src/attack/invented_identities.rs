@@ -12,7 +12,8 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 const CONNECTIONS: u16 = 8;
-/// Number of fake identities per attacking peer. A node looks up at most four per peer and minute.
+/// Number of fake identities per attacking peer. Matches a node's limit of four identity lookups
+/// per peer per minute.
 const EACH: u16 = 4;
 /// Total number of attacking peers. This is enough for the longest attack.
 const VISITORS: u16 = 16_000;

@@ -104,8 +104,8 @@ fn growth(samples: &[u64]) -> u64 {
     median_of_tenth(9).saturating_sub(median_of_tenth(5))
 }
 
-/// Makes the counties publish in turn. Returns the longest time taken to publish a change and the
-/// longest time taken to propagate one. Each is `None` if that step ever failed.
+/// Has each county publish a change in turn. Returns the maximum publish time and the maximum
+/// propagation time. A value is `None` if that step ever failed.
 fn publish_in_turn(
     stage: &Stage,
     victims: &Victims,

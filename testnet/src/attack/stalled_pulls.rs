@@ -14,7 +14,7 @@ use super::victims::Victims;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-/// Number of attacking peers. It is enough to fill a node's list of peers to fetch a catalog from.
+/// Number of attacking peers, enough to fill a node's list of sources for a catalog.
 const GUESTS: u16 = 10;
 /// Time after which an attacker reconnects with a new key.
 const VISIT: Duration = Duration::from_secs(20);

@@ -76,8 +76,10 @@ impl Access {
         }
     }
 
-    /// Returns the nft(8) rules, which drop packets silently like an external firewall. They avoid
-    /// the `output` chain, because the node would get an error for packets dropped there.
+    /// Returns the nft(8) rules for this firewall.
+    ///
+    /// Packets are dropped silently, as an external firewall would drop them. The `output` chain
+    /// cannot do this, because it reports drops to the sender as errors.
     pub(super) fn rules(self) -> String {
         let out = match self {
             Self::WebServer | Self::Open => return String::new(),

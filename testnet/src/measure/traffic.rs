@@ -12,8 +12,8 @@ use crate::network::Network;
 /// Timeout for querying a node's counters.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Cumulative traffic counters, summed over all nodes. The loopback counters count since boot. The
-/// others count since each node started.
+/// Traffic counters, summed over all nodes. Loopback traffic is counted from system boot, and all
+/// other traffic from each node's start.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub(crate) struct Traffic {
     /// Number of nodes queried.

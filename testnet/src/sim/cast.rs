@@ -23,7 +23,8 @@ const ROOT: u64 = 0;
 
 /// The index of a simulated node, or one of its peer IDs.
 ///
-/// A peer ID is the index with the number of transport key changes in the high bits.
+/// In a peer ID, the low bits hold the index and the high bits count the node's transport key
+/// changes.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) struct NodeId(pub(crate) u32);
 
@@ -205,7 +206,7 @@ impl Cast {
         self.ags(node).map(|ags| ags.land().to_owned())
     }
 
-    /// Whether `node` is anything other than a real publisher.
+    /// Whether `node` is a fake identity or a guest.
     pub(crate) const fn is_false(&self, node: NodeId) -> bool {
         node.index() >= self.real
     }

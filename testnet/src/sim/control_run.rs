@@ -48,7 +48,8 @@ fn contradicts(world: &World, publisher: NodeId) -> bool {
         .any(|hostile| hostile.node == name && hostile.mode.equivocates())
 }
 
-/// Whether every leaf of `ours` is also in `honest`, ignoring leaves that are newer than `honest`.
+/// Whether `honest` contains every leaf of `ours`. Leaves changed after `honest` was signed are
+/// ignored.
 fn undisputed_leaves_match(ours: &SignedCatalog, honest: &SignedCatalog) -> bool {
     ours.leaves
         .iter()

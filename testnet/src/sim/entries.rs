@@ -11,7 +11,7 @@ use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use super::rng::SimRng;
 
 pub(crate) const KIND: &str = "asset";
-/// Probability that a change withdraws an entry, as a number out of 8.
+/// Probability that a change withdraws an entry, in eighths.
 const WITHDRAWAL_ODDS: u64 = 1;
 
 /// A live entry with one file, whose digest is derived from the title.
@@ -87,8 +87,8 @@ pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
     })
 }
 
-/// Returns a random change to a catalog. `recalls` is the number of recalls per thousand changes to
-/// existing entries.
+/// Returns a random change to a catalog. A change to an existing entry is a recall with probability
+/// `recalls` / 1000.
 pub(crate) fn change(held: &[Leaf], rng: &mut SimRng, title: &str, recalls: u32) -> Option<Change> {
     let number = rng.below(held.len() as u64 + 2);
     let withdraws = rng.below(8) < WITHDRAWAL_ODDS;

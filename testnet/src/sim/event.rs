@@ -44,7 +44,7 @@ pub(crate) enum Event {
     },
     /// An engine's timer fires.
     Deadline { node: NodeId },
-    /// A store finishes verifying and committing a pulled catalog, or rejects it.
+    /// A node's store finishes processing a fetched catalog, either committing or rejecting it.
     Commit {
         node: NodeId,
         run: u32,
@@ -88,7 +88,8 @@ pub(crate) enum Event {
     },
     /// A node stops, and will restart from an older snapshot.
     StopForRestore { node: NodeId, away: u64 },
-    /// A node publishes changes to a single peer and is then restored from a snapshot.
+    /// A node publishes changes that reach only one peer. The node is then restored from a
+    /// snapshot.
     Strand { node: NodeId, away: u64 },
     /// A county replaces its signing key with the `recover` command.
     Recover { node: NodeId },

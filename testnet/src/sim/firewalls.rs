@@ -107,7 +107,8 @@ impl Connector {
 #[derive(Debug, Default)]
 pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
-    /// The longest period in which a county had too few connections, and that county.
+    /// Length of the longest period in which any node had too few connections, and the affected
+    /// node.
     pub(crate) longest: Option<(Micros, NodeId)>,
     /// Number of evicted connections.
     pub(crate) gave_way: u64,
@@ -115,7 +116,7 @@ pub(crate) struct Connectivity {
 }
 
 impl Connectivity {
-    /// Records a node's connection count, or `None` if the node is down.
+    /// Records how many connections a node has. `connections` is `None` if the node is down.
     pub(crate) fn counted(&mut self, now: Micros, node: NodeId, connections: Option<usize>) {
         if connections.is_some_and(|connections| connections < OUTBOUND_NEEDED) {
             self.short.entry(node).or_insert(now);
@@ -129,7 +130,7 @@ impl Connectivity {
         (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
     }
 
-    /// Ends all open measurements at the end of the run.
+    /// Stops timing the nodes that still have too few connections when the run ends.
     pub(crate) fn end(&mut self, now: Micros) {
         for node in self.short.keys().copied().collect::<Vec<_>>() {
             self.counted(now, node, None);

@@ -106,12 +106,13 @@ impl Checker {
         self.violation.as_ref()
     }
 
-    /// Records a publication that was confirmed to the user.
+    /// Records that `node` has told its user that the catalog version `rank` is published.
     pub(crate) fn acknowledge(&mut self, node: NodeId, rank: Rank) {
         self.acknowledged.insert(node, rank);
     }
 
-    /// Checks that a restarted node still has its own last confirmed publication.
+    /// Checks that a restarted node has not lost the last publication that it confirmed to the
+    /// user.
     pub(crate) fn check_own_acknowledged(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let held = node.store.rank(at_node.node);
         let promised = self.acknowledged.get(&at_node.node).copied();

@@ -75,7 +75,7 @@ impl Percentiles {
     }
 }
 
-/// Converts a waiting time to `u32`, saturating at about 71 minutes.
+/// Converts a duration in microseconds to `u32`, saturating at about 71 minutes.
 fn waited(micros: Micros) -> u32 {
     u32::try_from(micros).unwrap_or(u32::MAX)
 }

@@ -59,11 +59,11 @@ impl Recall {
         self.had.len()
     }
 
-    /// Returns the first adopter that the recall did not reach in time.
+    /// Returns the first adopter that did not receive the recall within the time limit `at_most`.
     ///
-    /// The time limit `at_most` starts when the recall is signed. With `since_query`, it starts
-    /// when the adopter first queries an honest node that has the recall. Adopters that never did
-    /// so are then ignored.
+    /// Time is measured from the signing of the recall. If `since_query` is set, it is instead
+    /// measured from the adopter's first query to an honest node that has the recall. Adopters
+    /// without such a query are then skipped.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
         let begun = |adopter: &NodeId| {

@@ -28,7 +28,7 @@ pub(crate) struct Report {
     pub(crate) converged_s: Option<f64>,
     pub(crate) heads: Percentiles,
     pub(crate) entries: Percentiles,
-    /// Average traffic per node.
+    /// Average traffic sent per node.
     pub(crate) sent_per_node: Sums,
     pub(crate) received_per_node: Sums,
     pub(crate) messages: u64,
@@ -51,8 +51,8 @@ pub(crate) struct Report {
     pub(crate) merges: u64,
     /// Number of times that a county fetched a fork of its own catalog.
     pub(crate) losers_pulled: u64,
-    /// Number of changes that were discarded in a merge and reported as lost to the county that
-    /// made them.
+    /// Number of changes that a merge discarded. Counts only those whose author was notified of the
+    /// loss.
     pub(crate) drafts: usize,
     /// Number of forged catalogs that honest nodes stored.
     pub(crate) forgeries_stored: u64,

@@ -58,7 +58,7 @@ pub(crate) enum Broken {
 }
 
 impl Setup {
-    /// Builds the cast and the initial catalogs.
+    /// Creates the scenario's participants and their initial catalogs.
     ///
     /// # Errors
     ///

@@ -279,7 +279,7 @@ pub(crate) struct Publications {
 pub(crate) struct Partition {
     pub(crate) from_s: u64,
     pub(crate) until_s: u64,
-    /// Share of isolated nodes, per thousand.
+    /// Fraction of the nodes that are isolated, in thousandths.
     pub(crate) share: u32,
     #[serde(default)]
     pub(crate) direction: Direction,
@@ -307,7 +307,7 @@ pub(crate) struct Outages {
     pub(crate) from_s: u64,
     pub(crate) over_s: u64,
     pub(crate) count: usize,
-    /// Range of downtime in seconds.
+    /// Minimum and maximum downtime, in seconds.
     pub(crate) away_s: (u64, u64),
     /// Whether the outages affect only nodes that accept inbound connections.
     #[serde(default)]
@@ -315,7 +315,8 @@ pub(crate) struct Outages {
     /// Whether the node crashes instead of stopping cleanly.
     #[serde(default)]
     pub(crate) crash: bool,
-    /// Whether the node restarts from a snapshot. Only applies to the first [`RESTORED`] nodes.
+    /// Whether the node restarts from a snapshot. Snapshots are only taken of the first
+    /// [`RESTORED`] nodes.
     #[serde(default)]
     pub(crate) restored: bool,
     /// Whether the node's last changes reach only one peer, which then goes offline.
@@ -340,8 +341,7 @@ pub(crate) struct Hostile {
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Crowd {
-    /// Number of publishers per attacker of each kind. For example, 100 means that each kind of
-    /// attack is run by 1% of the publishers.
+    /// Each kind of attack is run by one in this many publishers. For example, 100 means 1%.
     pub(crate) one_each_among: usize,
     pub(crate) from_s: u64,
 }
@@ -363,7 +363,7 @@ pub(crate) struct Firewalls {
 pub(crate) struct Requirements {
     /// Maximum time from the last disturbance until all honest nodes have converged.
     pub(crate) converged_s: Option<u64>,
-    /// Maximum p99 latency until a node learns of a new head.
+    /// Maximum time for a new head to reach a node, at the 99th percentile.
     pub(crate) heads_p99_ms: Option<u64>,
     /// Maximum p99 latency until a node stores a new entry.
     pub(crate) entries_p99_ms: Option<u64>,
@@ -387,8 +387,8 @@ pub(crate) struct Requirements {
     pub(crate) calm_s: Option<u64>,
     /// Whether all honest nodes must store the same proof of each conflict.
     pub(crate) conflict_shown: bool,
-    /// Number of seconds at the end of the run during which no honest node may sign or fetch a
-    /// catalog.
+    /// Length of the quiet period at the end of the run, in seconds. No honest node may sign or
+    /// fetch a catalog during this period.
     pub(crate) at_rest_s: Option<u64>,
     /// Grace period, in seconds, for a new node to catch up. It starts when the node first meets an
     /// honest peer. Afterwards, the node must not show any catalog signed with a replaced key.

@@ -149,7 +149,8 @@ impl Store {
         }
     }
 
-    /// Keeps a copy of the publisher's current catalog if it has forked from `winner`.
+    /// Keeps a copy of the publisher's stored catalog if that catalog and `winner` are on different
+    /// sides of a fork.
     pub(crate) fn keep_if_forked(&mut self, publisher: NodeId, winner: &SignedCatalog) {
         if let Some(held) = self.catalog(publisher).cloned()
             && is_fork((&held.head, &held.leaves), (&winner.head, &winner.leaves))

@@ -257,8 +257,8 @@ fn entries_propagate_within_a_second() {
     holds("country", Some(120), 0..1);
 }
 
-/// The limits come from a baseline run in which every change was fetched instead of gossiped. The
-/// traffic limit allows an extra 300 bytes for each of the 290 heads that a node sends.
+/// The asserted limits come from a baseline run that fetched every change instead of gossiping it.
+/// The traffic limit adds 300 bytes for each of the 290 heads that a node sends.
 #[test]
 fn gossiping_changes_is_faster_than_fetching_them() {
     let Ok(report) = setup("country", None).run(42, || ()) else {

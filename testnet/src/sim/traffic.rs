@@ -94,7 +94,7 @@ impl Sums {
     }
 }
 
-/// Returns the bytes on the wire of a gossip message of this length.
+/// Returns the size on the wire of a gossip message with a payload of `length` bytes.
 pub(crate) fn gossip_bytes(length: usize) -> u64 {
     length as u64 + GOSSIP_FIELDS + TOPIC
 }

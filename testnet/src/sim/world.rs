@@ -50,7 +50,7 @@ use super::trace::{Trace, TracedEvent};
 use super::trust::Outcomes;
 use super::vouch_schedule::VouchSchedule;
 
-/// Number of progress steps per run.
+/// Number of times that a run reports its progress.
 pub(crate) const PARTS: u64 = 20;
 
 /// The complete state of a run.
@@ -119,9 +119,9 @@ pub(crate) struct Counts {
 #[cfg(test)]
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum InjectedBug {
-    /// After a restart, a store has lost the newest version of its own catalog.
+    /// On restart, a store loses the newest version of its own catalog.
     ForgetsAcknowledged,
-    /// A store discards catalogs that lost a fork instead of keeping them.
+    /// A store discards the losing catalog of a fork, which it should keep.
     KeepsNoLosers,
     /// A node penalizes every peer that sends it gossip.
     PenalisesAllPeers,

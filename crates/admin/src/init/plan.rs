@@ -23,8 +23,8 @@ pub(super) struct Plan {
     pub(super) charter: Chain,
     /// Whether the home already has a charter.
     pub(super) has_charter: bool,
-    /// Whether the `--network` file contains a charter version that the home lacks. The home keeps
-    /// its existing charter, so that version is not applied.
+    /// Whether the `--network` file has a charter version that is ignored because the home keeps
+    /// its existing charter.
     pub(super) is_file_unused: bool,
 }
 

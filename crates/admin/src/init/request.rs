@@ -28,7 +28,7 @@ pub struct InitRequest {
     pub language: Language,
     /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
-    /// Set if this node founds a new network. Contains the node's addresses.
+    /// The node's addresses if it founds a new network, otherwise `None`.
     pub found: Option<Founder>,
     /// The proxy: `env`, `none` or an address.
     pub proxy: String,

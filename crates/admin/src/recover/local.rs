@@ -241,7 +241,8 @@ fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
         .with("why", error)
 }
 
-/// Returns the settings for the recovered node. An empty home gets the backup's settings.
+/// Returns the settings for the recovered node. Uses the backup's settings if the home directory
+/// has neither a store nor a config file.
 pub(super) fn settings(
     loaded: &LoadedConfig,
     file: Option<&SourceFile>,

@@ -45,16 +45,15 @@ pub(super) struct Fetched {
     pub(super) responded: usize,
     /// The newest valid catalog that a peer sent.
     pub(super) catalog: Option<Catalog>,
-    /// Highest signing key generation seen in a head. Only heads whose catalog could not be
-    /// downloaded count.
+    /// Highest signing key epoch among the heads whose catalog could not be downloaded.
     pub(super) epoch: Option<u64>,
-    /// A peer's private IP address that was not dialled because the settings forbid it.
+    /// A private peer address that was skipped because the settings forbid dialling it.
     pub(super) private_address: Option<IpAddr>,
 }
 
 impl Fetched {
-    /// Adds a catalog received from a peer. Only the newest version is kept. Entries that it lists
-    /// but that were not received with it are taken from older versions.
+    /// Adds a catalog received from a peer, keeping only the newest version. If that version
+    /// arrived without some of its entries, they are filled in from older versions.
     pub(super) fn add(&mut self, mut catalog: Catalog) {
         self.responded += 1;
         if let Some(mut other) = self.catalog.take() {

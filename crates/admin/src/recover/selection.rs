@@ -14,8 +14,8 @@ use super::Catalog;
 /// Slug of the entry that describes the county's node. A recovery drops this entry, because it
 /// contains the old transport key.
 pub(super) const NODE_SLUG: &str = "node";
-/// Maximum number of tombstones that a recovery keeps. An attacker could have filled the catalog
-/// with tombstones.
+/// Maximum number of tombstones kept during a recovery, in case an attacker has filled the catalog
+/// with them.
 const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
 /// Maximum number of slugs in an error message.
 const REPORTED_SLUGS_MAX: usize = 20;

@@ -11,8 +11,8 @@ use kreisnetz_identity::PublisherId;
 use super::selection::Selection;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
-/// Returns the publishers that we would no longer vouch for, and the publishers that would lose
-/// their membership as a result.
+/// Returns the publishers that would lose our vouch if `selection` were applied, and those that
+/// would lose their membership as a result.
 ///
 /// The second list is `None` if we lack the catalogs to compute it.
 pub(super) fn ended(

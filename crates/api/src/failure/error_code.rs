@@ -21,7 +21,7 @@ macro_rules! error_codes {
             /// All codes, in table order.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
-            /// Returns the name that JSON, help and translations use.
+            /// Returns the code's name as it appears in JSON, help texts and translations.
             #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$name => $text,)+ }

@@ -10,7 +10,7 @@ use crate::ForeignHeads;
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AcknowledgeData {
     pub dry_run: bool,
-    /// The acknowledged catalog versions that another machine signed.
+    /// The catalog versions that were signed by another machine and are now acknowledged.
     pub foreign_heads: ForeignHeads,
 }
 

@@ -34,8 +34,8 @@ pub struct IssuedVouch {
     pub reference: String,
     /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
     pub methods: Vec<String>,
-    /// If this vouch revokes an earlier one for another identity with the same municipality code,
-    /// the id of that identity.
+    /// Id of the identity whose earlier vouch is revoked by this one, if any. Both identities have
+    /// the same municipality code.
     pub replaces: Option<String>,
     /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
@@ -67,12 +67,12 @@ pub struct VouchItem {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum VouchValidity {
-    /// The vouch counts as long as its author is a member.
+    /// The vouch is valid while its author is a member.
     Yes,
     /// The author has another vouch for the same county, municipality or partner. Only the first
     /// vouch in slug order counts.
     Duplicate,
-    /// The author has exceeded its limit on vouches. Only the vouches whose slugs sort first count.
+    /// The author has issued more vouches than allowed. Only the first ones in slug order count.
     OverLimit,
     /// This node does not know the identity of the publisher being vouched for.
     Unknown,

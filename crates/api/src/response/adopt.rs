@@ -9,8 +9,8 @@ use crate::{FetchData, File, Publisher, UntrustedText};
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
-    /// Reference (`county/slug`) to the adopted entry. For a third-party product, it refers to the
-    /// adoption itself.
+    /// The adopted entry, as `county/slug`. For a third-party product, this is the adoption entry
+    /// itself.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Name of the adopted third-party product, if any.

@@ -59,8 +59,8 @@ pub struct CharterProposal {
 pub struct ApplyCharter {
     /// The file, in hexadecimal.
     pub contents: String,
-    /// Confirms that the node's current charter should be replaced. Must be the digest of the
-    /// current charter. See [`CharterEffect::held`].
+    /// The digest of the node's current charter, passed as confirmation that it should be replaced.
+    /// See [`CharterEffect::held`].
     pub replaces: Option<String>,
     /// Whether to accept the file even if it is not signed by a majority of the trustees.
     pub without_majority: bool,
@@ -91,8 +91,8 @@ pub struct CharterData {
     pub predecessors: Vec<CharterPredecessor>,
     /// A competing charter version that also has enough signatures.
     pub rival: Option<CharterVersion>,
-    /// The effect of applying the charter file to this node; `null` if the current charter is shown
-    /// or there is no node.
+    /// The effect that the charter file has on this node. `null` if there is no node, or if the
+    /// response describes the current charter instead of a file.
     pub effect: Option<CharterEffect>,
     /// The charter file in hexadecimal, if requested or newly proposed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -135,7 +135,7 @@ pub struct CharterVersion {
     pub trustees: u64,
 }
 
-/// A preceding charter version, and which of its trustees signed the new one.
+/// A preceding version of a charter, including which of its trustees have signed the new version.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterPredecessor {
     #[serde(flatten)]
@@ -172,8 +172,8 @@ pub struct CharterEffect {
     pub relation: CharterRelation,
     /// Whether applying the file requires the operator's confirmation.
     pub by_hand: bool,
-    /// Differences from the node's current charter. Empty if the file is its direct successor, or
-    /// if the network is not founded yet.
+    /// How the file differs from the node's current charter. Empty if the file is the very next
+    /// version of that charter, or if the network is not founded yet.
     pub changes: Vec<CharterChange>,
     /// Members that would lose their membership if the file were applied.
     pub lapsing: Vec<Publisher>,
@@ -191,7 +191,7 @@ pub enum CharterRelation {
     Successor,
     /// The file contains a later version that still lacks signatures.
     Proposal,
-    /// The file contains a version that branches off an earlier version.
+    /// The charter in the file has diverged from the current one at an earlier version.
     Fork,
     /// The file and the current charter have no common ancestor.
     Unrelated,

@@ -13,7 +13,7 @@ use super::Document;
 use super::fact::FactValue;
 use crate::Entry;
 
-/// Entries side by side.
+/// A side-by-side comparison of entries.
 #[derive(Clone, Debug, JsonSchema, PartialEq, Serialize)]
 pub struct CompareData {
     /// The entries, in request order.

@@ -85,8 +85,7 @@ pub struct UnitPrice {
 pub struct Costs {
     /// One-off cost.
     pub once: Option<Amount>,
-    /// Yearly cost. Any price per inhabitant is multiplied by this county's population and
-    /// included.
+    /// Yearly cost. Includes any per-inhabitant price, multiplied by this county's population.
     pub year: Option<Amount>,
     /// Total cost over five years: the one-off cost plus five times the yearly cost. From 100 euros
     /// upwards, it is rounded to a multiple of 100 euros.
@@ -107,7 +106,8 @@ pub struct CostRange {
     pub min_cents: u64,
     /// The highest amount that is not an outlier.
     pub max_cents: u64,
-    /// Reliability of the least reliable amount.
+    /// How reliable the amounts are. The least reliable one decides, but a mix of estimated and
+    /// other amounts is `partly_estimated`.
     pub sureness: CostConfidence,
     /// Whether the amounts are only lower bounds.
     pub at_least: bool,
@@ -118,12 +118,12 @@ pub struct CostRange {
     pub sources: u64,
     /// Number of amounts outside the range.
     pub outliers: u64,
-    /// The only source of the amount; `null` if there are several sources.
+    /// The source of the amount if there is just one; `null` if there are several.
     pub only: Option<CostSource>,
     /// Whether the range is the sum of one-off and yearly costs.
     ///
-    /// If so, `sources` is taken from whichever of the two has fewer sources. It is 1 if either is
-    /// missing.
+    /// For such a sum, `sources` is the smaller of the two components' source counts, or 1 if a
+    /// component is missing.
     #[serde(default)]
     pub is_total: bool,
 }
@@ -211,8 +211,8 @@ pub struct CostSummary {
     pub once: Option<CostRange>,
     /// Yearly cost.
     pub year: Option<CostRange>,
-    /// Total cost over five years: `once` plus five times `year`. For each of the two, the median
-    /// is used if there are at least three sources.
+    /// Total cost over five years: `once` plus five times `year`. Each of these two amounts is
+    /// taken as its median if it has at least three sources.
     pub five_years: Option<CostRange>,
     /// The median price for each kind of unit.
     pub unit_prices: Vec<UnitPrice>,

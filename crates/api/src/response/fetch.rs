@@ -27,7 +27,8 @@ pub struct FetchData {
     pub fetched_bytes: u64,
     /// Bytes that were already stored locally.
     pub resumed_bytes: u64,
-    /// Publishers whose nodes served the files, or would be asked in a dry run.
+    /// Publishers whose nodes served the files. In a dry run, the publishers whose nodes would be
+    /// asked.
     pub holders: Vec<Publisher>,
     /// The file or folder that the command wrote.
     #[serde(default)]

@@ -17,7 +17,7 @@ pub struct HandoverData {
     pub connected: u64,
     /// Members whose nodes have confirmed that they store the current local catalog.
     pub held_by: Vec<Publisher>,
-    /// Progress of each local asset that was not known to have a copy on another node.
+    /// Handover progress for each local asset that had no confirmed copy on another node.
     pub assets: Vec<HandoverAsset>,
 }
 
@@ -26,8 +26,7 @@ pub struct HandoverData {
 pub struct HandoverAsset {
     pub slug: String,
     pub total_bytes: u64,
-    /// Number of bytes stored so far by the member that is furthest along, as reported by that
-    /// member.
+    /// Upload progress in bytes: the largest amount that any one member reports having stored.
     pub sent_bytes: u64,
     /// Members that claim to store all files and have sent a sample as evidence.
     pub held_by: Vec<Publisher>,

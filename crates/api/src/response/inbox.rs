@@ -56,8 +56,8 @@ pub struct InboxItem {
     /// - the source of a block, `charter` or `policy`
     /// - the check digits of an applicant
     pub reason: Option<String>,
-    /// Email addresses of the entry's other adopters. Set if the entry is losing support, blocked
-    /// or unavailable.
+    /// Email addresses of the entry's other adopters. Set if the entry is blocked or unavailable,
+    /// or if support for it has ended or may end soon.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub other_users: Vec<UntrustedText>,
     /// Validation errors of a local entry.
@@ -102,7 +102,7 @@ pub enum InboxKind {
     PublisherSilent,
     /// An adopted entry has moved to the county that succeeded its publisher.
     Continued,
-    /// The county that publishes an adopted entry has a new identity.
+    /// The county behind an adopted entry now publishes under a new identity.
     NewIdentity,
     /// An adopted entry was recalled, but the version that this county uses is not affected.
     RecallOther,
@@ -122,13 +122,13 @@ pub enum InboxKind {
     VouchRequest,
     /// Another county has joined this county's support request.
     SameNeed,
-    /// A match or a response exists for one of this county's support requests or support offers.
+    /// A support request or offer by this county has a match or a response.
     Support,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,
     /// An evaluation of a local or adopted entry.
     Evaluation,
-    /// A pilot of a local or adopted entry.
+    /// A pilot report about a local or adopted entry.
     Pilot,
     /// User feedback on a local entry.
     Feedback,

@@ -43,7 +43,7 @@ pub struct MatchInfo {
     #[serde(rename = "ref")]
     pub reference: String,
     pub what: MatchKind,
-    /// Title of the match.
+    /// Title of the matching entry.
     pub title: UntrustedText,
     pub publisher: Publisher,
     /// Forms of support that are both offered and requested.

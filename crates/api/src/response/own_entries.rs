@@ -15,8 +15,8 @@ pub struct OwnEntries {
     pub others: Vec<OwnEntry>,
     /// Number of entries copied from public directories.
     pub mirrors: u64,
-    /// Number of other counties that adopted any of this county's entries. Each county is counted
-    /// once, at its most advanced stage.
+    /// Number of other counties that adopted any of this county's entries, by adoption stage. Each
+    /// county is counted once, under the stage of its most advanced adoption.
     pub counties: AdoptionCounts,
     /// Changes that staff have proposed, oldest first.
     pub proposals: Vec<ProposalItem>,

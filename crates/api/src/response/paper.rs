@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::{Day, ShowData, UntrustedText};
 
-/// Data for a paper that proposes solutions to the county council.
+/// Data for a council paper, which proposes solutions to the county council.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PaperData {
     /// Full name of the county that issues the paper, if any.
@@ -55,7 +55,7 @@ pub enum OpenPoint {
     /// Costs are estimated, at least in part.
     CostsEstimated,
     Unmaintained,
-    /// Maintenance ends on this day, less than 24 months from now.
+    /// Maintenance ends on the given day, which is less than 24 months away.
     MaintenanceEnds(Day),
     /// The entry says nothing about accessibility.
     AccessibilityUnknown,

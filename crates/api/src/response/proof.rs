@@ -42,7 +42,7 @@ pub struct VerifiedFile {
     pub shown: Option<ProofContents>,
 }
 
-/// The possible results for a proof file.
+/// The outcome of verifying a proof file.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ProofState {

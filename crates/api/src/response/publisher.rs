@@ -39,7 +39,7 @@ pub struct AdmissionPath {
     pub lacks: Vec<UnmetCondition>,
 }
 
-/// The rules by which a publisher can be a member.
+/// The rule under which a publisher qualifies as a member.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AdmissionRule {

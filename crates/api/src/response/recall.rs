@@ -8,8 +8,8 @@ use crate::{Day, UntrustedText};
 /// A recall: a publisher's warning not to use certain versions of its entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct RecallInfo {
-    /// Reference (`county/slug`) to the recalled entry. If the recall affects a service, this may
-    /// refer to the software that the service runs on.
+    /// The recalled entry, as `county/slug`. For a service, this may be the underlying software
+    /// rather than the service itself.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Title of the recalled entry, unless it has been withdrawn.

@@ -29,6 +29,6 @@ pub struct ReportedCosts {
 pub struct ReportedRange {
     pub min: u64,
     pub max: u64,
-    /// Number of counties that state a value.
+    /// Number of counties that reported a value.
     pub counties: u64,
 }

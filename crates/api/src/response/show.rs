@@ -44,8 +44,8 @@ pub struct ShowData {
     pub evaluations_list: Vec<EvaluationInfo>,
     /// Evaluations, pilots and feedback, newest first. At most five per county.
     pub judgements_list: Vec<JudgementInfo>,
-    /// Evaluations, pilots and feedback about services that use this asset. Only services operated
-    /// by the asset's publisher or an adopter count.
+    /// Evaluations, pilots and feedback about services that use this asset. A service is included
+    /// only if the asset's publisher or an adopter operates it.
     #[serde(default)]
     pub service_judgements_list: Vec<JudgementInfo>,
     /// The kinds of evidence that the solution works: any of `own-operation`, `piloted`, `adopted`
@@ -61,8 +61,8 @@ pub struct ShowData {
     pub measures_list: Vec<MeasureInfo>,
     /// The matches for an open support request or offer.
     pub matches_list: Vec<crate::MatchInfo>,
-    /// The counties that have made or joined this support request, if it is open. If the request
-    /// has itself joined another one, the field describes that other request instead.
+    /// The counties that have made or joined this support request, if it is open. If this request
+    /// joins another one, lists the counties of that request instead.
     pub need: Option<crate::Need>,
     /// Entries and URLs that describe the same asset.
     ///
@@ -196,7 +196,7 @@ pub struct ContactInfo {
     /// `county/slug` of the entry that contains the contact.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Name of the office.
+    /// Name of the office to contact.
     pub role: UntrustedText,
     pub email: UntrustedText,
     /// Phone number in international format.
@@ -242,7 +242,7 @@ impl Equivalence {
     }
 }
 
-/// Which of two entries declares that they are equivalent.
+/// For two equivalent entries, indicates which of them declares the equivalence.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeclaredBy {
@@ -273,7 +273,7 @@ pub struct Adopter {
     pub stage: String,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The version that the adopter uses, as named by the entry's publisher.
+    /// Version that the adopter uses. The label is chosen by the entry's publisher.
     pub version: Option<UntrustedText>,
     /// How much the adopter differs from this node's county; `null` unless the two are similar.
     pub distance: Option<f64>,
@@ -310,7 +310,7 @@ pub struct Experience {
     pub replaced_by: Option<String>,
 }
 
-/// The beginning of a stage of an adoption.
+/// The day on which an adoption entered a stage.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct StageDate {
     /// The stage, such as `rollout`.
@@ -370,8 +370,8 @@ pub struct JudgementInfo {
     pub digest: String,
     /// Replies by the publisher of the assessed entry.
     pub replies: Vec<ReplyInfo>,
-    /// Number of further assessments by the same county that were omitted from the list. If the
-    /// county has several listed assessments, only one of them carries this number.
+    /// Number of this county's assessments that are omitted from the list. The number is reported
+    /// on only one of the county's listed assessments.
     #[serde(default)]
     pub more: u64,
 }
@@ -413,16 +413,17 @@ pub struct CountySize {
     pub density_percent: u64,
 }
 
-/// The components of the distance between two counties.
+/// Breakdown of the distance between two counties, which measures how dissimilar they are.
 #[derive(Clone, Copy, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DistanceComponents {
     /// Distance due to the difference in population.
     pub population: f64,
-    /// Distance due to the difference in population density.
+    /// Component of the distance that reflects the difference in population density.
     pub density: f64,
-    /// Distance added if the counties are in different federal states.
+    /// Extra distance that applies if the counties are in different federal states.
     pub land: f64,
-    /// Distance due to different types of rural area; `null` if they are not comparable.
+    /// Distance due to the difference in rural area type; `null` if the counties' types cannot be
+    /// compared.
     pub rural_type: Option<f64>,
 }
 

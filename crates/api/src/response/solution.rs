@@ -33,8 +33,8 @@ pub struct SolutionEntry {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SolutionRole {
-    /// A member's own entry for the software. This does not prove that the member made the
-    /// software.
+    /// Software that a member has published in its own catalog. The member is not necessarily its
+    /// author.
     Asset,
     /// Software that was copied from a public directory.
     Mirror,
@@ -61,16 +61,16 @@ pub struct KnownSolution {
 /// The group of similar counties that the `like` search filter selects.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeerGroup {
-    /// Name of the reference county, for which similar counties were selected.
+    /// Name of the county that the others are similar to.
     pub county: UntrustedText,
-    /// Names of the counties, the most similar first.
+    /// Names of the selected counties, ordered from most to least similar to `county`.
     pub peers: Vec<UntrustedText>,
     /// Whether the counties in `peers` meet the similarity threshold. If `false`, no county meets
     /// it, and `peers` lists the closest ones instead.
     pub is_similar: bool,
 }
 
-/// How one county of a [`PeerGroup`] uses a solution.
+/// How a similar county (see [`PeerGroup`]) uses a solution.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeerUse {
     /// Name of the county.

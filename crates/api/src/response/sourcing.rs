@@ -53,6 +53,6 @@ pub struct PaperSource {
     /// The types of document in the asset: any of `impact-assessment`, `tender`, `contract` and
     /// `accessibility-report`. Empty for other material, such as a guide.
     pub roles: Vec<String>,
-    /// The terms for copying the files.
+    /// The licence under which the files may be copied.
     pub licence: Option<UntrustedText>,
 }

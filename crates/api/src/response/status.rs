@@ -178,7 +178,8 @@ pub struct KeysStatus {
     pub foreign_heads: ForeignHeads,
 }
 
-/// Unacknowledged catalog heads that another machine signed for this county.
+/// Heads of this county's catalog that were signed by another machine and have not been
+/// acknowledged yet.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct ForeignHeads {
     /// Total number of heads that another machine signed.
@@ -202,7 +203,7 @@ pub struct ForeignHead {
     pub seen: Moment,
     /// Whether this head's changes have been merged into the local catalog.
     pub merged: bool,
-    /// Number of heads directly before this one that this machine never received.
+    /// Number of heads that this machine missed immediately before this one.
     pub skipped: u64,
     /// Slugs of the first 100 entries that this head changed.
     pub changed: Vec<String>,
@@ -214,8 +215,8 @@ pub struct ForeignHead {
     pub recalled: Vec<String>,
     /// Slugs of the first 100 changes that the merge discarded.
     pub lost: Vec<String>,
-    /// Number of changes that the merge discarded. The total over all heads of an alarm is capped
-    /// at 1,000.
+    /// Number of changes that the merge discarded. At most 1,000 are counted per alarm, across all
+    /// its heads.
     pub lost_count: u64,
 }
 

@@ -54,8 +54,8 @@ pub struct TableItem {
     pub changes: Vec<Difference>,
     /// Manual edits that the import did not overwrite.
     pub kept: Vec<Difference>,
-    /// The reasons why the row or some of its cells were not imported. In each problem, `file` is
-    /// the cell and `key` is the column heading.
+    /// The reasons why the row or some of its cells were not imported. In each problem, the `file`
+    /// field holds the cell's location and the `key` field holds the column heading.
     pub problems: Vec<Problem>,
     pub known: Vec<KnownSolution>,
 }

@@ -70,8 +70,8 @@ fn product_tree(product: &KnownRequest) -> Tree {
     Tree::Map(present.collect())
 }
 
-/// Finds the product that `request` wants to adopt. Returns `None` if the request is about a
-/// catalog entry.
+/// Finds the third-party product to adopt. Returns `None` if `request` adopts a catalog entry
+/// instead.
 ///
 /// # Errors
 ///
@@ -331,11 +331,11 @@ fn require_complete(product: &KnownRequest) -> Result<&str, Failure> {
     }
 }
 
-/// Returns the slugs that are taken by drafts about other products.
+/// Returns the slugs of the drafts that describe a product other than `product`.
 ///
 /// # Errors
 ///
-/// `usage` if an unpublished draft is about a similar product.
+/// `usage` if an unpublished draft describes a similar product.
 fn drafted_slugs(sources: &PlanSources, product: &KnownRequest) -> Result<Vec<String>, Failure> {
     let (own, reader) = (sources.view().own(), &sources.store_view.reader);
     let mut occupied = Vec::new();

@@ -98,9 +98,10 @@ pub fn list_drafts(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     Ok(paths)
 }
 
-/// Reads the text of a draft. Invalid UTF-8 is replaced, and an oversized file is truncated.
+/// Reads the text of a draft.
 ///
-/// Validation still detects both problems.
+/// Invalid UTF-8 is replaced and an oversized file is truncated, but validation can still detect
+/// both problems in the result.
 pub fn read_draft(path: &Path) -> Result<String, Failure> {
     let limit = DRAFT_BYTES_MAX as u64 + 1;
     let bytes = read_prefix(path, limit).map_err(|error| io_failure(path, &error))?;

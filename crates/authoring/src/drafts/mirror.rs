@@ -159,8 +159,8 @@ pub fn import(
 
 /// Deletes the drafts that were mirrored from `source`. Call this after withdrawing their entries.
 ///
-/// `before` describes our catalog prior to that withdrawal. Entries that had been withdrawn earlier
-/// keep their drafts, so that a later import does not bring them back.
+/// `before` is the state of our catalog before the withdrawal. If an entry was already withdrawn at
+/// that point, its draft is kept so that a later import does not bring the entry back.
 ///
 /// # Errors
 ///
@@ -196,7 +196,7 @@ fn candidates(
     (candidates, refused)
 }
 
-/// Keeps only the most likely original among the files of each repository.
+/// Keeps one file per repository: the one most likely to be the original rather than a fork.
 ///
 /// If different files tie on [`Evidence`], all of them are rejected. Release dates are ignored,
 /// because a fork can claim any date.
@@ -273,7 +273,8 @@ impl Evidence {
     }
 }
 
-/// Returns the repositories that the source still lists, but whose file was rejected.
+/// Returns the repositories that the mirrored directory still lists, but whose `publiccode.yml` was
+/// rejected.
 ///
 /// Their entries are kept, so that a typo in the source cannot remove an entry.
 fn still_listed(

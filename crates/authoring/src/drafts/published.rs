@@ -118,10 +118,11 @@ impl PublishedDrafts {
         })
     }
 
-    /// Records that the drafts in `named` were published. An empty `named` means all drafts.
+    /// Marks the drafts listed in `named` as published, or all drafts if it is empty. Drafts that
+    /// the node skipped keep their old records.
     ///
-    /// `published` is the node's response. Without it, the entries' digests are recorded as
-    /// unknown. Drafts that the node skipped keep their old records.
+    /// The entries' digests are taken from `published`, the node's response. If it is `None`, they
+    /// are recorded as unknown.
     ///
     /// # Errors
     ///
@@ -171,8 +172,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Marks the base entry of each draft in `named` as unknown, so that an interrupted `publish`
-    /// leaves no stale record. If `named` is empty, marks all edited drafts.
+    /// Forgets which published entry each draft in `named` is based on, so that an interrupted
+    /// `publish` leaves no stale record. An empty `named` selects all edited drafts.
     ///
     /// # Errors
     ///
@@ -196,8 +197,8 @@ impl PublishedDrafts {
         }
     }
 
-    /// Records that the draft `slug` was generated from a published entry. `entry` is that entry's
-    /// digest.
+    /// Records that the draft `slug` was generated from the published entry with the digest
+    /// `entry`.
     pub fn insert(&mut self, slug: &str, text: &str, entry: Digest) {
         self.drafts.insert(
             format!("{slug}.toml"),
@@ -206,13 +207,13 @@ impl PublishedDrafts {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
-    /// Whether the draft `slug` is based on the entry with the digest `entry`.
+    /// Whether the draft `slug` is based on the given entry version.
     pub(crate) fn is_based_on(&self, slug: &str, entry: Digest) -> bool {
         self.entries.get(slug) == Some(&entry.to_string())
     }
 
-    /// Records `entry` as the version that the draft `slug` is based on, unless one is already
-    /// known.
+    /// Records that the draft `slug` is based on the entry version `entry`. Does nothing if the
+    /// draft's base is already known.
     pub(crate) fn assume_base(&mut self, slug: &str, entry: Digest) {
         if self.entries.get(slug).is_none_or(|base| base == UNKNOWN) {
             self.entries.insert(slug.to_owned(), entry.to_string());

@@ -49,8 +49,8 @@ use self::stamp::Stamp;
 use super::offline_context::OfflineContext;
 use super::{DraftsFolder, schema_files, update};
 
-/// Number of days after which an import reconfirms that an unchanged product is still in use. Such
-/// a confirmation is due once a year.
+/// Number of days after which an import confirms again that an unchanged product is in use.
+/// Adoptions must be confirmed once a year.
 const RECONFIRM_AFTER_DAYS: i32 = 300;
 /// Slugs are truncated to this length, leaving room for a numeric suffix.
 const STEM_MAX: usize = 58;
@@ -344,8 +344,8 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// Returns the year to use for costs without a date: the year in which they were first
-    /// imported.
+    /// Returns the year in which the row's costs were first imported. It is the default for undated
+    /// costs.
     fn cost_year(&self, row: &Row, before: &Stamp) -> Result<i16, Failure> {
         let this_year = self.today.year();
         if let Some(sum) = before.fields.get("costs") {

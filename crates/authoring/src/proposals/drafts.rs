@@ -44,8 +44,8 @@ pub(super) fn has_own_edits(sources: &PlanSources, slug: &str) -> bool {
         && !PublishedDrafts::load(&sources.drafts).is_unedited(&sources.drafts, slug)
 }
 
-/// Removes the rows from `import` whose drafts differ from their published entries. Importing such
-/// a row could publish unreviewed edits or undo newer changes.
+/// Skips each imported row whose existing draft differs from the published entry. Importing it
+/// could publish unreviewed edits or undo newer changes.
 pub(super) fn skip_edited_rows(
     sources: &PlanSources,
     data: &mut TableImportData,
@@ -89,7 +89,8 @@ pub(super) struct DraftUpdate<'a>(Vec<Pending<'a>>);
 struct Pending<'a> {
     change: &'a EntryChange,
     slug: &'a Slug,
-    /// The text of the existing draft, and the text generated from its published entry.
+    /// The current text of the draft, and the text that its published entry would generate. `None`
+    /// if there is no draft yet.
     current: Option<(String, String)>,
 }
 

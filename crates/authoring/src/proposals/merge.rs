@@ -15,9 +15,9 @@ use super::store::Record;
 const HASH_DIGITS: usize = 12;
 /// Key of the random form ID within a form's fingerprint.
 const FORM: &str = "!form";
-/// Key that marks each displayed conflict in a form's fingerprint.
+/// Fingerprint key for a conflict that the form showed.
 const CONFLICT: &str = "!conflict";
-/// Fingerprint key for an upload that the form showed.
+/// Key under which a form's fingerprint lists each upload that the user saw.
 const UPLOAD: &str = "!upload";
 /// The field that lists an entry's files.
 const FILES: &str = "files";

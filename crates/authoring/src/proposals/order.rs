@@ -38,7 +38,7 @@ use crate::{Announce, Authoring, DraftContext, PlanSources, problems, recall, vo
 
 /// Maximum length of a generated slug, excluding any numeric suffix.
 const STEM_MAX: usize = 48;
-/// Key under which an error's context stores the name of the invalid form input.
+/// Error context key that holds the name of the invalid form field.
 const INPUT: &str = "form_input";
 
 /// The command that is run when a proposal is approved.
@@ -67,12 +67,12 @@ impl Order {
     }
 }
 
-/// Additional results of preparing a proposal.
+/// Warnings and other data collected while preparing a proposal.
 #[derive(Debug, Default)]
 struct Extras {
     warnings: Vec<Warning>,
-    /// The version in use, as (adoption slug, adopted entry, version name). It is recorded locally
-    /// and not published.
+    /// The version that the county uses, to be recorded locally but not published. Holds the
+    /// adoption's slug, the adopted entry and the version name.
     version: Option<(Slug, EntryRef, Option<String>)>,
     table: Option<(TableImportData, PlannedImport)>,
     created: Option<Slug>,

@@ -169,10 +169,10 @@ impl Proposals {
         ReceivedFile::create(&folder, name, earlier, quota)
     }
 
-    /// Renames each file whose name clashes with another user's upload or with an earlier item of
+    /// Renames files whose name is already used by another user's upload or by an earlier item of
     /// `files`.
     ///
-    /// New names also avoid those for which `is_taken` returns `true`. This call blocks.
+    /// `is_taken` rules out further names when a new one is chosen. This call blocks.
     pub fn assign_names(
         &self,
         (id, user): (&str, &str),
@@ -196,7 +196,8 @@ impl Proposals {
         }
     }
 
-    /// Returns the action of a stored, readable proposal. Blocking.
+    /// Returns the action of the proposal `id`, or `None` if the proposal is missing or unreadable.
+    /// This call blocks.
     #[must_use]
     pub fn action(&self, id: &str) -> Option<Action> {
         Some(self.read(id).ok()??.summary.action)

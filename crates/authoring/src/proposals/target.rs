@@ -37,13 +37,15 @@ pub(super) struct Target {
     pub(super) defaults: Values,
     /// Reference to the catalog entry being adopted, if any.
     pub(super) adopted: Option<String>,
-    /// The proposal's title if the form does not provide one.
+    /// Fallback title for the proposal, used if the form provides none.
     name: String,
 }
 
 impl Target {
-    /// Looks up the entry that `action` applies to. If an earlier approval was interrupted,
-    /// `created` is the slug that it chose for the new entry.
+    /// Looks up the entry that `action` applies to.
+    ///
+    /// When retrying an interrupted approval, `created` is the slug that the earlier attempt chose
+    /// for the new entry.
     pub(super) fn find(
         sources: &PlanSources,
         context: &Context<'_>,
@@ -103,7 +105,7 @@ impl Target {
         })
     }
 
-    /// Returns the slug of the entry that `values` was copied from.
+    /// Returns the slug of the published entry that is being edited, if any.
     pub(super) fn copied_slug(&self) -> Option<String> {
         let entry = self.entry.as_ref().filter(|_| self.values.is_some());
         entry.map(|entry| entry.slug().to_string())

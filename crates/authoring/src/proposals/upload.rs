@@ -24,7 +24,7 @@ const TOTAL_BYTES_MAX: u64 = 2048 * MIB;
 /// Each file counts as at least this many bytes against the quota. This limits the number of files.
 const FILE_COST_MIN: u64 = 256 * 1024;
 
-/// Returns the quota usage of a file, in bytes.
+/// Returns how many bytes a file counts against the quota.
 pub(super) fn cost(size_bytes: u64) -> u64 {
     size_bytes.max(FILE_COST_MIN)
 }
@@ -54,7 +54,7 @@ pub(super) struct Quota {
     pub(super) blobs: Arc<BlobStore>,
     /// Total size of all uploads in progress.
     pub(super) incoming: Arc<AtomicU64>,
-    /// Number of bytes that the stored uploads count against the quota.
+    /// Quota used by the uploads that are already stored, in bytes.
     pub(super) stored: u64,
 }
 

@@ -51,7 +51,7 @@ fn new(kind: &str) -> Action {
     Action::New { kind: kind.into() }
 }
 
-/// Returns the form data for the proposal `shown` after the user has entered `changes`.
+/// Simulates a user who enters `changes` into the form of a proposal. Returns the posted form.
 fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     let mut values = shown.values.clone();
     values.extend((changes.iter()).map(|(name, value)| ((*name).into(), (*value).into())));

@@ -181,7 +181,7 @@ impl BlobStore {
             .unwrap_or_default()
     }
 
-    /// Returns the manifest of a kept asset, or `None` if it is missing or corrupt.
+    /// Returns the manifest of a retained asset, or `None` if it is missing or corrupt.
     ///
     /// # Errors
     ///

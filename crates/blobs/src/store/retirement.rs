@@ -62,8 +62,8 @@ impl BlobStore {
         Ok(is_retired)
     }
 
-    /// Cancels the scheduled deletion of an asset that is in use again. An asset with no other
-    /// retention reason gets [`RetentionReason::Wanted`].
+    /// Cancels the scheduled deletion of an asset that is in use again. If there is no other reason
+    /// to keep the asset, marks it as [`RetentionReason::Wanted`].
     ///
     /// # Errors
     ///

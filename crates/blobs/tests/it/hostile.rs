@@ -9,7 +9,7 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::Digest;
 use serde::Serialize;
 
-/// One possibly invalid file in a manifest: its path, size and digests.
+/// A manifest record for one file: path, size and digests. The values may be invalid.
 #[derive(Clone, Serialize)]
 struct Line(String, u64, Digest, Digest);
 

@@ -64,8 +64,8 @@ fn bundle_with_appended_bytes_is_reported_as_altered() {
     );
 }
 
-/// Builds a bundle with a valid checksum, in which `change` has tampered with the catalog at
-/// `forged_index`.
+/// Builds a bundle in which the catalog at `forged_index` is modified by `change`. The bundle's
+/// checksum is still valid.
 fn forged(honest: &[County], forged_index: usize, change: impl Fn(&mut Vec<Vec<u8>>)) -> Vec<u8> {
     let mut bytes = Vec::new();
     let mut writer = Writer::new(&mut bytes, network()).unwrap();

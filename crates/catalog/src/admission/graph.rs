@@ -20,7 +20,7 @@ pub(super) struct Node {
     pub(super) id: PublisherId,
     /// The publisher's class and municipality code. `None` if its identity document is unknown.
     pub(super) profile: Option<Profile>,
-    /// A status that applies regardless of vouches, such as being blocked.
+    /// A membership status that overrides any vouches, such as "blocked".
     pub(super) fixed_status: Option<MembershipReason>,
     pub(super) vouches_for: Vec<usize>,
 }
@@ -83,7 +83,7 @@ impl Graph {
         Admission::from_rows(rows.collect())
     }
 
-    /// Returns each member whose removal would cost `publisher` its membership.
+    /// Returns the members without which `publisher` would lose its membership.
     pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
@@ -104,10 +104,11 @@ impl Graph {
             .collect()
     }
 
-    /// Runs a breadth-first search for members. Returns their indices and each node's `Support`.
+    /// Finds the members by breadth-first search over the vouches. Returns their indices and each
+    /// node's `Support`.
     ///
-    /// The search skips the vouches of `ignored`, and stops once `target` is admitted. An early
-    /// stop leaves the result incomplete.
+    /// Vouches made by the node `ignored` are skipped. If `target` is set, the search stops once
+    /// that node is admitted, so the result may be incomplete.
     fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())

@@ -13,15 +13,14 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
-/// Whether a vouch counts towards membership, or the reason why it does not. Assumes that the
-/// author of the vouch is a member.
+/// Whether a member's vouch counts towards admitting a publisher, and if not, why.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
     /// The author has another vouch for the same organisation. Only the vouch whose slug sorts
     /// first counts.
     Duplicate,
-    /// The author has exceeded its limit on vouches. Only the vouches whose slugs sort first count.
+    /// The author has more vouches than allowed. The ones that count are chosen in slug order.
     OverLimit,
     /// The author may not give this vouch. Only counties can vouch. A county cannot vouch for
     /// itself or for another county's municipality.

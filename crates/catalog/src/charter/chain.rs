@@ -13,7 +13,7 @@ use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded charter history. The oldest versions are dropped to stay within it.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Maximum number of versions that a competing charter may be ahead of the current one.
+/// How far the version number of a competing charter may exceed the current one.
 ///
 /// The limit stops former trustees from using up all version numbers.
 const RIVAL_LEAD_MAX: u64 = 1 << 20;
@@ -152,10 +152,10 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the charter versions that a peer is missing, given the versions that it has.
+    /// Returns the charter versions that are missing from a peer that has `peer_versions`.
     ///
-    /// An empty `peer_versions` selects all versions. Otherwise, the result is empty unless this
-    /// chain continues the peer's history.
+    /// Returns all versions if `peer_versions` is empty. Otherwise, returns nothing unless this
+    /// chain extends the peer's chain.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
         let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
         for version in self.versions().rev() {
@@ -209,8 +209,8 @@ impl Chain {
         Ok(Self::from_versions(proposal, known.cloned(), None))
     }
 
-    /// Whether [`Self::propose`] could have produced the current version. Trustees should check
-    /// this before signing.
+    /// Whether the current version is a well-formed proposal, as [`Self::propose`] would build it.
+    /// Trustees should check this before signing.
     #[must_use]
     pub fn is_well_formed_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
@@ -239,8 +239,8 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns, for each direct predecessor of the current version, which of its trustees signed
-    /// the current version.
+    /// Returns the approvals of the current version, one per direct predecessor. Each lists the
+    /// predecessor's trustees that have signed.
     #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)
@@ -252,10 +252,11 @@ impl Chain {
             .collect()
     }
 
-    /// Adds the `versions` that the trustees have approved. Returns whether the chain changed.
+    /// Extends the chain with those `versions` that the trustees have approved. Returns whether the
+    /// chain changed.
     ///
-    /// A fork of an older version is only recorded as the [rival](Self::rival). This stops former
-    /// trustees from rewriting history.
+    /// A version that forks from an older one does not become current. It is only recorded as the
+    /// [rival](Self::rival), so that former trustees cannot rewrite history.
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));

@@ -15,8 +15,8 @@ use crate::{Content, Head, HeadRelation, Leaf, Position, Witness, verify_head};
 pub struct ProofReport {
     pub slug: Slug,
     pub claim: ProvenClaim,
-    /// The publisher, as it describes itself. To confirm who it is, users must compare the check
-    /// digits of its id.
+    /// The publisher's self-declared details. To confirm who the publisher is, users must compare
+    /// the check digits of its id.
     pub publisher: ProvenPublisher,
     pub network: NetworkId,
     pub head: Verified<Head>,

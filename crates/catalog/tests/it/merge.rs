@@ -84,8 +84,8 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     next
 }
 
-/// Merges two forks. Returns three versions of the leaf "a": after the merge, in `first`, and in
-/// `second`.
+/// Merges two forks. Returns the leaf "a" from the merged catalog, followed by the same leaf from
+/// each fork.
 fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
     let (first, second) = (after(&start(), first), after(&start(), second));
     [

@@ -70,8 +70,8 @@ fn frontier(counties: &[&County]) -> Vec<FrontierItem> {
     items
 }
 
-/// Returns a witness statement for the catalog of `seen[0]`, together with the identity of the
-/// county that signed it.
+/// Makes the county `by` witness the catalog of `seen[0]`. Returns the witness statement and the
+/// signer's identity.
 fn witness_by(by: &mut County, seen: &[&County], day: u64) -> (VerifiedWitness, Identity) {
     let head = by.publish_seeing(Vec::new(), seen, day);
     (

@@ -172,9 +172,10 @@ async fn confirm(
     Ok(planned.entry)
 }
 
-/// Fetches the files of the entry to adopt, and writes them to `to` if given.
+/// Fetches the files of the entry to adopt. If `to` is given, also writes them there.
 ///
-/// Returns the plan's digest and the fetch result, or `None` if no files are needed.
+/// Returns the digest of the planned adoption and the fetch result, or `None` if no files are
+/// needed.
 async fn fetch_files(
     session: &mut Session<'_>,
     client: &Client,

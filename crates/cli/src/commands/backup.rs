@@ -169,8 +169,8 @@ fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> 
     file.flush().map_err(Failure::internal)
 }
 
-/// Deletes this county's oldest backups until `backup.keep` remain. Only applies to the configured
-/// backup folder.
+/// Deletes all but the newest `backup.keep` backups of this county. Does nothing unless `folder` is
+/// the configured backup folder.
 fn prune(
     session: &Session<'_>,
     folder: &Path,

@@ -153,8 +153,8 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     out
 }
 
-/// Returns a sort key that decides which rows are dropped to fit the screen. The row with the
-/// highest key is dropped first.
+/// Ranks a row for removal when the table does not fit the screen. The row with the greatest value
+/// is dropped first.
 fn drop_order(key: &str) -> (bool, usize) {
     let position = ROW_PRIORITY.iter().position(|important| *important == key);
     (

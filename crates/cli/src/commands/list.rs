@@ -99,7 +99,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ListArgs) -> Result<u8,
     browse(session, args.query).await
 }
 
-/// Prints the list selected by `query.words`.
+/// Prints a list of entries. `query.words` selects the view and its filter.
 pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Result<u8, Failure> {
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
@@ -149,8 +149,8 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     }
 }
 
-/// Adds a filter for the entry kind, topic or federal state `name`. Returns `false` for an unknown
-/// name.
+/// Interprets `name` as an entry kind, topic or federal state, and adds it to `query` as a filter.
+/// Returns `false` if it is none of these.
 fn add_filter(query: &mut Query, name: &str) -> bool {
     let wanted = slugify(name);
     let is_named = |schema: &&Schema| {
@@ -191,9 +191,10 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Excludes county profiles and adoptions from `query`, and includes third-party products.
+/// Adjusts `query` to exclude county profiles and adoptions, and to include third-party products.
 ///
-/// Does nothing if `query` filters by kind. Products are not added if it filters by publisher.
+/// A query that already filters by kind is returned unchanged. A query that filters by publisher
+/// does not get the products.
 fn offers_and_products(query: Query) -> Query {
     let adds_products = query.kind.is_empty() && query.publisher.is_empty();
     let mut query = offers(query);

@@ -442,7 +442,7 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
     lines.map(|line| line + "\n").collect()
 }
 
-/// Returns the `--expect` value that names the catalog version before the changes in `data`.
+/// Formats the catalog version that `data` is based on as an argument for `--expect`.
 pub(super) fn expect_value(data: &PublishData) -> String {
     let (epoch, seq) = (data.epoch, data.seq_before);
     kreisnetz_api::ExpectedHead::Position { epoch, seq }.to_string()

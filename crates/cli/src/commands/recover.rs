@@ -53,8 +53,10 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Res
     invocation.with_session(|session| run(session, args))
 }
 
-/// Re-executes the program as the home's owner, passing on the recovery sheets as memfds. The owner
-/// may be unable to read the original files.
+/// Drops root by re-executing the program as the home's owner.
+///
+/// That user may be unable to read the files in `sheets`, so their contents are passed on as
+/// memfds.
 pub(super) fn drop_root_with_sheets(
     invocation: &Invocation<'_, '_>,
     sheets: &[PathBuf],

@@ -37,8 +37,8 @@ const COLUMNS_MIN: usize = 80;
 /// Maximum number of items per list in an entry's overview.
 const ITEMS_MAX: usize = 6;
 
-/// Range of length limits, in characters, to try when truncating values. The largest limit at which
-/// the overview fits the screen is used.
+/// Bounds on the length, in characters, to which values are truncated. The overview uses the
+/// largest length that fits the screen.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 
 #[derive(clap::Parser, Debug)]
@@ -237,7 +237,7 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     page(&fit_overview(data, screen, fits), screen)
 }
 
-/// Shortens an entry's overview until `fits` accepts it.
+/// Returns an entry's overview, shortened until the `fits` predicate holds.
 fn fit_overview(
     data: &ShowData,
     screen: &Screen,

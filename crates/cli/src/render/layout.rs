@@ -193,8 +193,8 @@ pub(crate) fn sources(screen: &Screen) -> String {
         .concat()
 }
 
-/// Renders the undo command, if there is one. If undoing takes more than two commands, only the
-/// first is shown.
+/// Renders the undo command, if any. A chain of more than two commands is shortened to the first
+/// one.
 pub(crate) fn undo(screen: &Screen, undo: Option<&str>) -> String {
     const COMMANDS_MAX: usize = 2;
     let Some(undo) = undo else {

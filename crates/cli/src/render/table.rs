@@ -45,7 +45,7 @@ pub(crate) struct Table<'a> {
 }
 
 impl Column {
-    /// Creates a column that is never truncated. `key` is the message key of its heading.
+    /// Creates a column that is never truncated. `key` identifies the localised heading.
     pub(crate) fn reference(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, ColumnKind::Reference)
     }

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::town::{Node, Town};
 
-/// Sends a request with curl. Returns a line with the status and media type, and the body.
+/// Sends a request with curl. Returns `("STATUS CONTENT_TYPE", body)`.
 fn send(node: &Node, socket: &str, path: &str, options: &[&str]) -> (String, String) {
     let output = Command::new("curl")
         .args([

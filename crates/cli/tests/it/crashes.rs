@@ -30,7 +30,7 @@ const ENTRIES: usize = 6;
 /// Point at which a process is killed.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 enum KillPoint {
-    /// While signing and storing its own head.
+    /// While signing and storing its own catalog head.
     Publication,
     /// While committing the search index.
     IndexCommit,
@@ -240,7 +240,8 @@ impl Harness {
         .unwrap();
     }
 
-    /// Disarms the failpoint and adjusts the kill delay.
+    /// Disarms the failpoint. Raises the maximum kill delay for `point` if the failpoint was hit,
+    /// and lowers it otherwise.
     fn disarm(&mut self, node: usize, point: KillPoint, was_hit: bool) {
         fs::remove_file(failpoint(&self.town.nodes[node])).unwrap();
         self.delays.entry(point).and_modify(|longest| {

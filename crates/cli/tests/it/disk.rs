@@ -101,7 +101,7 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
     assert_eq!(town.nodes[0].stop(), 0);
 }
 
-/// Puts the store on a separate disk, so that the node gets no warning before that disk is full.
+/// The store is on a separate disk, so the node gets no warning before that disk fills up.
 #[test]
 #[ignore = "needs user namespaces"]
 fn node_can_restart_after_exiting_on_a_full_disk() {

@@ -14,7 +14,8 @@ pub(crate) struct Forwarder {
 
 #[derive(Default)]
 struct State {
-    /// Both sockets of every connection forwarded since the last cut.
+    /// The sockets on both sides of each forwarded connection. They are kept so that the
+    /// connections can be cut.
     sockets: Mutex<Vec<TcpStream>>,
     is_blocked: AtomicBool,
 }

@@ -13,8 +13,8 @@ use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 const AGS: &str = "03360002";
 /// Maximum size of a GitHub Actions secret.
 const SECRET_BYTES_MAX: usize = 48_000;
-/// A generous timeout, so that a slow peer does not make a command fall back to offline mode or
-/// abort its handover.
+/// A generous timeout. Otherwise a slow peer could make a command fall back to offline mode or give
+/// up copying changes to peers.
 const PATIENT: &str = "--timeout=400s";
 
 /// Returns a shell command that runs `script` in `folder`, with `kreisnetz` in its `PATH`.

@@ -825,8 +825,8 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
 
 /// Returns a port that is currently free for TCP and UDP.
 ///
-/// Nothing else may take the port while its node is stopped. It is therefore chosen below Linux's
-/// ephemeral ports and above those of `cargo testnet`.
+/// The port must stay free while its node is stopped, so it is chosen below Linux's ephemeral range
+/// and above the range of `cargo testnet`.
 pub(crate) fn free_port() -> u16 {
     const FIRST: u32 = 20_000;
     const COUNT: u32 = 12_000;

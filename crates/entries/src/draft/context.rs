@@ -22,7 +22,8 @@ pub trait Context {
     /// Returns the currently published entry for `slug`, if any.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
-    /// Resolves a reference to a known entry or to another draft, keeping any `#part`.
+    /// Looks up the known entry or other draft that `reference` points to. Any `#part` suffix is
+    /// preserved.
     ///
     /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     ///
@@ -50,7 +51,8 @@ pub trait Context {
     /// Returns the five-digit codes of former counties.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 
-    /// Returns the local node's peer id and addresses, which override those in the `node` draft.
+    /// Returns the local node's peer id and addresses. They override the values written in the
+    /// draft of the `node` entry.
     fn local_node(&self) -> Option<&LocalNode> {
         None
     }
@@ -110,7 +112,7 @@ pub enum FilesError {
     /// The file at this path contains a private key or an access token.
     #[error("contains a secret: {0}")]
     Secret(String),
-    /// The file at this path names a person.
+    /// The file at this path contains personal data.
     #[error("names a person: {0}")]
     Person(String),
     /// The files could not be checked. Linting reports a note, and publishing reports an error.

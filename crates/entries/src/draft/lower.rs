@@ -14,7 +14,8 @@ use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
 use crate::{lenient, text};
 
-/// Callback that resolves a reference, given its key path and the allowed kinds.
+/// Callback that resolves a reference in a draft. It also receives the path of the field and the
+/// entry kinds that the field may refer to.
 pub(super) type Resolve<'r> =
     dyn FnMut(&Path, &Reference, &[&str]) -> Result<EntryRef, RefError> + 'r;
 

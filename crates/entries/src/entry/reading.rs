@@ -28,7 +28,8 @@ pub enum Status {
 }
 
 impl Status {
-    /// Whether the entry is included in search results and statistics.
+    /// Whether the entry can be read. Only readable entries are included in search results and
+    /// statistics.
     #[must_use]
     pub const fn is_readable(&self) -> bool {
         matches!(self, Self::Readable { .. })

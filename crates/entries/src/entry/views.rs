@@ -535,7 +535,7 @@ impl<'a> AdoptionView<'a> {
         costs: costs;
         /// Returns the effort in person-days.
         effort_days: uint;
-        /// Returns the note.
+        /// Returns the adopter's free-text note.
         note: lang;
         /// Returns the lessons learned.
         lessons: lang;

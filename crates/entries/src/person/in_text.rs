@@ -33,7 +33,8 @@ const GIVEN_NAMES: &str = "Ahmet Alexander Alexandra Ali Andrea Andreas Angelika
     Susanne Sven Tanja Thomas Thorsten Tim Tobias Torsten Ulrich Ulrike Ursula Ute Uwe Volker \
     Werner Wolfgang Yvonne";
 const PARTICLES: &str = "von van de zu";
-/// Words such as `straße` or `schule` that end the name of a place named after a person.
+/// Suffixes that turn a personal name into the name of a place or thing, such as `straße` or
+/// `schule`.
 const EPONYM_SUFFIXES: &str = "straße str. allee platz schule gymnasium klinik haus preis";
 /// Maximum number of words in a personal name.
 const WORDS_MAX: usize = 4;

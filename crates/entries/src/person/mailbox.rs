@@ -37,7 +37,8 @@ const CONSUMER_DOMAINS: &[&str] = &[
     "ymail.com",
 ];
 
-/// Consumer providers with many country domains, such as `gmx.at` or `yahoo.co.uk`.
+/// Names of consumer email providers that have many country domains, such as `gmx.at` or
+/// `yahoo.co.uk`.
 const CONSUMER_NAMES: &[&str] = &["aol", "gmx", "hotmail", "live", "outlook", "yahoo"];
 
 /// The likely owner of an email address.
@@ -47,7 +48,7 @@ pub enum Owner {
     Role,
     /// A person, recognised by the form `first.last`.
     Person,
-    /// A person, recognised by the domain of a consumer email provider.
+    /// A person's address at a consumer email provider.
     Consumer,
     /// The owner cannot be determined, as with `muster@kreis.example`.
     Unknown,

@@ -288,9 +288,9 @@ pub(super) fn is_role(word: &str) -> bool {
     ROLE_WORDS.contains(&word) || ROLE_SUFFIXES.iter().any(|suffix| word.ends_with(suffix))
 }
 
-/// Returns whether `part` of an email address contains a word that denotes an office or role.
+/// Returns whether `part` of an email address contains a word for an office or role.
 ///
-/// Such words also match inside longer ones, so do not use this to check surnames.
+/// This also matches substrings, so it would give false positives on surnames.
 pub(super) fn is_office_in_mailbox(part: &str) -> bool {
     is_role(part)
         || ROLE_WORDS

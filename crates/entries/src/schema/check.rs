@@ -102,8 +102,8 @@ impl<'a> Check<'a> {
         self.report_at(self.path.clone(), slug, args);
     }
 
-    /// Returns the latest date that still counts as past: the day after the entry's `modified`
-    /// date.
+    /// Returns the latest date accepted in a field that must not be in the future. This is one day
+    /// after the entry's `modified` date.
     pub(super) fn latest_past_date(&self) -> Option<Date> {
         self.modified?.checked_add(1.day()).ok()
     }

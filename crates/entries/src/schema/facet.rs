@@ -50,7 +50,8 @@ impl Facet {
         }
     }
 
-    /// Creates a facet with computed values. An empty `codes` list allows any value.
+    /// Creates a facet whose values are returned by `compute`. `codes` lists the allowed values, or
+    /// is empty to allow any.
     pub(super) const fn computed(
         name: &'static str,
         codes: &'static [&'static str],

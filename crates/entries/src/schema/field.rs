@@ -79,7 +79,8 @@ pub enum Shape {
         /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// The multilingual name of an office (`l(max)`). Personal names are not allowed.
+    /// The name of an office or role, in one or more languages (`l(max)`). Personal names are not
+    /// allowed.
     Role {
         /// Maximum length in grapheme clusters.
         max: usize,
@@ -150,7 +151,7 @@ pub enum Shape {
     },
     /// A nested table with the given fields.
     Table(&'static [Field]),
-    /// A map from vocabulary terms to dates of past events.
+    /// A map whose keys are vocabulary terms and whose values are past dates.
     DateOf(&'static Vocabulary),
     /// A non-empty map from vocabulary terms to scores from 1 to 5.
     ScoreOf(&'static Vocabulary),

@@ -24,8 +24,8 @@ pub(crate) const ANY_KIND: Schema = Schema {
     ..Schema::DEFAULT
 };
 
-/// Problems that block publishing but are ignored in received entries. The checks that report them
-/// may differ between program versions.
+/// Validation problems that prevent publishing but are ignored in received entries, because other
+/// program versions may check them differently.
 const AUTHORS_ONLY: &[&str] = &[
     slug::PERSON_MAILBOX,
     slug::PERSON_DOMAIN,

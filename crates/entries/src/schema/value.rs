@@ -184,7 +184,8 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks the characters and length of free text. Local text is also checked for personal data.
+    /// Checks the characters and length of free text. In our own entries, also checks for personal
+    /// data.
     fn prose(&mut self, value: &str, min: usize, max: usize, form: TextFormat) {
         if let Err(error) = text::check(value, form) {
             self.text_error(error);

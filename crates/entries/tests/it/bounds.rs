@@ -644,7 +644,8 @@ fn amounts_are_parsed_without_rounding() {
     author.assert_problem("county", &area("0.0"), "not_positive", "area_km2");
 }
 
-/// Asserts that `key` accepts the first value and rejects the other three with `problem`.
+/// Asserts that the field `key` accepts `good`, and that each `bad` value is rejected with
+/// `problem`.
 #[track_caller]
 fn assert_format(
     draft: (&str, &str, &'static str),

@@ -22,7 +22,7 @@ fn set(toml: &str, key: &str, value: &str) -> String {
     }
 }
 
-/// Adds the draft to the author's published entries, overriding the field `key` with `state`.
+/// Publishes a draft, then sets the field `key` of the published entry to `state`.
 fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &str) {
     let entry = author.publish(slug, toml).entry().clone();
     let mut root: TreeMap = entry.root().clone();

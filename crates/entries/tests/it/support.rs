@@ -24,7 +24,7 @@ pub(crate) struct Author {
     pub(crate) predecessors: BTreeSet<Ags>,
     /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
-    /// Sequence number reported as the latest version of any referenced entry.
+    /// Sequence number to report for the latest version of every referenced entry.
     pub(crate) newest_seq: u64,
     /// Whether references and files can be looked up.
     pub(crate) connected: bool,
@@ -156,7 +156,8 @@ impl Author {
         Draft::parse(&format!("drafts/{slug}.toml"), toml)?.resolve(self)
     }
 
-    /// Publishes a draft and stores it as the previous version for later calls.
+    /// Publishes a draft and remembers the entry, so that later calls treat it as the published
+    /// version.
     pub(crate) fn publish_and_store(&mut self, slug: &str, toml: &str) -> Entry {
         let entry = self.publish(slug, toml).entry().clone();
         self.published.insert(slug.to_owned(), entry.clone());

@@ -48,8 +48,8 @@ impl Sources {
         }
     }
 
-    /// Returns the settings folder of the node's systemd instance, or `None` if it does not run as
-    /// an instance.
+    /// Returns the settings folder of the node's systemd instance, or `None` if the node does not
+    /// run as one.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
         Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
     }
@@ -273,8 +273,8 @@ impl LoadedConfig {
 
     /// Returns the path of the read-only socket for the node's Unix group.
     ///
-    /// Returns `None` unless the node is system-wide or systemd sets `RUNTIME_DIRECTORY`. Also
-    /// returns `None` if the user chose the home folder explicitly.
+    /// The socket is available if the node is system-wide or systemd sets `RUNTIME_DIRECTORY`.
+    /// Returns `None` otherwise, or if the user chose the home folder explicitly.
     #[must_use]
     pub fn group_socket(&self) -> Option<PathBuf> {
         let given = || first_folder(&self.sources.variables, "RUNTIME_DIRECTORY");

@@ -52,8 +52,8 @@ settings! {
         https_listen: String = "", Text(OPTIONAL_IP_PORT), Restart;
         /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
         https_proxies: Vec<String> = [], List(RANGE), Restart;
-        /// Whether to publish the current peer id and addresses in the catalog entry `node`
-        /// automatically. If false, they are taken from the draft of that entry.
+        /// Whether to automatically publish the current peer id and addresses in the catalog entry
+        /// `node`. If false, the values in that entry's draft are published instead.
         publish_addresses: bool = true, Bool, Restart;
         /// Multiaddresses to dial in addition to those in the charter.
         bootstrap: Vec<String> = [], List(PEER), Restart;
@@ -124,14 +124,14 @@ settings! {
         /// Users who may propose changes and approve proposals. An approved proposal is published.
         /// Same syntax as `editors`.
         approvers: Vec<String> = [], List(ANY), Reload;
-        /// Whether approvers are forbidden to approve a proposal that they have edited themselves.
+        /// If true, approvers cannot approve a proposal that they have edited themselves.
         four_eyes: bool = false, Bool, Reload;
         /// Host names under which the staff pages are served. Loopback names are always allowed,
         /// but they work only on this machine and without a proxy.
         allowed_hosts: Vec<String> = [], List(ANY), Restart;
         /// CIDR ranges that may read the staff pages, in addition to private addresses.
         allowed_clients: Vec<String> = [], List(RANGE), Restart;
-        /// Path below which your web server shows the staff pages, such as "/katalog".
+        /// Path prefix under which your web server serves the staff pages, such as "/katalog".
         base_path: String = "", Text(BASE_PATH), Restart;
         /// Portals that may show the pages in a frame, such as `https://intranet.kreis.example`.
         frame_ancestors: Vec<String> = [], List(ORIGIN), Restart;

@@ -17,7 +17,7 @@ pub struct Notes {
     pub(super) confirmed: BTreeSet<String>,
     /// Publishers whose membership requests are hidden.
     pub(super) ignored: BTreeSet<String>,
-    /// Publishers whose membership requests are postponed, each with an end date.
+    /// Maps each publisher to the date until which its membership request is postponed.
     pub(super) later: BTreeMap<String, Date>,
 }
 
@@ -35,8 +35,8 @@ impl Notes {
             .map(Into::into);
     }
 
-    /// Removes ignored and postponed membership requests from `data` and records their number in
-    /// `data.hidden`. Our `own` request is never removed.
+    /// Removes ignored and postponed membership requests from `data`, and sets `data.hidden` to the
+    /// number removed. Our own request, whose id is `own`, is always kept.
     pub fn filter_hidden(&self, data: &mut PendingData, own: &str, today: Date) {
         let before = data.items.len();
         data.items
@@ -49,7 +49,7 @@ impl Notes {
     }
 }
 
-/// Returns the date until which a membership request postponed today stays hidden.
+/// Returns the date until which a membership request is hidden if it is postponed today.
 pub(super) fn postponed_until(today: Date) -> Date {
     today.saturating_add(Span::new().days(POSTPONE_DAYS))
 }

@@ -4,7 +4,8 @@ use rustix::process::{DumpableBehavior, Resource, Rlimit, set_dumpable_behavior,
 
 /// Disables core dumps, and prevents the user's other processes from reading our memory.
 ///
-/// Also marks the process as non-dumpable, because piped core dumps ignore `RLIMIT_CORE` (core(5)).
+/// Setting `RLIMIT_CORE` is not enough, because piped core dumps ignore it (core(5)). The process
+/// is therefore also marked as non-dumpable.
 ///
 /// # Errors
 ///

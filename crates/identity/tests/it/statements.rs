@@ -36,7 +36,7 @@ pub(crate) fn uelzen(roots: &[u8], threshold: usize) -> Signer {
     .unwrap()
 }
 
-/// Signs a delegation again with other keys, and verifies the result.
+/// Re-signs the delegation of `signer` with keys derived from `seeds`, and verifies the result.
 fn resigned(signer: &Signer, seeds: &[u8]) -> Result<(), DelegationError> {
     let bytes = with_keys(seeds, |keys| cose::sign(signer.delegation().claims(), keys));
     Signer::new(signer.identity().clone(), &bytes, key(SIGNING)).map(drop)

@@ -34,8 +34,8 @@ impl Distribution {
 
 /// Adds the catalog and its datasets to the graph.
 ///
-/// Entries without a public file or repository are skipped, except that the `Full` profile includes
-/// all assets.
+/// An entry is included only if it has a public file or repository. The `Full` profile also
+/// includes assets that have neither.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     let iri = names::catalog(catalog);
     let is_exported = |item: &Item<'_>, found: &[Distribution]| {
@@ -345,7 +345,7 @@ pub(super) fn count_unreachable(catalog: &Catalog<'_>, item: &Item<'_>) -> usize
         .count()
 }
 
-/// Adds a comment about omitted files to the catalog.
+/// Annotates the catalog with the number of omitted files, if there are any.
 pub(super) fn note_omissions(graph: &mut Graph, catalog: &Catalog<'_>, files: usize) {
     if files == 0 {
         return;

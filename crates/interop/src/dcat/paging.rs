@@ -12,8 +12,8 @@ pub const PAGE_ENTRIES: usize = 100;
 
 /// One page of a catalog, with links to the other pages.
 ///
-/// A page is identified by the last slug of the previous page. With page numbers, a withdrawal
-/// would shift the pages and a data portal could miss an entry.
+/// A page is identified by the last slug of the previous page. Page numbers would not be stable:
+/// withdrawing an entry shifts the later ones, so a data portal could miss one.
 #[derive(Clone, Debug)]
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.

@@ -74,8 +74,8 @@ fn add_service(graph: &mut Graph, catalog: &Catalog<'_>, item: &Item<'_>) {
     add_contact(graph, catalog, entry, &iri);
 }
 
-/// Adds the service's lifecycle state, both as a term of the EU `dataset-status` vocabulary and
-/// verbatim.
+/// Adds the service's lifecycle state to `graph`, both unchanged and mapped to the EU
+/// `dataset-status` vocabulary.
 fn add_status(graph: &mut Graph, entry: &Entry, iri: &str) {
     let Some(state) = entry.state() else { return };
     let code = match state {

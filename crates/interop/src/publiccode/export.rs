@@ -36,7 +36,7 @@ pub struct ExportContext<'a> {
     pub contact: Option<Contact<'a>>,
     /// Names of the organisations that confirmed using the software.
     pub used_by: &'a [String],
-    /// Name of the maintenance contractor. Used if the asset itself does not give the name.
+    /// Name of the maintenance contractor, used if the asset does not specify one.
     pub contractor: Option<&'a str>,
 }
 

@@ -160,7 +160,7 @@ slugs! {
     FILE_NOT_FETCHED = "file_not_fetched",
     /// Warning: a referenced file was not found next to the publiccode.yml. Args: `value`.
     FILE_NOT_BESIDE = "file_not_beside",
-    /// Warning: the caller excluded a referenced file. Args: `value`.
+    /// Warning: a referenced file was skipped because the caller excluded it. Args: `value`.
     FILE_NOT_TAKEN = "file_not_taken",
     /// Warning: the path of a referenced file is not allowed in an asset. Args: `value`.
     FILE_PATH_INVALID = "file_path_invalid",

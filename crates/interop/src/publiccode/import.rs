@@ -40,7 +40,7 @@ pub struct Imported {
     pub organisation: OrganisationMatch,
     /// Whether the software is an original, a fork or a variant.
     pub lineage: Lineage,
-    /// The origin passed by the caller.
+    /// Where the file came from, as stated by the caller.
     pub origin: Origin,
 }
 

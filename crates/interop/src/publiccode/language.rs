@@ -48,7 +48,7 @@ impl Language {
             .unwrap_or_else(|| &MIRRORED_LANGUAGES[self.0 - CODES.len()])
     }
 
-    /// Parses a language tag that only mirrored entries may use.
+    /// Parses `tag` as one of the extra languages allowed in mirrored entries.
     pub(crate) fn mirrored(tag: &str) -> Option<Self> {
         let primary = tag.trim().split(['-', '_']).next()?;
         let index = MIRRORED_LANGUAGES

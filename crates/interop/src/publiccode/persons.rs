@@ -178,8 +178,8 @@ impl PersonalData {
         }
     }
 
-    /// Marks the owner's name for redaction if it looks like a person's name. Other occurrences in
-    /// the file are kept, because the name may belong to an organisation after all.
+    /// Marks this occurrence of the owner's name for redaction if it looks like a person's name.
+    /// Other occurrences are kept, because the owner could still be an organisation.
     fn collect_owner(&mut self, node: &Node) {
         if node
             .text()

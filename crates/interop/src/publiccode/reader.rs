@@ -183,7 +183,7 @@ impl Reader<'_> {
         self.line_from(entry, raw, limits)
     }
 
-    /// Cleans `text` as a single line and truncates it to `limits`.
+    /// Normalises `text` to a single line and truncates it to `limits`.
     pub(crate) fn line_from(
         &mut self,
         entry: &Entry<'_>,
@@ -243,8 +243,8 @@ impl Reader<'_> {
 
     /// Removes personal data from `text`. Returns the result and the number of removals.
     ///
-    /// Alternates between redacting and `reclean` until the text stops changing, because cleaning
-    /// can join fragments into new personal data.
+    /// The text is passed to `reclean` after redaction. That can join fragments into new personal
+    /// data, so both steps repeat until nothing changes.
     fn redact(&self, mut text: String, reclean: fn(&str) -> text::Cleaned) -> (String, usize) {
         let mut removed = 0;
         for _ in 0..PASSES_MAX {

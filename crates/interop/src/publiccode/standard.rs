@@ -11,7 +11,7 @@ pub(super) const VERSIONS: std::ops::RangeInclusive<u32> = 2..=7;
 pub(super) const YAML_1_2: u32 = 3;
 /// First version with uppercase country codes, as in ISO 3166-1.
 pub(super) const UPPERCASE_COUNTRIES: u32 = 5;
-/// The version since which `contractors` requires the maintenance type to be `contract`.
+/// First version that allows `contractors` only if the maintenance type is `contract`.
 pub(super) const CONTRACTORS_REQUIRE_CONTRACT: u32 = 5;
 
 /// Maximum length of `shortDescription`, in grapheme clusters.

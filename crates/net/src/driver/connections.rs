@@ -18,7 +18,8 @@ use crate::limits::HANDSHAKE_OUT_MAX;
 
 /// Two connections opened within this time count as a simultaneous dial by both peers.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// Maximum time between a peer's TCP and QUIC connections for them to count as one dial.
+/// A TCP and a QUIC connection from the same peer count as a single dial if they open within this
+/// time.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
 /// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);
@@ -39,8 +40,8 @@ struct Held {
 }
 
 impl Held {
-    /// Whether this connection is presumed dead when a new connection to the same peer opens at
-    /// `now`.
+    /// Whether to treat this connection as dead, given that a new one to the same peer has just
+    /// opened.
     fn is_dead(&self, now: Duration) -> bool {
         let together = if self.is_inbound {
             ONE_DIAL_WITHIN

@@ -24,7 +24,7 @@ use crate::probe::Probe;
 
 /// How long a result is cached.
 const VALID: Duration = Duration::from_secs(60);
-/// Maximum number of running or cached dial-backs.
+/// Maximum number of dial-backs, counting both those in progress and cached results.
 const PEERS_MAX: usize = 16;
 /// Retry delay for a peer whose dial-back is still running, in milliseconds.
 const SOON_MS: u64 = 2_000;
@@ -42,8 +42,8 @@ struct Attempt {
 }
 
 impl Driver {
-    /// Tests whether `peer` is reachable, at its request. Responds with `Busy` until the result is
-    /// available.
+    /// Handles a request from `peer` to test whether it is reachable. Responds with `Busy` until
+    /// the result is available.
     pub(super) fn dial_back(&mut self, peer: PeerId, stream: StreamToken) {
         let now = self.clocks.waiting.now();
         self.dial_backs

@@ -143,8 +143,8 @@ impl Driver {
 
     /// Handles a failed dial.
     ///
-    /// The peer is looked up by `connection`. If the wrong peer answered, libp2p's event may carry
-    /// that peer's ID instead.
+    /// Looks up the dialled peer by `connection`, because the peer ID in libp2p's event may be that
+    /// of a different peer that answered.
     fn dial_error(&mut self, connection: ConnectionId, error: &DialError) {
         let Some(peer) = self.dials.remove(&connection) else {
             return;

@@ -14,7 +14,7 @@ use super::deadlines::Deadlines;
 /// How long to wait for a newly connected peer to subscribe to gossip.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Minimum interval between two rounds of comparing catalogs with all peers. Peers allow only ten
+/// Minimum interval between catalog comparisons with all peers. Each peer allows only ten
 /// comparisons per minute.
 const GREET_ALL_INTERVAL: Duration = Duration::from_secs(10);
 
@@ -46,8 +46,8 @@ impl Greetings {
         self.is_pending = true;
     }
 
-    /// Returns whether a comparison of catalogs with all peers is pending and due. If so, clears
-    /// the pending request.
+    /// Returns whether it is time to run the requested catalog comparison with all peers. If so,
+    /// clears the request.
     pub(super) fn take_greet_all(&mut self, now: Duration) -> bool {
         let is_due = self.is_pending
             && self.last_greet_all.is_none_or(|last_greet_all| {

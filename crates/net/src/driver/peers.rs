@@ -36,7 +36,7 @@ pub(super) struct PeerTable {
     members: BTreeSet<PeerId>,
     /// When we last compared catalogs with another member's node.
     reconciled_at: Option<Timestamp>,
-    /// For each number `n`, when the number of connected members last dropped to `n`.
+    /// Maps `n` to the last time that the number of connected members dropped to `n`.
     dropped_to: BTreeMap<usize, Duration>,
 }
 
@@ -105,7 +105,8 @@ impl PeerTable {
         self.record_drop(before, now);
     }
 
-    /// Returns the current and recent number of connected members. `now` is the uptime.
+    /// Returns how many members are connected, and how low that number has recently dropped. `now`
+    /// is the uptime.
     pub(super) fn connectivity(&self, now: Duration) -> Connectivity {
         Connectivity::new(
             self.connected_members().count(),

@@ -16,8 +16,8 @@ use libp2p::gossipsub::{MessageAcceptance, MessageId};
 use crate::gossip::VERDICT_HEARTBEATS;
 use crate::translate;
 
-/// Maximum delay before a message is validated. The delay must end before gossipsub drops the
-/// message from its cache.
+/// How long the validation of a message may be postponed. Must be shorter than the time for which
+/// gossipsub caches the message.
 const HELD_MAX: Duration = Duration::from_secs(VERDICT_HEARTBEATS as u64 - 3);
 
 /// Maximum number of gossip messages tracked in each state: awaiting validation, postponed or timed
@@ -46,8 +46,8 @@ pub(super) struct Verdicts {
     /// catalog head.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
-    /// Messages that timed out while their validation was postponed. We cannot publish them later,
-    /// because gossipsub would reject them as duplicates.
+    /// Messages whose postponed validation timed out. Gossipsub has already seen them, so it would
+    /// reject them as duplicates if we published them later.
     lapsed: VecDeque<MessageId>,
 }
 
@@ -88,9 +88,11 @@ impl Verdicts {
         })
     }
 
-    /// Accepts `message` if its validation was postponed, and returns `None` otherwise.
+    /// Resolves the postponed validation of `message` as accepted. Returns `None` if it was not
+    /// postponed.
     ///
-    /// The caller must report the result to gossipsub instead of publishing the message.
+    /// If this returns `Some`, the caller must report the validation to gossipsub instead of
+    /// publishing the message.
     pub(super) fn announced(&mut self, message: &MessageId) -> Option<Validation> {
         let index = self.held.iter().position(|held| held.message == *message)?;
         let Held {

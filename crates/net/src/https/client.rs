@@ -289,8 +289,8 @@ pub(super) fn request(
 
 /// Encodes `bytes` as a multipart form, so that web application firewalls accept them.
 ///
-/// The data is XORed with a random mask, which is sent as the first byte. If the data happens to
-/// match a firewall rule, a retry is thus unlikely to match again.
+/// The data is XORed with a random mask, which is sent as the first byte. If a request happens to
+/// trigger a firewall rule, the retry has a fresh mask and is likely to pass.
 pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
     let mask = masks()
         .find(|mask| !looks_like_boundary(bytes, *mask))

@@ -34,7 +34,7 @@ pub(super) enum Refused {
     /// The session has ended or never existed.
     #[error("this session has ended")]
     Ended,
-    /// The request's byte offset is outside the range from which the stream can continue.
+    /// The stream cannot resume at the requested byte offset.
     #[error("bytes are missing before this place")]
     Misplaced,
     /// A newer request has replaced this one.
@@ -102,8 +102,8 @@ pub(super) struct Session {
     closed: CancellationToken,
 }
 
-/// State of one direction of a session (upload or download). A new request cancels the previous
-/// one.
+/// The upload or download half of a session. Each half serves one request at a time, so a new
+/// request cancels the previous one.
 #[derive(Debug)]
 struct Direction<T> {
     state: tokio::sync::Mutex<T>,
@@ -149,7 +149,7 @@ impl<T> Direction<T> {
 }
 
 impl Session {
-    /// Creates a session and the stream for libp2p.
+    /// Creates a session, along with the byte stream through which libp2p uses it.
     fn begin() -> (Self, SessionStream) {
         let (connection, requests) = duplex(PIPE_BYTES);
         let (from_connection, to_connection) = split(requests);
@@ -188,7 +188,8 @@ impl Session {
         }
     }
 
-    /// Writes `body` to the connection at offset `at`, skipping duplicate bytes.
+    /// Writes `body` to the connection, skipping bytes that were already received. `at` is the
+    /// stream offset at which `body` starts.
     pub(super) async fn receive(
         &self,
         at: u64,
@@ -274,8 +275,8 @@ impl Session {
 }
 
 impl Sessions {
-    /// Looks up a session by its number. If there is none and the offset is 0, creates the session
-    /// and also returns its stream.
+    /// Returns the session with this number, creating it if it is unknown and the offset `at` is 0.
+    /// The stream is returned only for a new session.
     pub(super) fn get(
         &self,
         number: u128,

@@ -117,7 +117,8 @@ async fn node_reconnects_to_its_peers_after_restart() {
     again.connected().await;
 }
 
-/// Simulates a power loss by no longer polling a swarm, which leaves its connection open.
+/// The crash is simulated by no longer polling the peer's swarm. As after a power loss, its
+/// connection stays open.
 #[tokio::test]
 async fn gossip_resumes_after_peer_crashes_and_restarts() {
     let mut coesfeld = County::start("Coesfeld", Vec::new());

@@ -283,7 +283,8 @@ fn long_term_peer_is_exempt_from_total_connection_limit() {
     assert!(!arrives(&mut limits, "127.0.0.9", 54, peer(COESFELD)));
 }
 
-/// Returns a `ConnectionLimits` that 40 connected members have filled, and its clock in seconds.
+/// Returns a `ConnectionLimits` whose slots are all taken by 40 members, and the seconds counter
+/// that drives its clock.
 fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let seconds = Arc::new(AtomicU64::new(0));
     let source = Arc::clone(&seconds);

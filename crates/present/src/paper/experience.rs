@@ -7,7 +7,7 @@ use crate::wording::{adopters, findings};
 use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{Admission, Adopter, Contract, Costs, Moment, ShowData};
 
-/// Maximum number of quotations in a paper, across all solutions.
+/// Maximum number of quotations in a paper. They are divided evenly among its solutions.
 const QUOTES_MAX: usize = 4;
 /// Each solution may have this many quotations, even if the total then exceeds `QUOTES_MAX`.
 const QUOTES_MIN: usize = 2;
@@ -23,8 +23,8 @@ const FIGURE_SOURCES_MAX: usize = 12;
 #[derive(Default)]
 pub(super) struct Quotations {
     pub(super) points: Vec<String>,
-    /// The citations for the quotations and figures, excluding the entries that describe the
-    /// solutions themselves.
+    /// Source citations for the quotations and figures. The solutions' own entries are not
+    /// included.
     pub(super) sources: Vec<String>,
     /// References of all cited entries.
     cited: BTreeSet<String>,
@@ -124,8 +124,8 @@ impl Quotations {
         points
     }
 
-    /// Cites up to `max` adoptions of `solution` as sources for the paper's costs, contracts and
-    /// notes.
+    /// Adds citations for the adoptions of `solution` that report costs, a contract or a note.
+    /// Cites at most `max` of them.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().map(|it| &it.experience).collect();
         reports.retain(|it| {

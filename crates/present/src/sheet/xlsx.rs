@@ -166,7 +166,8 @@ fn width(sheet: &Sheet, column: usize) -> usize {
     (widest.unwrap_or_default()).clamp(COLUMN_CHARS.0, COLUMN_CHARS.1) + 3
 }
 
-/// Returns a row's height in points. LibreOffice does not auto-fit rows to wrapped text.
+/// Returns the row height in points that fits `texts` when wrapped. LibreOffice does not adjust the
+/// height automatically.
 fn height<'a>(texts: impl Iterator<Item = &'a str>, widths: &[usize]) -> f64 {
     let lines = (texts.zip(widths)).map(|(text, width)| textwrap::wrap(text, *width).len());
     (lines.max().unwrap_or_default().clamp(1, ROW_LINES_MAX) * 15 + 2) as f64

@@ -21,7 +21,7 @@ const MACHINE_ONLY: [&str; 11] = [
     "maintained_until",
 ];
 
-/// A localised row of the comparison table. Each compared entry has a value and its display text.
+/// A localised row of the comparison table, with one value and one display text per compared entry.
 #[derive(Clone, Debug)]
 pub struct Row<'a> {
     pub key: &'a str,

@@ -13,8 +13,10 @@ use kreisnetz_api::{
 /// Maximum number of sources named in one remark.
 const NAMES_MAX: usize = 5;
 
-/// Formats an amount, such as "27.500 €" or "mindestens 25.500 €". For two sources this is a range
-/// such as "23.500–36.000 €", and for more it is their median.
+/// Formats an amount, such as "27.500 €" or "mindestens 25.500 €".
+///
+/// Amounts from two sources are shown as a range, such as "23.500–36.000 €". With more sources, the
+/// median is shown.
 pub fn money(language: Language, range: impl Into<CostRange>) -> String {
     let range = range.into();
     let amount = match range.median() {
@@ -56,7 +58,8 @@ fn spread(language: Language, range: CostRange) -> Option<String> {
     Some(join_nonempty(parts, " "))
 }
 
-/// Returns the label for a reliability level, such as "laut Angebot". Empty if it is unspecified.
+/// Returns a label that says how reliable a cost is, such as "laut Angebot". Empty if the
+/// reliability is unspecified.
 #[must_use]
 pub fn sureness(language: Language, sureness: CostConfidence) -> String {
     language.say(match sureness {
@@ -298,8 +301,8 @@ fn lines(
     .collect()
 }
 
-/// Describes the assumptions behind the costs, such as "brutto, ohne eigenes Personal". Pass
-/// `population` if prices per inhabitant were scaled.
+/// Describes the assumptions behind the costs, such as "brutto, ohne eigenes Personal".
+/// `population` is the number by which per-inhabitant prices were multiplied, if any.
 #[must_use]
 pub fn basis(language: Language, population: Option<u64>) -> String {
     match population {

@@ -74,8 +74,8 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
 
 /// Returns the entry's `maintenance` field, adjusted for display.
 ///
-/// The type `internal` is displayed as "by the county". It is therefore replaced with `maker` if no
-/// county made the asset.
+/// The type `internal` is displayed as "by the county", which is wrong if no county made the asset.
+/// In that case, the type is changed to `maker`.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
     let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
     let mut field = raw.clone();
@@ -157,7 +157,7 @@ const fn may_contain_commas(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(_) | Shape::LangLine { .. })
 }
 
-/// Formats the value of the field `name` without a surrounding phrase.
+/// Formats only the value of the field `name`, without any label or explanatory text.
 pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) -> String {
     match (shape, raw) {
         (Shape::List { element: of, .. }, Value::Array(items)) => join_nonempty(

@@ -25,10 +25,10 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Describes an entry's recalls for display next to the entry. The flag is `true` for a verified,
-/// active recall.
+/// Returns the recall notices to show next to an entry. Each comes with a flag that is `true` if
+/// the recall is verified and active.
 ///
-/// Omits a recall that says no more than that the entry is withdrawn.
+/// Omits a notice that would only repeat that the entry is withdrawn.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
         && data.recalls.first().is_some_and(|it| it.reason.is_none());

@@ -21,7 +21,7 @@ pub fn kind(language: Language, entry: &Entry) -> String {
     }
 }
 
-/// Returns the vendor and address of a product. Empty for other entries.
+/// Formats the vendor and URLs of a product. Returns an empty string if `entry` is not a product.
 #[must_use]
 pub fn product(language: Language, entry: &Entry) -> String {
     let Some(product) = &entry.product else {
@@ -99,11 +99,11 @@ fn other_assets<'a>(
     entries.filter(|it| it.role != SolutionRole::Use && it.reference != shown.reference)
 }
 
-/// Returns a sentence listing the counties that use `solution`, together with a reference to one
-/// county's adoption.
+/// Returns a sentence that lists the counties using `solution`, and a reference to one of their
+/// adoptions.
 ///
-/// Returns `None` if `shown` is an adoption of a third-party product, because its statistics
-/// already include those counties.
+/// Returns `None` if `shown` is an adoption of a third-party product. The statistics of such an
+/// entry already include these counties.
 fn uses<'a>(
     language: Language,
     solution: &'a Solution,

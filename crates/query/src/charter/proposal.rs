@@ -192,8 +192,8 @@ impl TermsBuilder<'_> {
     }
 }
 
-/// Checks that the trustees come from enough different counties and federal states to admit a new
-/// member. No county may have two trustees.
+/// Checks that the trustees can form a quorum to admit new members. They must come from enough
+/// counties and federal states, with at most one trustee per county.
 fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     let mut seen = BTreeMap::new();
     for trustee in &terms.trustees {

@@ -47,7 +47,7 @@ impl<'a> NameResolver<'a> {
         self.resolve_in(&self.derived, name)
     }
 
-    /// Resolves a name to one of the publishers in `among`.
+    /// Looks up a publisher by name, considering only those in `among`.
     pub(super) fn resolve_among(
         &self,
         name: &str,
@@ -171,8 +171,7 @@ impl<'a> NameResolver<'a> {
 
 type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// The lists that are compared between two charters. Each comes with a label for added items and
-/// one for removed items.
+/// The lists to compare between two charters, as `([added label, removed label], getter)`.
 const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["blocked", "unblocked"], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()

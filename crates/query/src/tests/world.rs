@@ -207,7 +207,7 @@ impl World {
         conflict
     }
 
-    /// Returns one county's signed confirmation that it has seen another county's catalog.
+    /// Returns a signed statement by county `ags` that it has seen the catalog of county `about`.
     pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
         let signer = &self.publishers[ags];
         self.store.put_identity(signer.identity()).unwrap();

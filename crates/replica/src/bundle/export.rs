@@ -40,7 +40,7 @@ pub struct Export {
     pub chunks: mpsc::Receiver<Chunk>,
     /// Source of the data.
     pub source: Source,
-    /// Time at which the data was current.
+    /// The export reflects the node's state at this time.
     pub as_of: Moment,
 }
 

@@ -60,8 +60,9 @@ pub enum AdoptionClass {
 }
 
 impl Adoption {
-    /// Parses an adoption entry. Also returns the key of the adopted entry. Returns `None` for
-    /// other entries, and for an adoption of the adopter's own entry.
+    /// Parses an adoption entry and returns it with the key of the adopted entry.
+    ///
+    /// Returns `None` if `entry` is not an adoption, or if `adopter` adopts one of its own entries.
     #[must_use]
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
@@ -125,7 +126,8 @@ pub struct AdoptionIndex {
 }
 
 impl AdoptionIndex {
-    /// Inserts or replaces an adoption of `subject`. Returns the entries whose adopters changed.
+    /// Inserts or replaces an adoption of `subject`. Returns the entries whose list of adopters has
+    /// changed.
     pub fn insert(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
         let entry = (adoption.adopter, adoption.slug.clone());
         let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
@@ -174,13 +176,13 @@ impl AdoptionIndex {
         newest.into_values().collect()
     }
 
-    /// Returns the publisher and slug of the entry adopted by `adoption`.
+    /// Returns the publisher and slug of the adopted entry for the given adoption.
     #[must_use]
     pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption)
     }
 
-    /// Whether `entry` is a live adoption.
+    /// Whether `entry` is the key of a known adoption.
     #[must_use]
     pub fn contains(&self, entry: &Subject) -> bool {
         self.by_entry.contains_key(entry)

@@ -10,7 +10,8 @@ use super::{Derived, MembershipView};
 
 /// Audits older than this are ignored.
 const VALID_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Minimum number of copies of an asset's files. The files then survive the loss of two nodes.
+/// Minimum number of nodes that should store an asset's files. Three copies survive the loss of two
+/// nodes.
 pub const COPIES_MIN: usize = 3;
 
 /// The result of checking which members store an asset's files.

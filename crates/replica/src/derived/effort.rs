@@ -21,8 +21,10 @@ pub struct Effort {
 }
 
 impl Effort {
-    /// Sums the cost lines of an entry. For each item, only the most reliable lines count. Among
-    /// equally reliable recurring costs, only those of the latest year count.
+    /// Sums the cost lines of an entry.
+    ///
+    /// If several lines cover the same item, only the most reliable ones count. For recurring
+    /// costs, ties are broken in favour of the latest year.
     #[must_use]
     pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
         let lines: Vec<CostLine<'_>> = costs.iter().filter_map(CostLine::from_cost).collect();
@@ -202,8 +204,8 @@ fn projected(amount: Amount) -> Amount {
     }
 }
 
-/// Rounds to the nearest multiple of `step` cents, or down for an "at least" amount. Amounts below
-/// `step` stay unchanged.
+/// Rounds `amount` to the nearest multiple of `step` cents. An "at least" amount is always rounded
+/// down. Amounts below `step` stay unchanged.
 fn rounded(mut amount: Amount, step: u64) -> Amount {
     if amount.cents > step {
         let half = if amount.at_least { 0 } else { step / 2 };

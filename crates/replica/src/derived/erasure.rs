@@ -24,7 +24,8 @@ pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry has been erased by its publisher, possibly under a newer identity.
+/// Whether an entry has been erased by its publisher. An erasure made under a newer identity of the
+/// publisher also counts.
 pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased())
@@ -34,8 +35,8 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 }
 
 impl MembershipView {
-    /// Returns the member that has replaced `publisher`, if any. A non-member counts as replaced if
-    /// exactly one member has the same municipality code.
+    /// Returns the member that has replaced the non-member `publisher`. This is the member with the
+    /// same municipality code, provided that there is exactly one.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;

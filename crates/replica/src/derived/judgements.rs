@@ -15,7 +15,7 @@ use super::Subject;
 /// The party that commissioned an evaluation, according to its author.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Client {
-    /// The client is a publisher. The evaluation identifies it by referring to one of its entries.
+    /// A publisher, identified by a reference to one of its entries.
     Publisher(PublisherId),
     /// A free-text name, used if no entry is referenced.
     Named(String),
@@ -44,7 +44,7 @@ pub struct Judgement {
     pub rev: u64,
     /// The modification date stated in the entry.
     pub modified: Option<Date>,
-    /// Evaluation, pilot, feedback or service.
+    /// The entry's kind: evaluation, pilot, feedback or service.
     pub kind: Kind,
     /// State of the entry. `None` for feedback.
     pub state: Option<String>,
@@ -95,8 +95,8 @@ impl Judgement {
     }
 }
 
-/// Returns the assets that the service `entry` uses and that `author` publishes. Returns `None` if
-/// there are none or the service is not in operation.
+/// Returns the assets by `author` that a service uses. Returns `None` if there are none, or if
+/// `entry` is not a service in operation.
 fn own_assets(author: PublisherId, entry: &Entry) -> Option<Vec<EntryRef>> {
     let mut assets = entry
         .service()
@@ -118,7 +118,8 @@ pub struct Judgements {
 }
 
 impl Judgements {
-    /// Inserts or replaces a judgement. Returns the entries whose judgements changed.
+    /// Inserts or replaces a judgement. Returns the entries that the new or the replaced judgement
+    /// is about.
     pub fn insert(&mut self, judgement: Judgement) -> Vec<Subject> {
         let entry = judgement.entry();
         let mut changed: BTreeSet<Subject> = self.remove(&entry).into_iter().collect();
@@ -149,7 +150,8 @@ impl Judgements {
         judgement.about
     }
 
-    /// Returns the judgements about `subject`, without superseded feedback.
+    /// Returns the judgements about `subject`. Only the newest feedback per author and audience is
+    /// included.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self

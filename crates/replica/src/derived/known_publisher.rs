@@ -125,8 +125,8 @@ impl KnownPublisher {
             .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
-    /// Returns when catalog version `seq` was signed. This is `claimed`, unless the version was
-    /// dated in the future, in which case it is the arrival time.
+    /// Returns the `claimed` signing time of catalog version `seq`, or its arrival time if the
+    /// version was dated in the future.
     pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
@@ -134,7 +134,8 @@ impl KnownPublisher {
         })
     }
 
-    /// Returns when an inactive publisher last signed its catalog. `None` for an active publisher.
+    /// Returns the time of the publisher's last signature if the publisher is inactive, and `None`
+    /// otherwise.
     #[must_use]
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
         self.last_signed()
@@ -235,10 +236,10 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns when an entry last changed, which is the signing time of catalog version `rev`.
+    /// Returns the time of an entry's last change, i.e. when catalog version `rev` was signed.
     ///
-    /// Falls back to the date in `entry` if that time is unknown, or if a key replacement has reset
-    /// `rev`.
+    /// Falls back to the modification date in `entry` if the signing time is unknown, or if a key
+    /// replacement has reset `rev`.
     #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {

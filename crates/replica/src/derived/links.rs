@@ -19,8 +19,7 @@ pub(crate) enum AnchorRole {
     Material,
 }
 
-/// Returns a numeric id for linking to an entry in the search index. An entry has a different id
-/// for each `role`.
+/// Returns the numeric ID by which the search index refers to an entry in the given `role`.
 pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u64 {
     let parts = [
         &[role as u8][..],
@@ -57,7 +56,7 @@ pub fn same_as_key((publisher, slug): &Subject) -> String {
     format!("same {publisher}/{slug}")
 }
 
-/// Returns the index keys used to look up a solution's services, documents and hosting offers.
+/// Returns the index keys that link `entry` to the solutions it uses, documents or offers to host.
 pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subject) -> Vec<String> {
     if let Some(service) = entry.service() {
         let used = service.uses().into_iter();
@@ -83,7 +82,7 @@ pub(crate) fn sourcing_keys(entry: &Entry, resolve: impl Fn(&EntryRef) -> Subjec
         .collect()
 }
 
-/// Returns the index key for documents and offers about the given entry.
+/// Returns the index key for looking up documents and offers that refer to the given entry.
 pub fn about_key((publisher, slug): &Subject) -> String {
     format!("about {publisher}/{slug}")
 }
@@ -98,13 +97,12 @@ pub fn uses_key((publisher, slug): &Subject) -> String {
     format!("uses {publisher}/{slug}")
 }
 
-/// Returns the index key for entries that the given programme funds.
+/// Returns the index key for finding the entries funded by the given programme.
 pub(crate) fn funding_key((publisher, slug): &Subject) -> String {
     format!("funding {publisher}/{slug}")
 }
 
-/// Returns the index key for finding assets that declare themselves identical to the project at
-/// `url`.
+/// Returns the index key for finding assets that claim to be the same project as `url`.
 pub fn same_as_url_key(url: &str) -> Option<String> {
     repository_url(url).map(|address| format!("same {address}"))
 }

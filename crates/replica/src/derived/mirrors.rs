@@ -5,10 +5,10 @@ use kreisnetz_entries::entry::Entry;
 
 use super::{Derived, Subject};
 
-/// Returns the members' own assets that describe the same software as `subject`, most adopted
-/// first. Mirrors are excluded.
+/// Returns the original (not mirrored) assets for the same software as `subject`, most adopted
+/// first.
 ///
-/// Publishing such an asset does not prove that the member made the software.
+/// "Original" does not prove that the asset's publisher made the software.
 #[must_use]
 pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subject> {
     let mut entries = derived.solutions.entries(subject);
@@ -16,8 +16,8 @@ pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subj
     entries
 }
 
-/// Whether `entry` mirrors software that is unused and no longer listed in its public directory.
-/// Such entries are left out of searches and exports.
+/// Whether `entry` mirrors software that has been removed from its public directory and that nobody
+/// uses. Such entries are left out of searches and exports.
 #[must_use]
 pub fn is_retired(subject: &Subject, entry: &Entry, derived: &Derived) -> bool {
     entry.mirror().is_some_and(|mirror| mirror.is_delisted())

@@ -19,14 +19,14 @@ pub const USES: &str = "product use";
 /// Search index key for all strategies that have [`pending_measures`].
 pub const PLANS: &str = "pending measure";
 
-/// Returns the search index key for open offers and requests that refer to the entry `slug`.
+/// Returns the search index key for finding open support offers and requests about the entry
+/// `slug`.
 #[must_use]
 pub fn about_key(slug: &Slug) -> String {
     format!("about {slug}")
 }
 
-/// Returns the search index key that lists the support requests that have accepted the offer
-/// `slug`.
+/// Returns the search index key for support requests that accepted the offer `slug`.
 #[must_use]
 pub fn accepted_key(slug: &Slug) -> String {
     format!("accepted {slug}")

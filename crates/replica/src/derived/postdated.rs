@@ -12,7 +12,7 @@ use kreisnetz_home::system::clock::EARLIEST_PLAUSIBLE;
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
 
-/// A catalog version that was dated in the future, and the time at which it arrived.
+/// Records the arrival time of a catalog version whose timestamp was in the future.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Postdated {
     epoch: u64,
@@ -21,8 +21,8 @@ pub(crate) struct Postdated {
 }
 
 impl Postdated {
-    /// Creates a record if `head` is dated in the future when it is received, unless the local
-    /// clock is implausibly early.
+    /// Returns `Some` if `head` was dated in the future when it was received. Returns `None`
+    /// otherwise, or if the local clock is implausibly far in the past.
     pub(crate) fn from_head(head: &Head, received: Timestamp) -> Option<Self> {
         let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
@@ -38,8 +38,8 @@ impl Postdated {
         format!("postdated/{publisher}")
     }
 
-    /// Returns the arrival time if the `claimed` signing time was in the future on arrival, and
-    /// `claimed` otherwise.
+    /// Corrects a head's `claimed` signing time. If it was in the future when the recorded head
+    /// arrived, returns the arrival time instead.
     ///
     /// Only the recorded head and earlier heads of the same epoch are corrected.
     pub(super) fn correct(self, epoch: u64, seq: u64, claimed: Timestamp) -> Timestamp {

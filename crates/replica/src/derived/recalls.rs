@@ -26,8 +26,8 @@ pub fn in_use<'d>(
         .find(|adoption| adoption.adopter == own && adoption.stage != ENDED)
 }
 
-/// Returns the tombstone of a recalled entry, together with the version that we adopted. Returns
-/// `None` if we do not use the entry, or if it was not withdrawn by a recall.
+/// Returns the tombstone of a recalled entry and the version of it that we adopted. Returns `None`
+/// if we do not use the entry or it was not withdrawn by a recall.
 pub fn recalled(
     reader: &Reader,
     derived: &Derived,

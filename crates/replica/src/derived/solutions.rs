@@ -61,8 +61,8 @@ pub(super) struct Grouping {
 struct Solution {
     /// The entries in order of precedence. The first one represents the solution.
     entries: Vec<Subject>,
-    /// Whether the main entry is credited with the adoptions and reviews of its mirrors and product
-    /// adoptions.
+    /// Whether the first entry leads the solution and several counties publish or use that entry.
+    /// If so, it is credited with the adoptions and reviews of the other entries, except assets.
     is_backed: bool,
     /// Hash of the product's domain, if the counties agree on one.
     origin: Option<u64>,
@@ -151,8 +151,8 @@ impl Solutions {
         (self.solution(subject)).map_or_else(|| vec![subject], |it| it.entries.iter().collect())
     }
 
-    /// Returns the main entry of the solution that `subject` belongs to, or `subject` itself if
-    /// there is none.
+    /// Returns the main entry of the solution that `subject` belongs to. Returns `subject` itself
+    /// if it belongs to no solution.
     #[must_use]
     pub fn lead<'a>(&'a self, subject: &'a Subject) -> &'a Subject {
         let lead = self.solution(subject).and_then(|it| it.entries.first());
@@ -179,10 +179,9 @@ impl Solutions {
         entries
     }
 
-    /// Groups the adoptions of a product by the domain of the URL that they give, largest group
-    /// first.
+    /// Groups a product's adoptions by the domain of their product URL, largest group first.
     ///
-    /// The result is empty if the counties agree on the domain that `subject` gives.
+    /// Returns an empty list if the URL in `subject` has the domain that the counties agree on.
     #[must_use]
     pub fn unconfirmed_addresses(&self, subject: &Subject) -> Vec<Vec<&Subject>> {
         let origin = |entry: &Subject| {
@@ -298,8 +297,8 @@ impl Solutions {
         grouping
     }
 
-    /// Installs a new grouping of entries into solutions. Returns the main entry of each solution
-    /// that changed.
+    /// Replaces the current grouping. Returns the main entry of each solution that has changed as a
+    /// result.
     pub(super) fn replace(&mut self, grouping: Grouping) -> Vec<Subject> {
         let before = std::mem::replace(&mut self.grouping, Arc::new(grouping));
         self.is_stale = false;
@@ -317,11 +316,11 @@ impl Solutions {
     }
 }
 
-/// Chooses the entry that represents the solution and moves it to the front of `ranked`. Returns
-/// `false` if no entry qualifies.
+/// Moves the entry that should represent the solution to the front of `ranked`. Returns `false` if
+/// no entry qualifies.
 ///
-/// Recalled entries never qualify. Assets are compared by the number of counties that publish or
-/// use them. An asset qualifies only if it beats every asset of the other publishers.
+/// Recalled entries never qualify. An asset qualifies only if more counties publish or use it than
+/// any other publisher's asset.
 fn choose_lead(ranked: &mut [Ranked<'_>]) -> bool {
     let is_asset = |it: &Ranked<'_>| it.entry.claim.role == SolutionRole::Asset;
     let is_rivalled = |asset: &Ranked<'_>| {
@@ -372,8 +371,10 @@ fn may_fold(shown: &Ranked<'_>, other: &Ranked<'_>, inherits: bool) -> bool {
     }
 }
 
-/// Returns the hash of the product's domain. If the entries disagree, returns the domain that the
-/// most counties name, or `None` if there is a tie or only one county names it.
+/// Returns the hash of the product's web domain.
+///
+/// If the entries disagree, the domain reported by the most counties wins. Returns `None` if there
+/// is a tie or the winner has only one vote.
 fn agreed_origin(members: &[Candidate<'_>]) -> Option<u64> {
     let origin = |it: &Candidate<'_>| it.claim.wording.origin;
     let first = origin(members.first()?);

@@ -27,7 +27,7 @@ pub struct Derived {
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
     /// All adoptions that have not been withdrawn.
     pub adoptions: AdoptionIndex,
-    /// All live judgements.
+    /// Index of all evaluations, pilots, feedback and services that have not been withdrawn.
     pub judgements: Judgements,
     pub recalls: Recalls,
     /// Private record of which software versions this county uses. It is loaded from a file rather
@@ -41,7 +41,7 @@ pub struct Derived {
     pub unsupported: BTreeSet<Subject>,
     /// The publishers' declared predecessors and successors.
     pub succession: Succession,
-    /// Members' entries that have been taken over by their publisher's successor.
+    /// Members' entries that have moved to the successor of their publisher.
     pub(super) continued: BTreeSet<Subject>,
 }
 
@@ -57,7 +57,7 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
-    /// Returns the date of the newest catalog from another member if all such catalogs are stale.
+    /// If the catalogs of all other members are stale, returns when the newest one was signed.
     ///
     /// In that case, this node has probably been offline and cannot tell which members are
     /// inactive.
@@ -135,8 +135,8 @@ impl Derived {
         self.resolver().successors(county)
     }
 
-    /// Returns all entries that are named as the predecessor of another entry, whether or not their
-    /// publisher has agreed.
+    /// Returns every entry that another entry names as its predecessor, even if the predecessor's
+    /// publisher has not agreed.
     pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
@@ -355,9 +355,10 @@ impl Derived {
             .any(|judgement| judgement.kind == Kind::Service && judgement.author == subject.0)
     }
 
-    /// Whether an evaluation is independent of the publishers whose entries it evaluates.
+    /// Whether an evaluation is independent.
     ///
-    /// It is not if one of them wrote it, commissioned it, or is in the same county as its author.
+    /// Returns `false` if the publisher of an evaluated entry wrote or commissioned the evaluation,
+    /// or is in the same county as its author.
     #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());

@@ -174,7 +174,8 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Returns the entry that replaces `current` in a successor's catalog, if any.
+    /// Returns the entry that replaces `current` in the catalog of its publisher's successor, if
+    /// any.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
             let entries = self.succession.by_target_slug.get(current.1)?.iter();

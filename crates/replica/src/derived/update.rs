@@ -236,7 +236,8 @@ pub(crate) fn update_statements(
     Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
 }
 
-/// Records the predecessor that the entry `subject` names in its `continues` field.
+/// Reads the `continues` field of the entry `subject`, and records the entry it points to as the
+/// predecessor.
 fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
@@ -252,10 +253,10 @@ fn update_continues(
     Ok(())
 }
 
-/// Updates what `derived` knows about an entry: which product it describes, and whether reading it
-/// requires a newer program version.
+/// Records in `derived` which product an entry describes, and whether the entry needs a newer
+/// program version.
 ///
-/// The entry is not validated here, because invalid entries are never shown.
+/// Does not validate the entry, because invalid entries are never shown.
 pub(crate) fn update_claim(
     subject: &Subject,
     leaf: Option<&Leaf>,

@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Adoption, Subject};
 
-/// Maximum size of the versions file. Large enough even if every entry of a full catalog is an
-/// adoption.
+/// Maximum size of the versions file. Leaves room for a full catalog that consists only of
+/// adoptions.
 const FILE_BYTES_MAX: usize = 512 * kreisnetz_catalog::ENTRIES_MAX;
 
 /// The adopted version, as far as it is known.
@@ -27,7 +27,7 @@ pub struct VersionInUse {
     pub name: Option<String>,
 }
 
-/// Records which version of each adopted solution this county uses. It is never published.
+/// The version that this county uses of each adopted solution. This data is never published.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
 

@@ -24,10 +24,9 @@ use kreisnetz_home::store::read_failure;
 /// Store key for the list of sightings.
 const STORE_KEY: &str = "file_sightings_1";
 
-/// A record of the latest signing key epoch in which an asset's files appeared in the publisher's
-/// catalog.
+/// Records the last key epoch in which an asset's files were seen in the publisher's catalog.
 ///
-/// There is one for each asset that this county has published, adopted or fetched.
+/// Kept for each asset that this county has published, adopted or fetched.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Sighting {
     pub slug: Slug,

@@ -21,7 +21,8 @@ use crate::derived::Subject;
 const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
-/// Searches wait for pending changes to be indexed if there are at most this many.
+/// Maximum number of pending changes in a small batch. A search waits for such a batch to be
+/// indexed.
 const SMALL_BATCH_MAX: u64 = 128;
 /// Maximum delay before a small batch of changes is indexed.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
@@ -159,8 +160,8 @@ impl Backlog {
         }
     }
 
-    /// Returns the sequence number of the last pending change, or `None` unless the backlog is
-    /// small and indexing is not paused.
+    /// Returns the sequence number of the last pending change if the backlog is small. Returns
+    /// `None` otherwise, or if indexing is paused.
     pub(crate) fn small_batch_end(&self) -> Option<u64> {
         let state = self.lock();
         (state.has_small_batch() && !state.paused).then_some(state.upto)
@@ -317,8 +318,8 @@ impl Backlog {
 }
 
 impl State {
-    /// Whether the index thread is running normally. If so, it is guaranteed to wake a caller that
-    /// starts waiting now.
+    /// Whether the index thread is running normally. A caller that starts waiting while this is
+    /// true is guaranteed to be woken.
     const fn is_working(&self) -> bool {
         self.failure.is_none() && !self.suspended && self.shutdown_at.is_none()
     }
@@ -356,8 +357,8 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Entries in `touched` are flushed first, because the
-    /// change log does not list them and their updates would be lost.
+    /// Returns the next task during shutdown. Flushes the `touched` entries first, because their
+    /// updates cannot be recovered from the change log.
     fn shutdown_work(&mut self) -> Work {
         if self.touched.is_empty() {
             Work::Shutdown

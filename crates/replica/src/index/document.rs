@@ -20,13 +20,13 @@ use kreisnetz_search::{Document, LocalText};
 use crate::derived::evidence::EVALUATED;
 use crate::derived::{Derived, KnownPublisher, Subject, links};
 
-/// Largest threshold allowed when filtering by number of adopters.
+/// Maximum value accepted by the "minimum number of adopters" filter.
 pub const MIN_ADOPTERS_MAX: u64 = 100;
 
 /// Facets that are used for filtering but never displayed.
 pub mod hidden {
-    /// Maps the name of each filter to its hidden facet. Each filter has its own facet, so that a
-    /// hit must match all selected filters.
+    /// The filters that select entries with files, costs or an evaluation, as `(filter name,
+    /// facet)` pairs. They use separate facets so that they combine with AND.
     pub const HAS: [(&str, &str); 3] = [
         ("files", "has_files"),
         ("cost", "has_cost"),

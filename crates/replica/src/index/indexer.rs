@@ -40,7 +40,7 @@ const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
 /// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
 struct Purges {
-    /// The membership view that was last used to purge blocked entries.
+    /// The membership state at the time of the last check for blocked entries.
     checked: Option<Arc<MembershipView>>,
     last: Option<Instant>,
 }

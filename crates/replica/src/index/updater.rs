@@ -94,7 +94,7 @@ pub(crate) struct IndexUpdater {
     synonyms: Synonyms,
     /// Sequence number of the last change processed.
     seen: u64,
-    /// Sequence number of the last change that a new index must process to be complete. 0 for an
+    /// A new index is complete once it has processed the change with this sequence number. 0 for an
     /// existing index.
     complete_at: u64,
     /// Remaining work, if a rebuild is in progress.
@@ -122,7 +122,8 @@ pub const SYNONYMS_FILE: &str = "synonyms.txt";
 /// Maximum size of the synonyms file.
 const SYNONYMS_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
-/// Loads the built-in and the county's own synonyms. Invalid lines are logged and skipped.
+/// Loads the built-in synonyms and those in the county's synonyms file. Invalid lines are logged
+/// and skipped.
 pub fn load_synonyms(index: &Path) -> Synonyms {
     let file = index.with_file_name(SYNONYMS_FILE);
     let built_in = Synonyms::built_in();
@@ -413,7 +414,8 @@ impl IndexUpdater {
         Ok(entry.kind())
     }
 
-    /// Returns the locally stored programmes that fund an entry.
+    /// Returns the funding programmes that `entry` refers to, skipping those that are blocked or
+    /// not stored locally.
     fn programmes(
         &mut self,
         subject: &Subject,
@@ -581,8 +583,8 @@ fn indexable_entry(
     }
 }
 
-/// Whether `subject` is a product adoption that search results show under another entry of the same
-/// solution.
+/// Whether `subject` is an adoption of a product, and another entry represents that product in
+/// search results.
 fn is_represented_use(subject: &Subject, derived: &Derived) -> bool {
     derived.solutions.lead(subject) != subject && derived.is_product_use(subject)
 }

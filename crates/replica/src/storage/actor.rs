@@ -107,7 +107,8 @@ impl Storage {
         self.commit_batch(batch)
     }
 
-    /// Handles one command. Writes are added to `batch`. Any other command first commits the batch.
+    /// Handles one command. A write is added to `batch`, while any other command causes `batch` to
+    /// be committed first.
     fn dispatch(&mut self, command: Command, batch: &mut Batch) -> Step {
         match command {
             Command::Group(commands) => {

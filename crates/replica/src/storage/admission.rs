@@ -53,7 +53,7 @@ impl AdmissionTracker {
         }
     }
 
-    /// Whether a vouch, the charter or the local policy names a publisher.
+    /// Whether `publisher` is mentioned in a vouch, the charter or the local policy.
     pub(crate) fn is_referenced(&self, publisher: &PublisherId) -> bool {
         self.register.referenced_publishers().contains(publisher)
     }

@@ -48,7 +48,7 @@ pub(crate) enum Command {
     Exclusive(Exclusive),
 }
 
-/// A command that runs on its own, between two batches.
+/// A command that cannot be batched with others. It runs between two batches.
 #[derive(Debug)]
 pub(crate) enum Exclusive {
     PutConflict {

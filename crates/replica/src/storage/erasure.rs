@@ -118,8 +118,8 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns the slugs of all entries of `publisher` that are in its catalog or pinned, except
-    /// blocked ones.
+    /// Returns the unblocked slugs of `publisher`, both from its catalog and from its pinned
+    /// entries.
     fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let reader = self.store.reader();
         let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();

@@ -13,14 +13,14 @@ use kreisnetz_store::{Reader, ReplacedFile};
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 
-/// State that the periodic deletion of entries keeps between runs.
+/// State kept between the periodic runs that delete entries.
 #[derive(Debug)]
 pub(crate) struct ErasureState {
     pub(super) home: Home,
     /// Digest of the last charter whose list of blocked entries was applied.
     pub(super) charter: Option<Digest>,
-    /// For each former identity, the state when its replacement's erasures and blocks were last
-    /// applied to it. Used to skip repeated work.
+    /// The inputs that were last used to apply a member's erasures and blocks to its former
+    /// identity. Keyed by the former identity, and used to skip repeated work.
     pub(super) inherited: BTreeMap<PublisherId, Inheritance>,
     /// The period during which no erased entry is due for final deletion. Valid only until the
     /// store changes.
@@ -35,8 +35,8 @@ pub(crate) struct ErasureState {
     pub(super) is_overdue: Arc<AtomicBool>,
 }
 
-/// The inputs that decide which erasures and blocks a member's former identity inherits. The work
-/// is only repeated when they change.
+/// The inputs for applying a member's erasures and blocks to its former identity. This is only
+/// redone when the inputs change.
 #[derive(Debug, Eq, PartialEq)]
 pub(super) struct Inheritance {
     pub(super) member: PublisherId,

@@ -117,8 +117,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes catalog versions that lost a fork, once their retention period has ended. The period
-    /// starts with the first call after the loss.
+    /// Deletes the losing catalog versions of forks once their retention period has ended. A
+    /// version's period starts when this method first sees it.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {
             self.store
@@ -156,9 +156,10 @@ impl Storage {
         }
     }
 
-    /// Logs a warning and returns `true` if `head` was just found to be signed by another machine.
+    /// Logs a warning if `head` was just recorded as foreign, that is, signed with our key by
+    /// another machine. Returns whether it was.
     ///
-    /// `known` is the number of foreign heads on record before `head` was processed.
+    /// `known` is the number of foreign heads before `head` was processed.
     fn warn_if_foreign(&self, head: &Verified<Head>, known: u64) -> Result<bool, Failure> {
         let is_new = self.foreign_count()? > known;
         if is_new {

@@ -50,7 +50,7 @@ pub fn open(
     open_with_lag(home, charter, policy, clock, LAG_MAX)
 }
 
-/// Opens the node's storage like [`open`]. The index is updated synchronously only if it is at most
+/// Like [`open`], but leaves updating the search index to the index thread if it is more than
 /// `lag_max` changes behind.
 pub fn open_with_lag(
     home: &Home,
@@ -151,7 +151,8 @@ pub fn open_with_lag(
     ))
 }
 
-/// Opens the store and the index in parallel, because both verify all their checksums.
+/// Opens the store and the index. They are opened in parallel, because each is slow to verify its
+/// checksums.
 ///
 /// The index is `None` if it is missing or unusable. [`open_index`] then tries again and handles
 /// the error.

@@ -54,8 +54,9 @@ pub fn referenced_versions(
 }
 
 impl Storage {
-    /// Makes the store keep the entry versions that `changes` refer to. Call this before signing,
-    /// because their publishers may replace them at any moment.
+    /// Pins the entry versions that `changes` refer to, so that the store keeps them.
+    ///
+    /// Call this before signing, because an entry's publisher may replace it at any moment.
     pub fn pin_referenced(&mut self, changes: &[Change]) -> Result<(), Failure> {
         let (derived, own) = (self.derived.borrow().clone(), self.own());
         let mut private = PrivateVersions::clone(&derived.versions);
@@ -130,8 +131,8 @@ impl Storage {
         Ok(pinned)
     }
 
-    /// Privately records which version of an adopted entry we use. `slug` is the slug of our
-    /// adoption.
+    /// Records which version of the entry `about` we use, without publishing that information.
+    /// `slug` identifies our adoption of the entry.
     pub(super) fn record_version(
         &mut self,
         slug: Slug,

@@ -121,8 +121,8 @@ impl Storage {
         Ok(())
     }
 
-    /// Records when we received a catalog version that is dated in the future. Errors are only
-    /// logged.
+    /// Stores the arrival time of a catalog version that is dated in the future. Storage errors are
+    /// only logged.
     fn store_postdated(
         &mut self,
         publisher: &PublisherId,

@@ -18,8 +18,8 @@ impl WordId {
     }
 }
 
-/// A list of normalised words and their stems. Spellings that normalise to the same word are listed
-/// separately.
+/// A list of normalised words and their stems. A word appears once for each of its original
+/// spellings.
 #[derive(Debug, Default)]
 pub(crate) struct WordList {
     text: String,

@@ -20,17 +20,17 @@ const ENDINGS: [&str; 12] = [
     "", "e", "n", "s", "en", "er", "es", "em", "ern", "se", "sen", "ses",
 ];
 
-/// Pairs of minimum lengths for a word and the unknown prefix before it. If both minimums of a pair
-/// are met, the word can count as the last part of a compound.
+/// Minimum lengths, as `(word, prefix)`, for accepting a word after an unknown prefix as the last
+/// part of a compound. One of the pairs must be satisfied.
 const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 
-/// Minimum length for a word to match at the start of a compound, if unknown text follows it.
+/// Minimum length of a known word at the start of a compound whose remainder is unknown.
 const TRUSTED_FIRST_PART_MIN: usize = 7;
 
-/// Minimum length of a known word in the middle of a compound whose remainder is unknown.
+/// Minimum length for a word to match in the middle of a compound, if unknown text follows it.
 const TRUSTED_MIDDLE_PART_MIN: usize = 5;
 
-/// German verb prefixes. A word with one of these prefixes is not a compound.
+/// German verb prefixes. They do not count as the first part of a compound.
 const VERB_PREFIXES: [&str; 35] = [
     "ab", "an", "auf", "aus", "be", "bei", "dar", "durch", "ein", "emp", "ent", "er", "ge", "her",
     "hin", "miss", "mit", "nach", "uber", "um", "un", "unter", "ver", "vor", "weg", "wider",
@@ -72,8 +72,8 @@ pub(crate) trait Lexicon {
         true
     }
 
-    /// Whether `text` may end in a known word, judging by its last letters. There are no false
-    /// negatives.
+    /// Quickly checks whether `text` could end in a known word. May return false positives, but no
+    /// false negatives.
     fn may_contain_ending(&self, text: &str) -> bool {
         let _ = text;
         true
@@ -111,7 +111,7 @@ pub(crate) struct Matcher<'a> {
     word: &'a Word,
     bases: &'a [String],
     lexicon: &'a dyn Lexicon,
-    /// Caches whether the text before the word consists of known words.
+    /// For each prefix seen so far, whether it can be split into known words.
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
     /// For each suffix seen so far, whether it can be split into known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
@@ -240,8 +240,8 @@ impl<'a> Split<'_, 'a> {
             .or_insert_with(|| is_segmentable(suffix, &ENDINGS, self.matcher.lexicon))
     }
 
-    /// Whether the query word is followed by text that could be part of a compound, even though the
-    /// lexicon does not know it.
+    /// Whether the text after the query word is plausible enough to count as part of a compound
+    /// without a lexicon lookup.
     fn has_trusted_suffix(&self) -> bool {
         let letters = if self.prefix.is_empty() {
             TRUSTED_FIRST_PART_MIN

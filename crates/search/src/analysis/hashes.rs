@@ -6,7 +6,8 @@ use std::sync::LazyLock;
 
 use super::compound::PREFIX_LETTERS;
 
-/// A set of word hashes. The hash key is random per process to prevent crafted collisions.
+/// A set of word hashes. Words are hashed with a random per-process key to prevent crafted
+/// collisions.
 pub(crate) type WordHashes = HashSet<u64, BuildHasherDefault<IdentityHasher>>;
 
 static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);

@@ -96,8 +96,8 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
-/// Calls `visit` for each word of `text`. `visit` also receives a closure that tells it whether to
-/// keep the word even if it is a stop word.
+/// Calls `visit` for each word of `text`. `visit` also receives a closure that checks whether the
+/// word is exempt from stop word removal.
 fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
     let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
         text.into()

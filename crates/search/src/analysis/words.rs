@@ -63,17 +63,18 @@ pub(crate) fn is_listed(word: &str) -> bool {
     PARTS.contains(word)
 }
 
-/// Whether a known compound part starts with the letters whose hash is `prefix`.
+/// Whether `prefix` is the hash of a prefix of any known compound part.
 pub(crate) fn is_part_prefix(prefix: u64) -> bool {
     PART_PREFIX_HASHES.contains(&prefix)
 }
 
-/// Returns a filter that quickly rules out unknown compound parts by their last three letters.
+/// Returns a filter over the last three letters of the known compound parts. It quickly rules out
+/// other words.
 pub(crate) fn part_endings() -> &'static EndingFilter {
     &PART_ENDINGS
 }
 
-/// Returns the known compound parts, normalized and sorted.
+/// Returns the words that are known to occur in compounds, normalized and sorted.
 pub(crate) fn parts() -> impl Iterator<Item = &'static str> {
     PARTS.iter().map(String::as_str)
 }

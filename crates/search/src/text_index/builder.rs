@@ -21,7 +21,7 @@ use crate::schema::{CLASSES, ClassMask};
 pub(super) struct Builder {
     german: LanguageBuffer,
     english: LanguageBuffer,
-    /// The words of the labels. They share their word IDs with `german`.
+    /// The words that occur in labels. This field uses the same word IDs as `german`.
     labels: FieldBuffer,
 }
 
@@ -235,8 +235,8 @@ impl<'a> SortedTerms<'a> {
         Self { terms, indices }
     }
 
-    /// Groups `(word, value)` pairs by term, using a stable counting sort. Calls `visit` once for
-    /// each term that has values.
+    /// Groups values by the term that their word maps to, and calls `visit` once per group. Uses a
+    /// stable counting sort.
     fn group(
         &self,
         occurrences: impl Iterator<Item = (WordId, u32)> + Clone,

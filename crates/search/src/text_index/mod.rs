@@ -27,8 +27,8 @@ pub(crate) enum TextField {
     /// Word stems from one class of text, such as titles. The `usize` is the index of the class.
     /// Each posting stores an encoded [`StemCount`].
     Stems(Language, usize),
-    /// Stems of the document's labels. Labels are not added to the vocabulary. Otherwise, a search
-    /// for *Wald* would match everything published by the county of Waldeck.
+    /// Stems of the document's labels. Labels are kept out of `Vocabulary`, so that a search for
+    /// *Wald* does not match everything published by the county of Waldeck.
     Labels,
     /// Normalized, unstemmed words, used to find compounds and spelling corrections. The posting
     /// value is a [`ClassMask`](crate::schema::ClassMask).
@@ -85,7 +85,7 @@ impl SegmentPlugin for TextPlugin {
         Ok(Box::new(Builder::default()))
     }
 
-    /// Drops deleted documents, and the terms that only they contain.
+    /// Merges segments, dropping deleted documents and any terms that occur only in them.
     fn merge(&self, context: PluginMergeContext) -> tantivy::Result<()> {
         let sources = context.readers.iter().map(TextIndex::open);
         let sources = sources.collect::<tantivy::Result<Vec<_>>>()?;

@@ -196,7 +196,7 @@ const HELD_OUT: &[Judgment] = &[
     ("nonsense", "Zwirbelknorx", &[]),
 ];
 
-/// Required recall and precision.
+/// Minimum recall (share of the expected hits found) for the test to pass.
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
 

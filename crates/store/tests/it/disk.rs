@@ -11,7 +11,8 @@ use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::Rng;
 use redb::StorageBackend;
 
-/// Unit in which unflushed writes are kept, lost or torn.
+/// Page size of the simulated disk. In a crash, each unflushed page is kept, lost or partially
+/// written.
 const PAGE: usize = 4096;
 /// Size of an atomic write.
 const SECTOR: usize = 512;

@@ -151,7 +151,8 @@ impl County {
     }
 }
 
-/// Verifies a publisher's stored catalog and returns its sequence number, or 0.
+/// Asserts that a publisher's stored catalog matches its head. Returns its sequence number, or 0 if
+/// no catalog is stored.
 pub(crate) fn assert_consistent(reader: &Reader, publisher: &PublisherId) -> u64 {
     let Some(stream) = reader.delta(publisher, Since::Start).unwrap() else {
         return 0;

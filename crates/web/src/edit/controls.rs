@@ -119,7 +119,7 @@ pub(super) struct Builder<'a> {
     proposal: &'a Proposal,
     /// The values of the published entry.
     published: &'a Values,
-    /// Name of the list to which the user asked to add a row.
+    /// Name of the list whose "add row" button was clicked, or empty if none was.
     extended: &'a str,
     searches: usize,
     controls: Vec<Control>,
@@ -142,8 +142,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Returns the controls for `fields`. `marks_optional` adds "optional" to the labels of
-    /// optional fields.
+    /// Returns the controls for `fields`. If `marks_optional` is set, optional fields are labelled
+    /// as such.
     pub(super) fn section(&mut self, fields: &[Field], marks_optional: bool) -> Vec<Control> {
         for field in fields {
             let start = self.controls.len();
@@ -286,7 +286,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Returns the values that a field offers, with their labels.
+    /// Returns the choices for a field as `(value, label)` pairs.
     fn options(&self, name: &str, shape: &Shape) -> Vec<(String, String)> {
         let lands;
         let values: Vec<&str> = match shape {
@@ -323,8 +323,8 @@ impl<'a> Builder<'a> {
         self.rows_of("goals", true).into_iter().map(goal).collect()
     }
 
-    /// Returns the id of a goal or measure from the form input `name`. For a new row, returns an
-    /// unused id.
+    /// Returns the goal or measure id stored in the form field `name`. Generates an unused id if
+    /// the row is new.
     fn id_of(&self, name: &str) -> String {
         let values = &self.proposal.values;
         let letter = if name.starts_with("goals") { 'z' } else { 'm' };

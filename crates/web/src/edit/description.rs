@@ -47,7 +47,7 @@ impl Description<'_> {
         self.describe(field.name, &field.shape)
     }
 
-    /// Compares a top-level field with its later version. Returns `None` if they are equal.
+    /// Compares a top-level field between `self` and `after`. Returns `None` if it is unchanged.
     pub(super) fn difference(&self, after: &Self, field: &Field) -> Option<Difference> {
         let raw = [self, after].map(|version| {
             let values = version.values.iter();

@@ -11,7 +11,8 @@ use kreisnetz_present::wording::text::line;
 use crate::ui::Ui;
 
 const HITS_MAX: u64 = 8;
-/// Maximum number of options in the list for choosing an asset's file or a strategy's measure.
+/// Maximum number of options offered when choosing a part of an entry, such as one of an asset's
+/// files.
 const PARTS_MAX: usize = 60;
 
 /// Reference fields that can point to a part of an entry: an asset's file or a strategy's measure.

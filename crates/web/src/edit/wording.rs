@@ -112,7 +112,7 @@ impl Wording<'_> {
         own.unwrap_or_else(|| self.ui.say("edit-more"))
     }
 
-    /// Returns the noun for one row of the list `name`.
+    /// Returns the label for a single item of the list field `name`.
     pub(super) fn item(&self, name: &str, element: &Shape) -> String {
         self.find("item", name, "")
             .unwrap_or_else(|| match element {

@@ -52,10 +52,10 @@ struct Page<'a> {
 }
 
 enum Token {
-    /// Trusted HTML that is written without escaping. The `'static` lifetime keeps untrusted text
-    /// out.
+    /// Trusted HTML that is written without escaping. It must be `'static`, which rules out
+    /// untrusted input.
     Markup(&'static str),
-    /// The start tag of a list, with its first number.
+    /// The start tag of an ordered list, with the number of its first item.
     OrderedList(u64),
     Span(Span),
 }
@@ -111,8 +111,8 @@ struct Open {
     end: &'static str,
     /// The target of a link.
     url: Option<String>,
-    /// The value of `Writer::visible` when this element was opened, used to detect an empty element
-    /// and fill it with a dash. `None` if the element may stay empty.
+    /// The value of `Writer::visible` when this element was opened. If it is unchanged on closing,
+    /// the element is empty and gets a dash. `None` if the element may stay empty.
     visible: Option<usize>,
 }
 

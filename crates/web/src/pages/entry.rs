@@ -253,7 +253,8 @@ fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
     first.chain(lessons).chain(further).collect()
 }
 
-/// Returns the contact of the most similar adopter, falling back to the publisher's.
+/// Returns the contact details of the adopter most similar to our county. Falls back to those of
+/// the entry's publisher.
 fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     let closest = data.closest_adopter().filter(|_| ui.has_county());
     let adopter = closest.and_then(|adopter| {

@@ -135,7 +135,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     })
 }
 
-/// Lists the files that the public page offers.
+/// Renders an entry's file list for the public page.
 pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let data = ui.show(reference)?.data;
     if data.files.is_empty() {

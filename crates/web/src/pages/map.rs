@@ -37,7 +37,7 @@ struct Page<'a> {
     zoom: Vec<Link>,
 }
 
-/// A county's role on the map, in display order.
+/// A county's role on the map. The variants are in display order.
 #[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
 enum Role {
     Provider,

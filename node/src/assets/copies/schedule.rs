@@ -20,10 +20,10 @@ use tokio::time::Instant;
 pub(super) const ROUND_ASSETS_MAX: usize = 12;
 /// Age in seconds at which the copies of an asset are checked again.
 pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
-/// Average interval between rounds that recheck the copies of assets. This allows for 8,640 assets
-/// per day.
+/// Average interval between rounds of rechecking asset copies. At this rate, up to 8,640 assets are
+/// rechecked per day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
-/// Number of rounds that may recheck copies back to back, without waiting for `RENEW_PAUSE`.
+/// Number of recheck rounds that may run back to back, without waiting for `RENEW_PAUSE`.
 const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
@@ -31,12 +31,12 @@ const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 /// How long a replica holder may be unreachable before it is replaced. This is long enough for a
 /// restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// How long a replica holder may lack the files before it is replaced.
+/// Time that a replica holder has to obtain the files before another holder is chosen.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 /// Minimum interval between audits of assets that this node is not responsible for.
 const UNWATCHED_INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// Network size up to which a node audits a new asset without a random delay. Each further member
-/// adds one second to the maximum delay.
+/// In networks with at most this many members, a node audits a new asset without a random delay. In
+/// larger networks, the maximum delay grows by one second per additional member.
 const UNWATCHED_BURST: usize = 32;
 
 /// An asset's publisher and manifest digest.
@@ -45,7 +45,7 @@ pub(super) type Members = BTreeSet<PublisherId>;
 /// For each member that was reached, whether it proved that it has the files.
 pub(super) type ChallengeResults = BTreeMap<PublisherId, bool>;
 
-/// An asset for which this node checks daily that its replicas still exist.
+/// An asset whose replicas this node checks daily.
 #[derive(Clone, Debug)]
 pub(super) struct WatchedAsset {
     pub(super) key: AssetKey,
@@ -59,7 +59,7 @@ pub(super) struct WatchedAsset {
     pub(super) age: Option<u64>,
 }
 
-/// The members to audit for one asset in the next round.
+/// An audit that is due in the next round. Names the asset and the members to check.
 #[derive(Clone, Debug)]
 pub(super) struct DueAudit {
     pub(super) key: AssetKey,
@@ -71,8 +71,8 @@ pub(super) struct DueAudit {
 
 /// Timer that delays audits of assets for which this node is not responsible.
 ///
-/// All nodes learn of a new asset at the same time. The delay is random, up to about one second per
-/// member, so that they do not all dial the asset's holders at once.
+/// Without a delay, all nodes would dial the holders of a new asset at once. The delay is random,
+/// up to about one second per member.
 #[derive(Debug, Default)]
 pub(super) struct UnwatchedTimer {
     last_audit: Option<Instant>,
@@ -101,8 +101,7 @@ pub(super) struct Schedule {
     assets: BTreeMap<AssetKey, AssetState>,
     peers: BTreeMap<PublisherId, PeerState>,
     connected: Members,
-    /// State of the rate limiter for repeat audits: the time at which its full burst is available
-    /// again.
+    /// Time at which the rate limiter for repeat audits will be fully replenished.
     renewals_until: Option<Instant>,
     retry_at: Option<Instant>,
 }
@@ -333,8 +332,8 @@ impl Schedule {
 
     /// Returns the members to include in a full audit of `asset`.
     ///
-    /// Unreachable members are skipped during their back-off, unless we have just published the
-    /// asset. In that case, they may need a connection from us to fetch it.
+    /// Unreachable members are skipped during their back-off. If we have just published the asset,
+    /// none are skipped, because they may be unable to fetch it unless we dial them.
     fn all_reachable(&self, asset: &WatchedAsset, now: Instant) -> Members {
         let is_new = asset.is_own && asset.age.is_none();
         let is_skipped = |peer: &PeerState| peer.is_unreachable() && peer.backoff.until > Some(now);
@@ -344,8 +343,8 @@ impl Schedule {
             .collect()
     }
 
-    /// Returns the members whose copy of `asset` needs a check. Also returns the lowest failure
-    /// count among those copies.
+    /// Returns `(failures, members)`. `members` are those whose copy of `asset` needs an audit, and
+    /// `failures` is the lowest failure count among their copies.
     fn unconfirmed(&mut self, asset: &WatchedAsset, now: Instant) -> (u32, Members) {
         let holders = self.holders(&asset.key);
         let is_complete = asset.stewards.iter().all(|id| holders.contains(id))

@@ -16,12 +16,13 @@ use tracing::{Event, Level, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 
-/// Maximum number of similar log lines per minute. Applies to lines that concern peers or come from
+/// Maximum number of similar log lines per minute for events that concern peers or come from
 /// dependencies.
 const EXTERNAL_LINES_MAX: u64 = 3;
-/// Maximum number of similar log lines per minute for events that originate in this node.
+/// Maximum number of similar log lines per minute. Applies to lines about the node's own activity.
 const OWN_LINES_MAX: u64 = 60;
-/// Maximum number of separate log line counters. Beyond this, new kinds of lines share one counter.
+/// Maximum number of kinds of log lines that are rate-limited separately. Any further kinds share
+/// one counter.
 const KINDS_MAX: usize = 256;
 /// Maximum length in characters of the sample line quoted in a summary of repeated log lines.
 const EXAMPLE_MAX: usize = 160;

@@ -23,7 +23,7 @@ pub(super) struct ResponseCache(Mutex<VecDeque<Cached>>);
 #[derive(Debug)]
 pub(super) struct Key {
     pub(super) header: String,
-    /// Digest of the request. Detects when the same key is sent with a different request.
+    /// Digest of the request, used to detect reuse of the key for a different request.
     pub(super) fingerprint: Digest,
 }
 

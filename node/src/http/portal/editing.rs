@@ -41,8 +41,8 @@ static LARGE_PAGES: Semaphore = Semaphore::const_new(4);
 /// An SVG placeholder that is shown if an uploaded picture cannot be converted.
 const NO_PICTURE: &str = r##"<svg xmlns="http://www.w3.org/2000/svg" width="96" height="60"><path d="M1 1h94v58H1zl94 58M1 59 95 1" fill="none" stroke="#748097" stroke-width="2"/></svg>"##;
 
-/// The result of authenticating the user, as a request extension. A request without this extension
-/// is rejected.
+/// A request extension that holds the result of user authentication. Requests without it are
+/// rejected.
 #[derive(Clone)]
 struct Identified(Result<User, Rejection>);
 

@@ -59,9 +59,10 @@ fn is_for_programs(path: &str) -> bool {
     path.starts_with("/api/") || path.starts_with("/dcat/") || path.ends_with(".json") && !is_file
 }
 
-/// Replaces the body of an error response with an HTML page, unless it is already HTML.
+/// Replaces the body of an error response with an HTML error page.
 ///
-/// If `is_for_programs` is set, any body that has a content type is kept.
+/// An HTML body is left unchanged. If `is_for_programs` is set, so is any other body with a content
+/// type.
 fn explain(reply: &mut Reply, is_for_programs: bool) {
     let media_type = reply.headers().get(header::CONTENT_TYPE);
     let media_type = media_type.and_then(|value| value.to_str().ok());

@@ -20,7 +20,7 @@ use kreisnetz_query::page;
 
 /// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";
-/// File extension of the URL that serves the cryptographic proof for an entry.
+/// File extension in an entry's URL that requests its cryptographic proof.
 const PROOF: &str = "proof";
 
 /// Serves the county's catalog of datasets or services as RDF. The format is taken from the file

@@ -23,8 +23,8 @@ const DAY: &str = "2025-06-30";
 const INFLATED: u64 = 99_000_000;
 const DEFLATED: u64 = 100;
 
-/// Returns one catalog per attacking identity. `studies` is the number of evaluations of the
-/// rival's software in each catalog.
+/// Returns one catalog per attacking identity. Each catalog contains `studies` evaluations of the
+/// rival's software.
 pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Catalog; 3] {
     let portal = reference(rival, "portal");
     let flood = |name: &str| {

@@ -80,7 +80,7 @@ impl Catalog {
         self.served_under(head, target, publisher)
     }
 
-    /// Like `served_by`, but serves the catalog with the given signed head.
+    /// Like `served_by`, but uses `head` as the catalog's signed head.
     pub(crate) fn served_under(
         self,
         head: Vec<u8>,

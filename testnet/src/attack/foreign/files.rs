@@ -26,7 +26,8 @@ const GROUPS: u64 = 2;
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// An asset with one file. The file must be small enough to be verified by its root hash alone.
+/// An asset with a single file, which must be small enough that its root hash suffices to verify
+/// it.
 #[derive(Clone)]
 pub(crate) struct Asset {
     pub(crate) slug: &'static str,

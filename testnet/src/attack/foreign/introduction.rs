@@ -15,7 +15,7 @@ use super::{Connection, Publisher, Target, Visitor};
 
 /// How long to wait for the node to request the identity documents.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
-/// Time that the node gets to read the last identity document.
+/// Time to wait after the last request, so that the node can read the identity document.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
 /// Announces `publishers` to a node. Returns how many of their identities the node requested.

@@ -16,7 +16,7 @@ const ED25519: i64 = -19;
 /// Protected header of a head: `{1: -19}`.
 const HEAD_HEADER: [u8; 3] = [0xa1, 0x01, 0x32];
 
-/// A publisher that signs with its first signing key.
+/// A publisher whose signing key has never been rotated.
 #[derive(Clone, Debug)]
 pub(crate) struct Publisher {
     pub(crate) id: Id,

@@ -25,8 +25,8 @@ pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
 
-/// A placeholder frame that makes the responder pause until just before the node's timeout. It is
-/// never sent.
+/// A marker that is not sent as a frame. Instead, the responder pauses until just before the node
+/// would time out.
 pub(crate) const PAUSE: Vec<u8> = Vec::new();
 
 const FRAME_BYTES_MAX: usize = 256 * 1024;

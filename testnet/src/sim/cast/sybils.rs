@@ -5,7 +5,7 @@ use crate::sim::scenario::SybilPlan;
 
 /// Returns the names and municipality codes of the fake identities, with municipalities last.
 ///
-/// Any three counties in a row come from at least two federal states.
+/// Any three consecutive counties in the list span at least two federal states.
 pub(crate) fn claims(plan: &SybilPlan, real: &[Claims]) -> Vec<Claims> {
     let others = (0..plan.identities).map(|number| match real.get(number / 4) {
         Some(county) if number % 4 == 0 => county.ags.clone(),

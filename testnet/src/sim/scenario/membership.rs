@@ -56,6 +56,7 @@ pub(crate) struct DecadePlan {
     pub(crate) publications: u64,
     /// Rate at which counties ask for another vouch when they have fewer than recommended.
     pub(crate) follow_advice: u64,
-    /// Storage capacity for other counties' files, in files per GiB. Each county offers 1 to 4 GiB.
+    /// Number of files that fit into one GiB. Each county offers 1 to 4 GiB for other counties'
+    /// files.
     pub(crate) files_per_gib: u64,
 }

@@ -117,7 +117,8 @@ mod tests {
             self.simulated.put(UELZEN, Arc::new(signed));
         }
 
-        /// Merges a fork into both stores and compares them. Returns whether a new head was signed.
+        /// Merges a fork into the real and the simulated store, and compares the results. Returns
+        /// whether a new head was signed.
         fn merge(&mut self, signer: &Signer, foreign: Arc<SignedCatalog>) -> bool {
             let delta = Delta {
                 head: Verified::clone(&foreign.head),

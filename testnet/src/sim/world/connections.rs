@@ -193,8 +193,8 @@ impl World {
             && !self.is_cut(to, from)
     }
 
-    /// Opens a connection between two nodes, replacing any connection to the same peer ID. The
-    /// accepting node's engine is not told about the replacement.
+    /// Connects two nodes. If `to` is already connected to another node with the same peer ID as
+    /// `from`, that connection is replaced without notifying the engine of `to`.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
         let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
         let replaced = self.process_of(to, dialler);
@@ -287,7 +287,7 @@ impl World {
         }
     }
 
-    /// Closes all connections that cross the network partition with index `number`.
+    /// Handles the detection of partition `number` by closing all connections that cross it.
     pub(super) fn cut_noticed(&mut self, number: usize) {
         let cut = self.cuts[number];
         for a in self.cast.all() {

@@ -31,7 +31,7 @@ struct Decade<'a> {
     plan: DecadePlan,
     /// Nodes that are down, each with the period in which it will be restored.
     broken: Vec<(u64, NodeId)>,
-    /// Identities that their counties have abandoned after losing the root keys.
+    /// Identities that were abandoned because their root keys were lost.
     replaced: Vec<NodeId>,
     /// Identities that the trustees have been asked to block.
     to_block: BTreeSet<NodeId>,
@@ -140,8 +140,8 @@ impl Decade<'_> {
         }
     }
 
-    /// Restores nodes from their snapshots if their restore is due by `period`. Each node then
-    /// forks its catalog by publishing before it reconnects.
+    /// Restores the nodes that are due in `period` or earlier from their snapshots. Each node then
+    /// publishes before it reconnects, which forks its catalog.
     fn restore(&mut self, period: u64) -> Result<(), Violation> {
         let due = self.broken.extract_if(.., |(due, _)| *due <= period);
         for (_, node) in due.collect::<Vec<_>>() {

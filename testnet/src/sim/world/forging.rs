@@ -120,7 +120,8 @@ impl World {
         }
     }
 
-    /// Gives a new node a deadline for catching up, if `peer` is honest and up to date.
+    /// Records that `node` has contacted `peer`. If `node` is new and `peer` is honest and up to
+    /// date, sets a deadline for `node` to catch up.
     pub(super) fn record_contact(&mut self, node: NodeId, peer: NodeId) {
         let peer = self.node(peer);
         if !self.node(node).is_informed && peer.is_informed && !peer.is_suspect {
@@ -136,8 +137,8 @@ impl World {
         }
     }
 
-    /// Checks that `node` does not show a catalog signed with a former key of `publisher`. A new
-    /// node is exempt while it catches up, except for its own catalog.
+    /// Checks that `node` does not have a catalog signed with an old key of `publisher`. While a
+    /// new node is catching up, only its own catalog is checked.
     pub(super) fn check_epoch(&mut self, node: NodeId, publisher: NodeId) {
         let held = self.node(node).store.rank(publisher);
         let current = self.cast.part(publisher).signer.epoch();

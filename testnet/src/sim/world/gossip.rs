@@ -20,7 +20,7 @@ const MESH_LOW: usize = 4;
 const MESH_HIGH: usize = 12;
 /// Size of an IDONTWANT with one message ID.
 const DECLINE_BYTES: u64 = 27;
-/// Each node remembers up to this many IDONTWANT messages that it has sent.
+/// Maximum number of sent IDONTWANT messages that a node remembers.
 const DECLINED_MAX: usize = 64;
 
 impl World {

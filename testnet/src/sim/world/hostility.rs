@@ -74,7 +74,8 @@ impl World {
             .is_some_and(|adversary| adversary.withholds(peer, bytes))
     }
 
-    /// Lets a hostile node answer a request in place of its engine. Returns whether it did.
+    /// Gives a hostile node the chance to answer a request itself, bypassing its engine. Returns
+    /// whether it answered.
     pub(super) fn intercepts_request(
         &mut self,
         node: NodeId,

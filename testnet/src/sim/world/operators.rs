@@ -125,7 +125,8 @@ impl<'a> Operators<'a> {
         Err(self.world.failure(Invariant::StaysMember, lapsed, &what))
     }
 
-    /// Returns a random running member whose vouch would bring `subject` closer to membership.
+    /// Picks a random running member who can give `subject` a vouch that counts towards its
+    /// admission.
     pub(super) fn find_voucher(
         &mut self,
         register: &Register,
@@ -151,8 +152,8 @@ impl<'a> Operators<'a> {
         self.rng.pick(&candidates).copied()
     }
 
-    /// Has members vouch for `subjects` until `register` admits all of them. Returns whether that
-    /// succeeded.
+    /// Makes members vouch for `subjects` until all of them are admitted. Returns `true` on
+    /// success.
     pub(super) fn secure(
         &mut self,
         mut register: Register,
@@ -190,8 +191,8 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes extra vouches so that no county loses its membership once the register is replaced
-    /// by `changed`. Returns `true` on success.
+    /// Publishes extra vouches for the counties that would lose their membership under the new
+    /// register, `changed`. Returns `true` on success.
     pub(super) fn prevent_lapses(
         &mut self,
         node: NodeId,
@@ -220,10 +221,11 @@ impl<'a> Operators<'a> {
         self.expect_members()
     }
 
-    /// Amends the charter to `terms` and has the trustees sign it. If honest counties would lose
-    /// their membership, vouches for them are published first.
+    /// Amends the charter to `terms` and has the trustees sign it. First publishes vouches for any
+    /// honest counties that would otherwise lose their membership.
     ///
-    /// Returns `false` if no majority of the trustees is running, or if the vouches are not enough.
+    /// Returns `false` if at most half of the trustees are running, or if the vouches are not
+    /// enough.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
         let (cast, chain) = (
             Arc::clone(&self.world.cast),

@@ -17,11 +17,11 @@ use crate::sim::event::Event;
 use crate::sim::rng::SimRng;
 use crate::sim::signed_catalog::{Draft, SignedCatalog};
 
-/// Delay before a change is retried because its county has no catalog yet.
+/// Delay before retrying a change whose county has no catalog yet.
 const WAIT: Micros = SECOND;
 /// First ID for publications that are not in the scenario file.
 const ADDITIONAL: u64 = 1 << 32;
-/// ID reserved for the publication that contains a node's queued changes.
+/// Publication ID that is reserved for publishing a node's queued changes.
 const DRAFTED: u64 = u64::MAX - 1;
 
 impl World {

@@ -10,7 +10,7 @@ use crate::sim::clock::{Micros, SECOND};
 use crate::sim::event::Event;
 use crate::sim::recall::Recall;
 
-/// Special publication number that makes a node publish the scenario's recall.
+/// Sentinel publication number that tells a node to publish the scenario's recall.
 pub(super) const RECALL: u64 = u64::MAX;
 /// Margin in seconds by which an adopter's downtime is extended at each end. This ensures that the
 /// adopter misses the recall.
@@ -92,8 +92,7 @@ impl World {
         self.feed(node, Input::Unannounced);
     }
 
-    /// Records that node `from` queried node `to`. Does nothing unless `to` is honest and has
-    /// stored the recall.
+    /// Records that node `from` queried node `to`, provided that `to` is honest and has the recall.
     pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
         let Some((publisher, signed)) = self

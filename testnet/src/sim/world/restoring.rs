@@ -11,13 +11,13 @@ use crate::sim::store::Store;
 const SNAPSHOTS_MAX: usize = 6;
 /// Minimum and maximum number of changes that an isolated node publishes before it is restored.
 const STRANDED_CHANGES: (u64, u64) = (1, 3);
-/// Minimum and maximum time that the only peer with a restored node's lost changes stays offline
-/// after that node restarts.
+/// Range for the time that a peer stays offline after the restored node restarts. That peer has the
+/// only copy of the changes that the restore lost.
 const STRANDED_AWAY: (Micros, Micros) = (20 * SECOND, 120 * SECOND);
 
 impl World {
-    /// Lets `node` publish changes that reach only one peer, then schedules its restore from a
-    /// snapshot.
+    /// Isolates `node` together with one peer and makes it publish changes. Then schedules a
+    /// restore of `node` from a snapshot.
     pub(super) fn strand(&mut self, node: NodeId, away: Micros) {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();

@@ -29,7 +29,7 @@ use crate::sim::trust::Outcomes;
 use crate::sim::vouch_schedule::grown;
 use crate::sim::vouches;
 
-/// Minimum length of the period over which the nodes' start times are randomly spread.
+/// Nodes start at random times within a window of at least this length.
 const AT_ONCE: Micros = SECOND;
 
 /// Whether the scenario's hostile nodes misbehave, or act honestly for the control run.
@@ -39,8 +39,8 @@ pub(crate) enum Side {
     Honest,
 }
 
-/// Returns the catalogs that all nodes start with. There are none unless the scenario is `synced`.
-/// The seed affects only the vouches.
+/// Returns the catalogs that all nodes start with, or no catalogs if the scenario is not `synced`.
+/// `seed` is only used to generate vouches.
 ///
 /// # Errors
 ///

@@ -132,8 +132,8 @@ impl World {
         );
     }
 
-    /// Sends `frames`, waiting `pace` between them. The second-to-last frame is simulated as `more`
-    /// bytes larger than it is.
+    /// Sends `frames` at intervals of `pace`. To simulate a larger response, `more` bytes are added
+    /// to the size of the second-to-last frame.
     pub(super) fn send_frames(
         &mut self,
         node: NodeId,

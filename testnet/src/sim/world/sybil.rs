@@ -44,8 +44,8 @@ pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> 
 impl Attack<'_> {
     /// Signs the catalogs of the fake identities and starts the attacker's node.
     ///
-    /// Only the first 24 fake identities need vouches from stolen keys. The rest get theirs from
-    /// earlier fake identities.
+    /// Stolen keys only have to vouch for the first 24 fake identities. After that, earlier fake
+    /// identities vouch for later ones.
     fn prepare(&mut self) -> Result<(), Violation> {
         let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
         let mut given = vec![Vec::new(); cast.len()];

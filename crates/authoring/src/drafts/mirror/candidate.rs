@@ -94,8 +94,8 @@ pub(super) fn rejection(file: &str, slug: &str, args: &[(&str, &str)]) -> Proble
     Problem::error(file, slug, args.collect())
 }
 
-/// Returns the error for a missing required field. Reports why the last field in `left_out` was
-/// dropped, or `fallback` if none was dropped.
+/// Returns the error for a missing required field: the last problem in `left_out`, or `fallback` if
+/// there is none.
 fn missing_field_error(mut left_out: Vec<Problem>, fallback: Problem) -> Box<Problem> {
     Box::new(Problem {
         level: ProblemLevel::Error,

@@ -51,7 +51,7 @@ pub(super) struct MirrorDrafts {
     pub(super) generated: BTreeMap<String, Generated>,
     /// New draft texts by slug. `None` deletes the draft.
     pub(super) changes: BTreeMap<String, Option<String>>,
-    /// Slugs of the published entries that have no draft, by repository.
+    /// Maps a repository to the slug of its published entry, if that entry has no draft.
     orphans: BTreeMap<Repository, String>,
     taken: BTreeSet<String>,
 }

@@ -16,8 +16,8 @@ enum Word {
     Service,
     /// A word such as "licence".
     Licence,
-    /// A word for countable things, such as "licences". A column with this word in its heading may
-    /// contain quantities instead of prices.
+    /// A word such as "licences". In a column heading, it suggests that the values may be
+    /// quantities rather than prices.
     Count,
     /// A word such as "purchase", which implies a one-off payment.
     Purchase,
@@ -86,7 +86,7 @@ const PHRASES: [(&str, &str); 10] = [
 ];
 /// Characters that do not change the meaning of an amount.
 const NEUTRAL_SIGNS: &str = "€.,:-–_/&*()[]~≈";
-/// Maximum length in bytes of the text around an amount.
+/// Maximum length in bytes of the text that qualifies an amount, such as "per month".
 const QUALIFIERS_MAX: usize = 200;
 
 /// The unit of an amount, such as "per month" or "in thousands".

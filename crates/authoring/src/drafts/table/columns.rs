@@ -16,8 +16,8 @@ use super::values;
 const TITLE_ROWS_MAX: usize = 30;
 /// Maximum number of columns that are examined.
 const COLUMNS_MAX: usize = 200;
-/// Maximum length of a heading in characters. A heading can become a cost label, so both have the
-/// same limit.
+/// Maximum length of a heading in characters. Equals the limit for cost labels, because a heading
+/// can be used as one.
 const HEADING_CHARS_MAX: usize = 80;
 /// Number of rows sampled to guess what a column contains.
 const SAMPLE_ROWS: usize = 100;

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 /// Maximum number of non-empty cells in a file. The node parses uploaded tables, so they must fit
 /// into its memory.
 const CELLS_MAX: usize = 150_000;
-/// Memory overhead of a row, counted as this many cells towards `CELLS_MAX`.
+/// Each row counts as this many extra cells towards `CELLS_MAX`, to account for its memory
+/// overhead.
 const CELLS_PER_ROW: usize = 8;
 /// Maximum total size of the text in all cells. Repeated cells and shared strings count each time.
 const TEXT_BYTES_MAX: usize = 8 * 1024 * 1024;

@@ -212,8 +212,7 @@ fn by_parts(parts: &[&str]) -> Vec<(usize, Field)> {
     fields.filter_map(rank).collect()
 }
 
-/// Recognises a column heading that says whether a row may be published, such as "public" or
-/// "confidential".
+/// Detects whether a column marks rows as public or confidential, based on its heading.
 ///
 /// Matching is more lenient if the column contains yes/no values (`is_yes_no`).
 pub(super) fn clearance(heading: &str, is_yes_no: bool) -> Option<Field> {

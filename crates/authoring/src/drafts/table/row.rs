@@ -137,7 +137,8 @@ pub(super) struct RowReader<'a> {
     pub(super) cells: &'a grid::Row,
     /// The county that runs the import.
     pub(super) county: Option<&'a County>,
-    /// Indices of the opt-in columns. A row is not published if it is blank in one of them.
+    /// Indices of the columns that mark rows for publication. A row is not published if any of
+    /// these cells is blank.
     pub(super) opt_in: &'a [u32],
     pub(super) row: Row,
 }

@@ -281,7 +281,7 @@ fn content(reader: &mut Reader<'_>, start: &BytesStart<'_>) -> Result<(String, b
     Ok((text, has_formula))
 }
 
-/// Reads the links from the file at `path` to other files in the workbook, by ID.
+/// Reads the relationships (links to other workbook parts) of the part at `path`, keyed by ID.
 fn relationships(
     parts: &mut Parts,
     path: &str,
@@ -300,7 +300,7 @@ fn relationships(
     Ok(found)
 }
 
-/// Returns the path of the first related file of type `kind`.
+/// Returns the path of the file that the first relationship of type `kind` points to.
 fn find(related: &BTreeMap<String, Relationship>, path: &str, kind: &str) -> Option<String> {
     let found = related.values().find(|it| it.kind.ends_with(kind))?;
     Some(resolve(path, &found.target))

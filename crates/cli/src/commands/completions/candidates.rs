@@ -26,7 +26,7 @@ use crate::style;
 /// Timeout for queries to the node.
 const TIMEOUT: &str = "2s";
 
-/// The kinds of shell completions that are read from the node's data.
+/// The kinds of completion candidates that come from the node's data.
 #[derive(Clone, Copy)]
 enum Stored {
     References,

@@ -19,8 +19,8 @@ use crate::session::Session;
 
 /// Maximum number of items in each list of the report.
 const LISTED_MAX: usize = 30;
-/// Maximum number of times that the same problem is printed in full for one column. Further
-/// occurrences list only the cell.
+/// Number of times that a problem is printed in full per column. After that, only the affected
+/// cells are listed.
 const REPEATED_MAX: usize = 3;
 
 pub(super) async fn run(

@@ -28,8 +28,8 @@ impl Table<'_> {
         }
     }
 
-    /// Returns column widths that fit the terminal without splitting words, or `None` if there are
-    /// none.
+    /// Returns column widths that fit the terminal without splitting words, or `None` if that is
+    /// impossible.
     ///
     /// `heading` computes the minimum width of a heading.
     fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
@@ -119,7 +119,7 @@ impl Table<'_> {
     }
 }
 
-/// Returns the width of a `county/slug` heading after wrapping it at the slash.
+/// Returns the width of the longer part of a `county/slug` heading, split after the slash.
 fn widest_part(heading: &str) -> usize {
     heading
         .split_inclusive('/')

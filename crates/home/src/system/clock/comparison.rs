@@ -19,7 +19,8 @@ pub struct ClockComparison {
 }
 
 impl ClockComparison {
-    /// Creates a comparison from the local time and its `difference` from other members' clocks.
+    /// Creates a comparison between the local time `own` and other members' clocks. `difference` is
+    /// how far the local clock is ahead, if known.
     #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {
@@ -34,9 +35,9 @@ impl ClockComparison {
         Self { own, others }
     }
 
-    /// Returns the time according to other members.
+    /// Returns the current time as reported by other members.
     ///
-    /// If that is unknown, returns the local time, clamped to 2026 or later.
+    /// If it is unknown, returns the local time, but never a date before 2026.
     #[must_use]
     pub const fn others(self) -> Timestamp {
         self.others

@@ -17,7 +17,7 @@ const GEOCODING_SEGMENTS: [&str; 2] = [
     "politicalgeocoding/municipalitykey/",
 ];
 
-/// Result of comparing the file's organisation with the publisher.
+/// Whether the organisation named in a `publiccode.yml` file is the publisher.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum OrganisationMatch {
     /// The organisation named in the file is the publisher.

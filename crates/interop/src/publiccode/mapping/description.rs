@@ -133,7 +133,8 @@ fn select_sections<'n>(
         .collect()
 }
 
-/// Imports the description in one language and returns its features.
+/// Imports one translation of the description into `draft`. Returns the software features that it
+/// lists.
 fn read_language(
     reader: &mut Reader<'_>,
     draft: &mut Draft,

@@ -19,9 +19,9 @@ const BASED_ON_MAX: usize = 4;
 pub enum Lineage {
     /// The file has no `url`, or the repository it came from is unknown.
     Unknown,
-    /// The file came from the repository that its `url` key names.
+    /// The file came from the repository given in its `url` key.
     Original,
-    /// The file came from a fork of the repository that its `url` key names.
+    /// The file came from a fork of the repository given in its `url` key.
     Fork,
     /// The software is based on other software (`isBasedOn`).
     Variant,

@@ -8,7 +8,7 @@ pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> usize {
     count_items(reader, entry, slug::USED_BY)
 }
 
-/// Records the number of listed funders as a finding.
+/// Counts the funders listed in `entry` and reports the count in a note.
 pub(crate) fn funded_by(reader: &mut Reader<'_>, entry: &Entry<'_>) {
     count_items(reader, entry, slug::FUNDED_BY);
 }

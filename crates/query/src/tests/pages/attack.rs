@@ -47,7 +47,8 @@ impl Attack {
 }
 
 impl Attacker<'_> {
-    /// Returns a copy of `model` under `slug`, with as many hostile fields as possible.
+    /// Copies the entry `model`, renames it to `slug` and fills as many fields as possible with
+    /// hostile values.
     pub(super) fn corrupt(&self, model: &Entry, slug: &str) -> Vec<u8> {
         let schema = schema::of(model.kind().unwrap());
         let mut fields = schema::envelope(schema);

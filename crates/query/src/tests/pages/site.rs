@@ -171,7 +171,8 @@ fn file_list(reference: &str) -> FetchData {
     serde_json::from_value(list).unwrap()
 }
 
-/// Returns the site-internal links, except for the language switch and asset files.
+/// Returns the links on `page` that stay within the site. Skips the language switch and links to
+/// asset files.
 pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
     page.all("a")
         .into_iter()
@@ -181,7 +182,7 @@ pub(super) fn local_links(page: &Element) -> impl Iterator<Item = &str> {
         .filter(|href| !href.contains("/files.zip") && !href.contains("/read/"))
 }
 
-/// Returns a key that is equal for equivalent URLs, or `None` if the URL has too many filters.
+/// Returns a key for deduplicating URLs. Returns `None` if the URL has too many filters.
 fn dedup_key(address: &str) -> Option<BTreeSet<String>> {
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
     let mut pattern = BTreeSet::from([path.to_owned()]);

@@ -11,11 +11,11 @@ const FORGE_SUBDOMAINS: &str = "git gitlab gitea forgejo forge code";
 /// URL path segments that name a page within a repository, such as `issues`.
 const FORGE_VIEWS: &str = "- tree blob src raw releases tags issues wiki wikis commits pulls \
     merge_requests discussions repositories workspace";
-/// Domains whose subdomains belong to different makers.
+/// Hosting domains on which each subdomain belongs to a different vendor.
 const SHARED_DOMAINS: &str = "github.io gitlab.io sourceforge.net sourceforge.io readthedocs.io \
     readthedocs.org netlify.app vercel.app pages.dev codeberg.page wixsite.com jimdo.com \
     jimdofree.com blogspot.com";
-/// Hosts and domains that list the products of many makers.
+/// Domains of sites that list products from many makers, such as app stores.
 const DIRECTORIES: &str = "wikipedia.org play.google.com apps.apple.com apps.microsoft.com \
     addons.mozilla.org f-droid.org heise.de chip.de opencode.de pypi.org npmjs.com hub.docker.com \
     kommune21.de bit.ly t.co tinyurl.com";
@@ -57,8 +57,8 @@ pub(super) enum Place {
 }
 
 impl Address {
-    /// Parses a URL. Returns `None` if it identifies neither a maker nor a product. If
-    /// `is_repository` is set, the path is read as the path of a repository.
+    /// Parses a maker's or product's URL. Returns `None` if it identifies neither. `is_repository`
+    /// indicates that the URL points to a source repository.
     pub(super) fn parse(url: &str, is_repository: bool) -> Option<Self> {
         let url = url.trim().to_lowercase();
         let url = url.split_once("://").map_or(&*url, |(_, rest)| rest);

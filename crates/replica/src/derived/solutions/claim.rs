@@ -12,7 +12,7 @@ use crate::derived::links::{self, AnchorRole};
 
 /// Maximum number of addresses that are read from an entry.
 const ADDRESSES_MAX: usize = 2;
-/// Maximum number of product hashes per entry.
+/// Maximum number of hashes used to identify an entry's product.
 const KEYS_MAX: usize = 12;
 
 fn hash(parts: &[&str]) -> u64 {
@@ -41,7 +41,7 @@ pub fn product_key(name: &str, url: Option<&str>, vendor: Option<&str>) -> Optio
     Keys::of_product(name, url, vendor).stated.first().copied()
 }
 
-/// Returns all hashes that may identify a recalled product with this title and these URLs.
+/// Returns all product hashes that a recall with this title and these URLs could match.
 pub(in crate::derived) fn recall_keys(title: &str, urls: &[&str]) -> Vec<u64> {
     let name = before_subtitle(title).unwrap_or(title);
     // A user's address is not known to be a repository, so both readings count.
@@ -54,7 +54,7 @@ pub(in crate::derived) fn recall_keys(title: &str, urls: &[&str]) -> Vec<u64> {
 /// A detail that helps to identify a product.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Clue {
-    /// The hash of a vendor, a domain or the owner of a repository.
+    /// A hash that identifies the product's maker by vendor name, domain or repository owner.
     Maker(u64),
     /// A web page other than a site's front page. Holds a hash that identifies the page, and the
     /// words of its last path segment.
@@ -181,8 +181,9 @@ impl Keys {
         keys
     }
 
-    /// Adds the keys that identify the product, for each of its possible `makers`. `name` is the
-    /// full product name, and `own` is that name without the vendor.
+    /// Adds the product's keys for each of its possible `makers`.
+    ///
+    /// `name` is the full product name. `own` is the same name without the vendor.
     fn add_makers(&mut self, makers: &[Maker], name: &[String], own: &[String]) {
         for maker in makers {
             let is_called = maker.is_called(&name.concat());
@@ -248,8 +249,8 @@ pub(super) struct Wording {
     pub(super) details: u64,
     /// Whether the name or the vendor has additions such as a version or a remark.
     pub(super) has_extras: bool,
-    /// Combined length of the name and the vendor. The shorter wording wins a tie, so that a
-    /// publisher cannot add words to the displayed text.
+    /// Combined length of the name and the vendor. Ties go to the shorter wording, which stops a
+    /// publisher from slipping extra words into the displayed text.
     pub(super) length: usize,
     /// A pseudo-random tie-breaker. It is a hash of the publisher and the product name, so a
     /// publisher can change it only by renaming the product.

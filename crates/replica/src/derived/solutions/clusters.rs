@@ -17,13 +17,14 @@ use super::claim::Keys;
 use super::groups::{Entry, Fit, Group};
 use super::support::{Counties, QUORUM, Sets, Witness};
 
-/// Among the groups that share a lookup key, each is compared with at most this many others.
+/// Maximum number of other groups that a group is compared with, per lookup key.
 const CANDIDATES_MAX: usize = 6;
-/// Maximum number of single-county groups that are compared for each county.
+/// Maximum number of groups to compare per county. Applies only to groups that no other county
+/// backs.
 const LONE_GROUPS_MAX: usize = 1_000;
 
-/// An entry's product hashes and its publisher's county. The county is `None` for a partner
-/// organisation.
+/// The hashes that identify an entry's product, and the county of the entry's publisher (`None` for
+/// a partner organisation).
 pub(super) type Input<'a> = (&'a Keys, Option<Ags>);
 
 /// Finds the clusters of entries about the same product, as lists of indices into `inputs`. Each

@@ -38,13 +38,15 @@ pub(super) struct Group<'a> {
     pub(super) id: Option<u64>,
     /// The product name that most counties in the group use.
     pub(super) name: &'a Phrase,
-    /// Hash of the product name, for comparing it with the hashed names of makers.
+    /// The product name, hashed like a maker's name. Used to detect products that are named after
+    /// their maker.
     as_maker: u64,
     has_address: bool,
     pub(super) has_repository: bool,
     clues: Vec<(&'a Clue, Witness)>,
-    /// The clues that are trusted. In a group with several counties, a clue is only trusted if two
-    /// counties or all entries state it. This keeps a single county from inventing one.
+    /// The trusted subset of `clues`. If the group spans several counties, a clue must come from at
+    /// least two of them or appear in every entry. This prevents a single county from making one
+    /// up.
     facts: Vec<&'a Clue>,
 }
 
@@ -122,8 +124,8 @@ impl<'a> Group<'a> {
         terms
     }
 
-    /// Returns the most reliable source of any clue that both groups share. Only clues that satisfy
-    /// `accept` are considered.
+    /// Returns how well the best clue shared by both groups is attested, or `None` if they share
+    /// none. Only clues that satisfy `accept` are considered.
     fn shares(&self, other: &Self, accept: impl Fn(&Clue) -> bool) -> Option<Witness> {
         let own = self.clues.iter().filter(|it| accept(it.0));
         let both = own.filter_map(|(clue, witness)| {
@@ -137,31 +139,31 @@ impl<'a> Group<'a> {
         both.max()
     }
 
-    /// Returns the words of this group's name that are not in the name of `other`, as a bit set.
+    /// Returns the words that this group's name adds to the name of `other`, as a bit set.
     ///
-    /// If this name does not contain the other name, returns `None`. The exception is when `other`
-    /// is named after this group's maker: then all words are returned.
+    /// Returns `None` if this name does not contain the other one, unless `other` is named after
+    /// this group's maker. In that case, all words count as added.
     pub(super) fn added_to(&self, other: &Self) -> Option<u8> {
         let is_maker = || self.facts().any(|it| *it == Clue::Maker(other.as_maker));
         (self.name.added_to(other.name)).or_else(|| is_maker().then(|| self.name.all()))
     }
 
-    /// Returns the source that lists `other`'s name as an alias of this group, if any.
+    /// If the name of `other` is a known alias of this group, returns who reported the alias.
     fn alias_for(&self, other: &Self) -> Option<Witness> {
         let is_name =
             |clue: &Clue| matches!(clue, Clue::Alias(it) if it.text() == other.name.text());
         self.clues.iter().find(|it| is_name(it.0)).map(|it| it.1)
     }
 
-    /// Whether the name of `page` matches a part of this product's name that the name of `other`
-    /// lacks.
+    /// Whether `page` is named after this product rather than `other`. It must contain a word that
+    /// distinguishes this product's name from the other's.
     fn owns(&self, page: &Phrase, other: &Self) -> bool {
         let is_number = (self.name.words().next()).is_some_and(|it| it.parse::<u32>().is_ok());
         !is_number && self.name.shared_with(page) & !self.name.shared_with(other.name) != 0
     }
 
-    /// Finds the web pages that are named after this product but not after `other`, and returns who
-    /// reported each one.
+    /// Returns who reported each web page that is specific to this product. Such a page is named
+    /// after this product but not after `other`.
     pub(super) fn own_pages(&self, other: &Self) -> impl Iterator<Item = Witness> {
         let pages = self.clues.iter().filter(|(clue, _)| {
             matches!(clue, Clue::Page(_, page) if self.owns(page, other))
@@ -180,8 +182,8 @@ impl<'a> Group<'a> {
         makers.any(|own| other.facts().any(|it| it == own))
     }
 
-    /// Checks whether the two groups have equivalent product names. If so, returns whether a single
-    /// publisher or a quorum of counties supports the match.
+    /// Returns who supports the claim that both groups have the same product name and maker, or
+    /// `None` if nobody does. Aliases count as names.
     fn same_name(&self, other: &Self) -> Option<Witness> {
         if self.name.text() != other.name.text() {
             let witness = self.alias_for(other).max(other.alias_for(self));
@@ -200,8 +202,8 @@ impl<'a> Group<'a> {
         maker.max(is_brand.then_some(Witness::Quorum))
     }
 
-    /// Returns the minimum number of users that `other` needs to absorb this group, which has `own`
-    /// users. Users are counties, including those of groups merged earlier.
+    /// Returns how many counties must use `other` before this group can be merged into it. `own` is
+    /// the number of counties that use this group. Both counts include groups merged earlier.
     pub(super) fn support_needed(&self, other: &Self, fit: Fit, own: u32) -> u32 {
         let is_generic = |added| other.name.are_generic(added);
         match fit {
@@ -215,7 +217,8 @@ impl<'a> Group<'a> {
         }
     }
 
-    /// Returns up to two reasons for merging this group into `other`, each with its source.
+    /// Returns up to two reasons to merge this group into `other`. Each is paired with who supplied
+    /// the evidence.
     pub(super) fn fits(&self, other: &Self) -> [Option<(Fit, Witness)>; 2] {
         let by_name = self.same_name(other).map(|witness| (Fit::Name, witness));
         if by_name.is_some() || !self.has_maker_of(other) {

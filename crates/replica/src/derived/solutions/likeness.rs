@@ -81,8 +81,8 @@ impl Phrase {
         is_contained.then(|| self.all() & !self.shared_with(other))
     }
 
-    /// Whether this phrase is `other` with an optional prefix. For example, "Amtsfix Nova" is a
-    /// qualified form of "Nova".
+    /// Whether this phrase equals or ends with `other`. For example, "Amtsfix Nova" is a qualified
+    /// form of "Nova".
     pub(super) fn is_qualified(&self, other: &Self) -> bool {
         self.text.ends_with(&*other.text)
     }

@@ -45,7 +45,7 @@ const POSSIBLE_EDITIONS: &str = "pro enterprise business cloud suite hub free os
     kommunen classic neu alt plus advanced corporate ultimate essentials express lite light \
     raw core datacenter data center desktop online open next \
     workplace meetings com org bit kreis";
-/// Word prefixes that name a field of administrative work, such as "jugend".
+/// Word prefixes that denote an area of public administration, such as "jugend" (youth).
 const TASKS: &str = "jugend sozial gesundheit umwelt bau doppik finanz haushalt kasse personal \
     lohn gehalt bussgeld owi kfz fuehrerschein auslaender waffe jagd kita schul wahl termin zeit \
     akte archiv rat sitzung vergabe formular recht geo abfall gewerbe wohngeld veterinaer \
@@ -72,10 +72,10 @@ const CATEGORY_ENDINGS: [&str; 8] = [
     "anwendung",
     "tool",
 ];
-/// Endings of generic product names, such as "portal".
+/// Word endings that mark a product name as generic, such as "portal".
 const PURPOSE_ENDINGS: &str = "portal app melder kalender planer manager management ung wesen \
     vergabe service dienst server client karte rechner finder assistent";
-/// Minimum length at which a maker's name is recognised inside a word.
+/// Minimum length that a vendor name must have to be recognised as part of a longer word.
 const GLUED_MAKER_MIN: usize = 4;
 
 /// Splits text into lowercase ASCII words.
@@ -117,7 +117,7 @@ pub(super) struct Maker {
     /// All words, concatenated.
     full: String,
     significant: Vec<String>,
-    /// The initials, or an acronym in brackets.
+    /// The acronym given in brackets in the name, or else the name's initials.
     acronym: String,
 }
 
@@ -196,8 +196,8 @@ impl Maker {
 
     /// Returns the vendor's short names, such as `prosoz` for "PROSOZ Herten".
     ///
-    /// If the vendor is a county, no single word of its name is returned, because a city may have
-    /// the same name.
+    /// A county's name is never shortened to a single word, because that word may also be the name
+    /// of a city.
     pub(super) fn short_names(&self) -> impl Iterator<Item = &str> {
         let has_some = self.significant.len() > 1 && !self.id.starts_with("kreis");
         let ends = [self.significant.first(), self.significant.last()];
@@ -255,8 +255,10 @@ pub(super) struct Name {
 }
 
 impl Name {
-    /// Parses a product name. Drops any version or remark, unless `page` ends with the name
-    /// including that part. `page` is the last segment of the product's URL.
+    /// Parses a product name, dropping any version number or remark.
+    ///
+    /// `page` is the last path segment of the product's URL. If it ends with the longer form of the
+    /// name, the version or remark is kept.
     pub(super) fn parse(text: &str, page: Option<&str>) -> Self {
         let (outside, remark) = split_remarks(text);
         let bare = without_version(&outside);
@@ -340,7 +342,7 @@ fn is_release(word: &str) -> bool {
     word.len() <= 4 && (1..word.len()).contains(&digits)
 }
 
-/// Whether `word` states an edition, a version or a purpose.
+/// Whether `word` is a generic part of a product name, such as an edition, a version or a purpose.
 pub(super) fn is_generic(word: &str) -> bool {
     let mut tasks = TASKS.split_ascii_whitespace();
     word.len() <= 2

@@ -64,8 +64,10 @@ impl Sets {
         at
     }
 
-    /// Whether a statement by `witness` is enough to merge two sets, given by their roots `a` and
-    /// `b`. A single county is not enough if both sets contain at least two other counties.
+    /// Whether a statement by `witness` is enough to merge the sets with roots `a` and `b`.
+    ///
+    /// A quorum is always enough. A single county is enough only if one of the sets contains fewer
+    /// than two other counties.
     pub(super) fn may_join(&self, a: usize, b: usize, witness: Witness) -> bool {
         let Witness::Single(county) = witness else {
             return true;

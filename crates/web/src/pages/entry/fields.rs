@@ -97,8 +97,10 @@ fn measure(ui: &Ui<'_>, data: &ShowData) -> Option<(String, String)> {
     Some((format!("{strategy}#{id}"), line(&found.title)))
 }
 
-/// Renders `facts`, turning entry references into links. Each lookup consumes one item of
-/// `lookups`. Once it is empty, references stay plain text.
+/// Renders `facts`, turning entry references into links.
+///
+/// `lookups` is the remaining budget for resolving references. Once it is used up, references stay
+/// plain text.
 fn details(
     ui: &Ui<'_>,
     facts: &[Fact],

@@ -96,11 +96,10 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
     Err(Rejection::Size)
 }
 
-/// Re-encodes uploaded pictures. PNG files are re-encoded if they are too large, and JPEG files
-/// always, to strip their metadata.
+/// Re-encodes uploaded PNG files that are too large, and all uploaded JPEG files.
 ///
-/// A JPEG file that cannot be re-encoded is rejected, because its metadata could reveal the
-/// location and the owner.
+/// Re-encoding strips a JPEG's metadata, which could reveal the location and the owner. A JPEG file
+/// is therefore rejected if it cannot be re-encoded.
 fn reencode_pictures((submission, files): &mut Form, receive: &Receive<'_>, runtime: &Handle) {
     let stored = (submission.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
     for (upload, file) in stored.zip(std::mem::take(files)) {
