@@ -87,17 +87,22 @@ fn pulls_catalog_that_was_announced_before_admission() {
     assert!(sent.iter().any(is_pull), "{sent:?}");
 }
 
-#[test]
-fn identities_of_founders_are_not_requested_separately() {
+/// Counts the identity requests of an engine that knows only three of its network's `founders`.
+fn identity_requests(founders: usize) -> usize {
     let mut engine = engine_of(&County::new(UELZEN));
-    let admission = Arc::new(admission(0..20));
+    let admission = Arc::new(admission(0..founders));
+    let publishers = admission.members().collect();
     outputs(&mut engine, Input::AdmissionChanged { admission });
     connect(&mut engine, COESFELD);
-    let publishers = Vec::from_iter((0..=20).map(|number| County::new(number).publisher()));
-    let publisher = publishers[20];
-    let sent = outputs(&mut engine, Input::IdentitiesWanted { publishers });
-    assert_eq!(
-        requests(&sent),
-        [(COESFELD, Request::Identity { publisher })]
-    );
+    requests(&outputs(
+        &mut engine,
+        Input::IdentitiesWanted { publishers },
+    ))
+    .len()
+}
+
+#[test]
+fn identities_of_founders_are_requested_only_if_few_are_missing() {
+    assert_eq!(identity_requests(4), 1);
+    assert_eq!(identity_requests(50), 0);
 }
