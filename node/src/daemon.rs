@@ -809,7 +809,7 @@ mod tests {
     use super::MEMORY_BYTES_MAX;
 
     #[test]
-    fn systemd_memory_limit_matches_the_code() {
+    fn systemd_unit_sets_expected_memory_limit() {
         let unit = include_str!("../../packaging/systemd/kreisnetz.service");
         let limit = format!("MemoryMax={}M", 2 * (MEMORY_BYTES_MAX >> 20));
         assert!(unit.lines().any(|line| line == limit), "{limit}");

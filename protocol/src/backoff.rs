@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn failure_count_is_kept_when_waits_are_cancelled() {
+    fn cancelling_backoff_preserves_failure_count() {
         let mut backoff = Backoff::new(9);
         for _ in 0..4 {
             failed(&mut backoff, "uelzen", 0);
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn earliest_expiring_backoff_is_evicted_when_table_is_full() {
+    fn evicts_entry_closest_to_expiry_when_full() {
         let mut backoff = Backoff::new(2);
         for (now, peer) in [(2, "coesfeld"), (1, "uelzen"), (3, "aurich")] {
             failed(&mut backoff, peer, now);

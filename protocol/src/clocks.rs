@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn offset_is_the_median_with_each_member_counted_once() {
+    fn clock_offset_is_the_median_across_members() {
         let county = |number: u8| PublisherId::from_bytes([number; 32]);
         let nodes = [
             ("coesfeld", 1),

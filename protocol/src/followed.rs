@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn skipped_publishers_are_first_in_the_next_round() {
+    fn limited_rounds_rotate_through_all_publishers() {
         let mut followed = Followed::new();
         let most = u8::try_from(FOLLOWED_PER_ROUND_MAX).unwrap_or(u8::MAX);
         followed.set(

@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn quota_renewals_by_key_change_are_limited_per_day() {
+    fn key_rotation_cannot_reset_quota_indefinitely() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
         let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);

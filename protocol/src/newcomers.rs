@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn evicts_oldest_newcomer_from_busiest_address_block() {
+    fn evicts_oldest_identity_from_most_crowded_subnet() {
         let (mut newcomers, most) = (Newcomers::default(), STRANGERS_KNOWN_MAX as u64);
         assert_eq!(newcomers.arrived(stranger(0), 1), None);
         for number in 1..most {

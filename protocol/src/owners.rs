@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn node_with_two_owners_has_one_vote() {
+    fn each_node_has_at_most_one_vote() {
         let owners: NodeOwners<&str> = [
             ("coesfeld", county(5)),
             ("coesfeld", county(1)),

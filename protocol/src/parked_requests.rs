@@ -83,7 +83,7 @@ mod tests {
     const UELZEN: PublisherId = PublisherId::from_bytes([3; 32]);
 
     #[test]
-    fn request_stays_parked_until_taken_or_expired() {
+    fn pending_request_is_kept_until_removed_or_expired() {
         let mut parked = ParkedRequests::default();
         assert!(parked.park(UELZEN, StreamToken(1), None, 100));
         assert_eq!(

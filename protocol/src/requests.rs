@@ -229,7 +229,7 @@ mod tests {
     const COUNTY: PublisherId = PublisherId::from_bytes([1; 32]);
 
     #[test]
-    fn expires_in_deadline_order() {
+    fn requests_expire_in_deadline_order() {
         let mut requests = Requests::new();
         let first = requests.start("uelzen", Purpose::Clock, 0).id;
         let second = requests.start("uelzen", Purpose::Clock, 1).id;
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn each_peer_has_a_limit_on_pending_small_requests() {
+    fn limits_pending_small_requests_per_peer() {
         let inquiry = || {
             Purpose::Inquiry(Inquiry {
                 publisher: COUNTY,

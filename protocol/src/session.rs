@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn exceeding_quota_tenfold_is_abuse() {
+    fn flags_excessive_request_rate_as_abuse() {
         let mut sessions = Sessions::new();
         let verdicts: Vec<Allowance> = (0..20 * HELLOS_PER_MINUTE)
             .map(|_| sessions.allow(&"coesfeld", RateClass::Hello, 0))

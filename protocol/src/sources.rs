@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn parallel_fetches_wait_until_first_catalog_size_is_known() {
+    fn fetches_sequentially_until_catalog_size_is_known() {
         let mut sources = ten_queued();
         assert_eq!(start_requests(&mut sources), 1);
         sources.size_known(&"uelzen", MIB / 8);
@@ -349,7 +349,7 @@ mod tests {
     }
 
     #[test]
-    fn identity_request_reserves_no_bytes() {
+    fn releasing_a_reservation_lets_another_request_start() {
         let mut sources = ten_queued();
         assert!(sources.take(&"uelzen", 0).is_some());
         assert!(sources.take(&"uelzen", 0).is_some());

@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_are_not_asked_again_until_another_identity_is_wanted() {
+    fn does_not_repeat_requests_for_the_same_identity() {
         let mut strangers = UnknownIdentities::new();
         strangers.want([stranger(1)]);
         while !start_requests(&mut strangers, &PEERS).is_empty() {}

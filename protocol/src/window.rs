@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn ending_a_request_does_not_change_the_window_size() {
+    fn finished_request_does_not_time_out() {
         let mut window = Window::new();
         let before = window.size;
         let late = window.sent(RequestId(1), 0);

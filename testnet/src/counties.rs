@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn disambiguates_county_and_city() {
+    fn same_named_county_and_city_get_distinct_slugs() {
         let slugs: Vec<String> = official().into_iter().map(|county| county.slug).collect();
         for slug in [
             "muenchen-land",

@@ -397,7 +397,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn own_entries_are_not_counted_twice() {
+    fn entry_count_must_match_expected_total() {
         let status =
             |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
         assert_eq!(check_entry_count(&status(10), 10), Ok(()));

@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn parses_name_with_parentheses() {
+    fn parses_process_name_containing_parentheses() {
         let numbers: Vec<String> = (4..=25).map(|field| field.to_string()).collect();
         let stat = parse_stat(&format!("7 (a) b (c) S {}", numbers.join(" "))).unwrap();
         assert_eq!((stat.start_time, stat.is_zombie), (22, false));

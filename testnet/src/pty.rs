@@ -108,7 +108,7 @@ mod tests {
     const TIMEOUT: Duration = crate::wait::STALL_MAX;
 
     #[test]
-    fn child_process_has_a_terminal_with_a_known_width() {
+    fn child_process_runs_in_fixed_width_terminal() {
         let shell = Node::new(Path::new("/bin/sh"), Path::new("/nowhere"));
         let script = "test -t 1 && echo terminal; echo $COLUMNS; echo talk >&2";
         let output = capture(&shell, &["-c", script], Terminal::detect(), TIMEOUT).unwrap();

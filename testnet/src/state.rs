@@ -432,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn finds_node_by_slug_ags_or_name() {
+    fn finds_node_by_any_identifier() {
         let folder = Folder(PathBuf::from("/net"));
         let mut testnet = network(&folder);
         testnet.nodes.push(Member {

@@ -208,7 +208,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn row_count_includes_wrapping_and_ignores_colour_codes() {
+    fn row_count_accounts_for_line_wrapping() {
         let full = format!("\x1b[1m{}\x1b[0m", "ü".repeat(COLUMNS));
         assert_eq!(rows(&full), 1);
         assert_eq!(rows(&format!("{full}.\n\nend")), 4);

@@ -113,12 +113,12 @@ mod tests {
     }
 
     #[test]
-    fn alternating_states_do_not_count_as_progress() {
+    fn wait_times_out_if_state_oscillates() {
         assert_eq!(fails_after(|second| second % 2), Some(11));
     }
 
     #[test]
-    fn wait_ends_even_if_state_keeps_changing() {
+    fn wait_times_out_despite_continuous_progress() {
         assert_eq!(fails_after(|second| second), Some(100));
     }
 }

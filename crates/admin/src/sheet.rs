@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn every_sheet_format_can_be_parsed_back() {
+    fn recovery_document_round_trips_in_every_format() {
         for language in Language::ALL {
             with_sheet(language, |sheet| {
                 for file in ["sheet.txt", "sheet.html"] {
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn typo_error_does_not_reveal_the_key() {
+    fn error_for_mistyped_key_does_not_leak_it() {
         with_sheet(Language::English, |sheet| {
             let key = sheet.key.to_text();
             let mut typo = key.to_string();

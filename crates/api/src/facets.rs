@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn labels_containing_commas_are_rejoined_after_splitting() {
+    fn facet_labels_may_contain_commas() {
         for facet in FACETS.iter() {
             for value in facet.values() {
                 for label in ["de", "en"]
@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn every_predefined_facet_value_parses_to_itself() {
+    fn predefined_filter_values_are_accepted() {
         for facet in FACETS
             .iter()
             .filter(|facet| !["land", "region"].contains(&facet.name))

@@ -270,7 +270,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn checks_have_localised_message_and_hint() {
+    fn every_health_check_is_translated() {
         for (language, id) in Language::ALL
             .into_iter()
             .flat_map(|language| CheckId::ALL.iter().map(move |id| (language, *id)))

@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn line_breaks_are_kept_only_in_block_text() {
+    fn only_multiline_output_preserves_newlines() {
         assert_eq!(line("eins\nzwei"), "eins zwei");
         assert_eq!(block("eins\nzwei\r\n"), "eins\nzwei\n");
     }

@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn moment_is_serialised_in_utc_with_whole_seconds() {
+    fn serialises_timestamp_as_utc_in_whole_seconds() {
         let moment: Moment = "2026-11-23T14:05:11.75+01:00".parse().unwrap();
         assert_eq!(
             serde_json::to_string(&moment).unwrap(),

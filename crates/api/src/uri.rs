@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn own_county_is_written_as_self() {
+    fn uri_accepts_self_as_county_alias() {
         let path = parameters(&[("county", "self"), ("slug", "kuubu")]);
         let request = ShowRequest::from_uri(&path, "ref=other").unwrap();
         assert_eq!(request.reference, "kuubu");

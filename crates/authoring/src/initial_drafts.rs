@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn node_draft_omits_addresses() {
+    fn generated_draft_contains_no_network_addresses() {
         let draft = super::node(
             &IdentityOwner::County(county::find("03354").unwrap()),
             "12D3KooWX",

@@ -326,7 +326,7 @@ async fn publishes_initial_drafts() {
 }
 
 #[tokio::test]
-async fn new_head_is_signed_only_if_something_changed() {
+async fn publishing_without_changes_creates_no_new_version() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -387,7 +387,7 @@ async fn new_head_is_signed_only_if_something_changed() {
 }
 
 #[tokio::test]
-async fn search_reflects_publish_and_withdraw() {
+async fn entry_is_searchable_only_while_published() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -467,7 +467,7 @@ fn problem_codes(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn stale_draft_does_not_revert_the_adoption_stage() {
+async fn stale_draft_does_not_overwrite_newer_changes() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -635,7 +635,7 @@ async fn rejects_oversized_entry() {
 }
 
 #[tokio::test]
-async fn hashes_and_lists_asset_files() {
+async fn publishing_an_asset_includes_its_files() {
     let [uelzen] = network(["uelzen"]);
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
     fs::copy(
@@ -681,7 +681,7 @@ async fn hashes_and_lists_asset_files() {
 }
 
 #[tokio::test]
-async fn restoring_files_does_not_revert_the_entry() {
+async fn stale_draft_does_not_overwrite_newer_files() {
     let [uelzen] = network(["uelzen"]);
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
     let draft = fs::read_to_string(content.join("kuubu.toml")).unwrap();
@@ -756,7 +756,7 @@ async fn restoring_files_does_not_revert_the_entry() {
 }
 
 #[tokio::test]
-async fn signing_fails_if_plan_changed_after_confirmation() {
+async fn publishing_fails_if_drafts_changed_since_dry_run() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     let plan = uelzen
@@ -795,7 +795,7 @@ async fn signing_fails_if_plan_changed_after_confirmation() {
 }
 
 #[tokio::test]
-async fn adopter_count_follows_the_adoption_stages() {
+async fn tracks_reuse_of_an_entry_through_its_stages() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -883,7 +883,7 @@ async fn adopter_count_follows_the_adoption_stages() {
 }
 
 #[tokio::test]
-async fn rejects_unadoptable_entries() {
+async fn rejects_reuse_of_ineligible_entries() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -930,7 +930,7 @@ async fn rejects_unadoptable_entries() {
 }
 
 #[tokio::test]
-async fn restart_keeps_seq_and_rebuilds_index() {
+async fn missing_index_is_rebuilt_on_restart() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -995,7 +995,7 @@ async fn own_entry_is_searchable_despite_index_backlog() {
 }
 
 #[tokio::test]
-async fn stores_concurrent_catalogs_independently() {
+async fn stores_catalogs_that_arrive_concurrently() {
     let [uelzen, coesfeld, luechow] = network(["uelzen", "coesfeld", "luechow-dannenberg"]);
     for county in [&uelzen, &coesfeld] {
         county.authoring.publish(county.request()).await.unwrap();
@@ -1013,7 +1013,7 @@ async fn stores_concurrent_catalogs_independently() {
 }
 
 #[tokio::test]
-async fn rejects_catalog_that_does_not_match_its_head() {
+async fn rejects_catalog_with_missing_entries() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let view = uelzen.authoring.sources.view();
@@ -1087,7 +1087,7 @@ async fn recall(node: &TestNode, slug: &str) {
 }
 
 #[tokio::test]
-async fn adopt_supports_dry_run_and_undo() {
+async fn adopt_command_shows_how_to_undo_it() {
     let [_, luechow] = with_bus().await;
     let before = luechow.seq();
     let plan = adopt(&luechow, "uelzen/buergerbus", |request| {
@@ -1120,7 +1120,7 @@ async fn adopt_supports_dry_run_and_undo() {
 }
 
 #[tokio::test]
-async fn undo_never_withdraws_an_existing_adoption() {
+async fn undo_is_unavailable_for_usage_report_updates() {
     let [_, luechow] = with_bus().await;
     let undo = async |stage: &str, cost: &str| {
         let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
@@ -1151,7 +1151,7 @@ async fn note_must_not_name_a_person() {
 }
 
 #[tokio::test]
-async fn confirmed_plan_stays_valid_after_address_change() {
+async fn publish_plan_stays_valid_after_address_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let entry = changes::published_entry(
@@ -1245,7 +1245,7 @@ requirements = { de = "Zwei Fahrzeuge", en = "Two vehicles" }
 }
 
 #[tokio::test]
-async fn adopt_shows_requirements_in_requested_language() {
+async fn prerequisites_are_shown_in_the_requested_language() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     uelzen.write("leitfaden", &guide("2.2.0"));
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
@@ -1263,7 +1263,7 @@ async fn adopt_shows_requirements_in_requested_language() {
 }
 
 #[tokio::test]
-async fn adopt_saves_the_date_of_each_stage() {
+async fn records_the_date_of_each_status_change() {
     let [_, luechow] = with_bus().await;
     for stage in ["interest", "alignment", "agreed", "rollout", "operation"] {
         let before = luechow.seq();
@@ -1304,7 +1304,7 @@ async fn adopt_saves_the_date_of_each_stage() {
 }
 
 #[tokio::test]
-async fn repeated_adopt_changes_only_given_fields() {
+async fn updating_a_usage_record_preserves_other_fields() {
     let [_, luechow] = with_bus().await;
     let first = adopt(&luechow, "uelzen/buergerbus", |request| {
         request.stage = Some("operation".into());
@@ -1345,7 +1345,7 @@ async fn repeated_adopt_changes_only_given_fields() {
 }
 
 #[tokio::test]
-async fn adopted_version_stays_pinned_until_updated() {
+async fn reused_entry_is_retained_until_explicit_update() {
     let [uelzen, luechow] = with_bus().await;
     let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     uelzen.write(
@@ -1382,7 +1382,7 @@ async fn adopted_version_stays_pinned_until_updated() {
 }
 
 #[tokio::test]
-async fn older_version_can_be_adopted_explicitly() {
+async fn can_record_reuse_of_an_older_version() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
     let offer = |version: &str| uelzen.write("leitfaden", &guide(version));
     offer("2.2.0");
@@ -1437,7 +1437,7 @@ async fn older_version_can_be_adopted_explicitly() {
 }
 
 #[tokio::test]
-async fn adopting_a_newer_version_privately_does_not_change_the_catalog() {
+async fn recording_an_upgrade_publishes_nothing() {
     let [uelzen, mut luechow] = network(["uelzen", "luechow-dannenberg"]);
     for (version, now) in [
         ("2.1.0", "2026-11-23T13:00:00Z"),
@@ -1458,7 +1458,7 @@ async fn adopting_a_newer_version_privately_does_not_change_the_catalog() {
 }
 
 #[tokio::test]
-async fn single_amount_cannot_replace_itemised_costs() {
+async fn rejects_overwriting_itemised_costs() {
     let [_, luechow] = with_bus().await;
     let items = r#"costs = [{ what = "Hosting", basis = "per-year", eur = 1000, year = 2026, confidence = "actual" }]"#;
     luechow.write(
@@ -1491,7 +1491,7 @@ async fn single_amount_cannot_replace_itemised_costs() {
 }
 
 #[tokio::test]
-async fn recall_prevents_adoption_unless_overridden() {
+async fn reusing_a_recalled_entry_requires_an_override() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     recall(&uelzen, "buergerbus").await;
@@ -1590,7 +1590,7 @@ async fn draft_stays_valid_when_referenced_entry_changes() {
 }
 
 #[tokio::test]
-async fn entries_are_reindexed_when_rural_type_changes() {
+async fn changing_the_county_profile_reindexes_its_entries() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", SERVICE);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();

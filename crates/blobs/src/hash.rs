@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn hashing_stops_one_byte_past_the_limit() {
+    fn stops_hashing_when_size_limit_is_exceeded() {
         let mut steps = 0;
         let digests = hash(io::repeat(7), 1_000_000, |bytes| steps += bytes).unwrap();
         assert_eq!((digests.bytes, steps), (1_000_001, 1_000_001));

@@ -230,7 +230,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn inclusion_paths_are_valid_and_match_the_reference_implementation(
+        fn inclusion_paths_match_the_reference_implementation(
             leaves in proptest::collection::vec(proptest::collection::vec(any::<u8>(), 0..8), 1..70),
             at in any::<proptest::sample::Index>(),
         ) {
@@ -243,7 +243,7 @@ mod tests {
         }
 
         #[test]
-        fn rejects_forged_paths(
+        fn rejects_forged_inclusion_proofs(
             count in 1_usize..70,
             at in any::<proptest::sample::Index>(),
             position in any::<proptest::sample::Index>(),

@@ -332,7 +332,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn live_leaf_and_tombstone_round_trip() {
+    fn encoded_leaves_decode_to_the_same_value() {
         let live = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 3, b"entry");
         let tombstone =
             Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "recall".into());
@@ -354,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_oversized_unknown_leaf_elements() {
+    fn rejects_leaf_with_too_much_extension_data() {
         let long = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", "x".repeat(240)));
         let many = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 1, 2, 3, 4, 5));
         for bytes in [long, many] {

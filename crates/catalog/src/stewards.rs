@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn steward_selection_matches_golden_values() {
+    fn replica_placement_matches_golden_values() {
         let choice = |number| numbers(&stewards(&asset(number), &member(0), equal_members(400)));
         assert_eq!([choice(1), choice(2)], GOLDEN);
         let pledged =
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn county_that_serves_https_is_always_a_steward() {
+    fn selected_hosts_include_an_https_server() {
         let mut members: Vec<_> = equal_members(7).collect();
         members[1].serves_https = true;
         let mut added = 0;
@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn stewards_exclude_the_publisher_and_members_without_space() {
+    fn selects_only_other_members_with_storage_space() {
         for number in 0..200 {
             let chosen = numbers(&stewards(
                 &asset(number),
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn remaining_stewards_are_kept_when_a_member_leaves() {
+    fn selection_is_stable_when_a_member_leaves() {
         for number in 0..100 {
             let before = stewards(&asset(number), &member(0), equal_members(60));
             let after = stewards(
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn counties_with_an_address_come_first() {
+    fn replica_placement_prefers_reachable_counties() {
         let candidates = |reachable: u16| {
             (0..400).map(move |number| Candidate {
                 has_address: number < reachable,
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn selection_is_proportional_to_offered_space() {
+    fn nodes_with_more_storage_are_selected_more_often() {
         let members =
             || (1..=8_u16).map(|number| reachable_county(number, if number == 1 { 3 } else { 1 }));
         let nearest = (0..4_000)
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn stewards_are_chosen_only_from_distinct_active_counties() {
+    fn selects_only_distinct_active_counties() {
         let mut members: Vec<_> = equal_members(6).collect();
         members[1].is_silent = true;
         members[2].county = None;

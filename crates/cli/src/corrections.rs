@@ -45,7 +45,7 @@ mod tests {
     use super::{Failure, Language, add};
 
     #[test]
-    fn suggests_one_corrected_command_per_publisher() {
+    fn ambiguous_name_produces_a_suggestion_per_publisher() {
         let failure = Failure::new(ErrorCode::NotFound)
             .with("typed", "kuubu")
             .with("publishers", "uelzen, celle");

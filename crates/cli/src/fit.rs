@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn wraps_words_but_not_commands() {
+    fn line_wrapping_keeps_commands_intact() {
         let command = "kreisnetz suche --topic 'Kinder, Jugend und Familie'";
         assert_eq!(
             lines(&format!("  Dazu können Sie weiter suchen: {command}\n"), 20),
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn narrow_help_puts_the_description_below_its_flag() {
+    fn help_text_is_reflowed_for_narrow_terminals() {
         let help =
             "  --all              auch veraltete\n                     Einträge\n  -n  nur planen";
         assert_eq!(paragraphs(help, 80), help);

@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finds_entry_under_any_host_and_path() {
+    fn extracts_entry_reference_regardless_of_base_url() {
         for url in [
             "https://kreis.example/entries/uelzen/kuubu",
             "<HTTP://[::1]:8480/a/b/entries/uelzen/kuubu/>",
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn non_entry_url_is_an_error_but_plain_reference_is_not() {
+    fn rejects_url_that_names_no_entry() {
         assert!(reference("https://x/entries?q=a/entries/b/c").is_err());
         for text in ["uelzen/kuubu@2.1#a/entries/b/c", "entries/kuubu", "3"] {
             assert_eq!(reference(text), Ok(None), "{text}");

@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn total_is_raised_when_progress_exceeds_it() {
+    fn progress_never_exceeds_total() {
         let progress = Progress::start("import", Unit::Bytes, Some(10));
         assert_eq!(progress.snapshot(12).total, Some(12));
     }

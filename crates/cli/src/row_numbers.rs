@@ -164,7 +164,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn accepts_commas_and_conjunctions() {
+    fn splits_numbers_on_commas_and_conjunctions() {
         for typed in ["1 2", "1,2", "1, 2", "1 , 2", "1 und 2", "1 MIT 2"] {
             let words: Vec<_> = typed.split(' ').map(str::to_owned).collect();
             assert_eq!(

@@ -191,7 +191,7 @@ fn reports_node_not_running() {
 }
 
 #[test]
-fn search_without_a_running_node_reports_the_data_age() {
+fn offline_search_reports_the_age_of_its_data() {
     let home = stopped_home();
     let output = invoke_in(
         home.path(),
@@ -264,7 +264,7 @@ fn rejects_flags_that_would_have_no_effect() {
 }
 
 #[test]
-fn unimplemented_commands_are_unknown() {
+fn rejects_unimplemented_commands() {
     for words in [&["evaluate", "uelzen/kuubu"][..], &["peers", "ban", "x"]] {
         assert_eq!(error_code(words), ("unknown_command".to_owned(), 2));
     }
@@ -459,7 +459,7 @@ fn unknown_publisher_is_not_found() {
 }
 
 #[test]
-fn search_without_hits_succeeds_unless_fail_empty_is_set() {
+fn empty_search_result_can_be_made_an_error() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
     assert_eq!(
@@ -491,7 +491,7 @@ fn error_for_missing_input_includes_the_flag_name() {
 }
 
 #[test]
-fn init_asks_for_missing_answers() {
+fn init_command_prompts_for_missing_input() {
     let media = tempfile::tempdir().unwrap();
     let sheet = media.path().join("sheet.html").display().to_string();
     let answered = |consent: &str| {
@@ -504,7 +504,7 @@ fn init_asks_for_missing_answers() {
 }
 
 #[test]
-fn recover_command_requires_a_valid_recovery_sheet() {
+fn recovery_requires_a_valid_recovery_code() {
     let bare = piped(&["recover"]).err;
     assert!(bare.contains("--network is missing"), "{bare}");
     assert!(bare.contains("--sheet"), "{bare}");
@@ -637,7 +637,7 @@ fn uses_configured_language_despite_invalid_settings() {
 }
 
 #[test]
-fn missing_argument_names_are_localised() {
+fn errors_for_missing_arguments_are_localised() {
     let german = |words: &[&str]| invoke(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
     for (command, missing) in [
         ("export", "Ein Befehl"),
@@ -744,7 +744,7 @@ fn output_is_a_workbook_if_the_extension_is_xlsx() {
 }
 
 #[test]
-fn empty_inbox_shows_how_many_messages_were_read() {
+fn inbox_shows_number_of_already_read_messages() {
     let home = mock_node();
     let out = |words: &[&str]| invoke_in(home.path(), words, &[], "", true).out;
     assert!(out(&["inbox"]).contains("Nothing new. 3 messages were read."));

@@ -605,7 +605,7 @@ mod tests {
     }
 
     #[test]
-    fn suggests_corrections_and_finds_by_prefix() {
+    fn handles_misspelled_and_partial_names() {
         assert_eq!(
             find("uelsen"),
             Err(CountyError::NotFound {
@@ -625,7 +625,7 @@ mod tests {
     }
 
     #[test]
-    fn embedded_rows_are_plausible() {
+    fn built_in_county_data_is_plausible() {
         for county in all() {
             assert!(
                 county

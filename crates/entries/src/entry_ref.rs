@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_short_digest_and_zero_seq() {
+    fn rejects_invalid_digest_or_sequence_number() {
         let reference = EntryRef::new(
             PublisherId::from_bytes([1; 32]),
             "kuubu".parse().unwrap(),

@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parses_names_and_suggests_nearest() {
+    fn parses_kind_names() {
         for kind in Kind::ALL {
             assert_eq!(kind.name().parse(), Ok(*kind));
         }

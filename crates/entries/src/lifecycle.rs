@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn asset_allows_only_expected_transitions() {
+    fn asset_lifecycle_allows_only_expected_transitions() {
         assert_exactly(
             &ASSET,
             &[
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn pilot_and_evaluation_allow_only_expected_transitions() {
+    fn pilot_and_evaluation_lifecycles_have_expected_transitions() {
         assert_exactly(
             &PILOT,
             &[
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn strategies_trainings_and_actors_allow_only_expected_transitions() {
+    fn enforces_strategy_training_and_actor_lifecycles() {
         assert_exactly(
             &STRATEGY,
             &[
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn participations_and_programmes_allow_only_the_expected_transitions() {
+    fn validates_participation_and_programme_transitions() {
         assert_exactly(
             &PARTICIPATION,
             &[
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn support_offers_and_requests_allow_only_expected_transitions() {
+    fn support_entries_allow_only_valid_state_transitions() {
         assert_exactly(
             &SUPPORT_OFFER,
             &[
@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn adoption_allows_only_expected_transitions() {
+    fn reuse_lifecycle_allows_only_expected_transitions() {
         assert_exactly(
             &ADOPTION,
             &[

@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn validates_official_keys() {
+    fn validates_nuts3_and_numeric_codes() {
         assert!(is_nuts3("DE93A") && is_nuts3("DEG0R") && is_nuts3("DE111"));
         assert!(
             !is_nuts3("DE03A")

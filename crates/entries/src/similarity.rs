@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn most_similar_counties_are_as_specified() {
+    fn similarity_ranking_matches_golden_values() {
         let uelzen = [
             ("09374", "0.312"),
             ("07232", "0.356"),
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn rural_types_from_different_schemes_are_not_compared() {
+    fn rural_categories_from_different_schemes_are_not_compared() {
         let profile = |scheme: &str, code: &str| Profile {
             rural: Some((scheme.to_owned(), code.to_owned())),
             ..Profile::from_county(county::by_slug("uelzen").unwrap()).unwrap()

@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn vocabularies_have_unique_values_and_complete_labels() {
+    fn vocabularies_are_well_formed() {
         let names: BTreeSet<_> = ALL.iter().map(|vocabulary| vocabulary.name).collect();
         assert_eq!(names.len(), ALL.len());
         for vocabulary in ALL {

@@ -204,7 +204,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reserve_file_is_allocated_at_the_requested_size() {
+    fn reserves_the_requested_disk_space() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let disk_space = DiskSpace::new(&home);

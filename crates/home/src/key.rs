@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_key_type_and_missing_key_fail_differently() {
+    fn distinguishes_wrong_key_type_from_missing_key() {
         let (folder, path) = key_file(0o600);
         assert_eq!(
             read_key(&path, KeyRole::Transport).unwrap_err().code(),

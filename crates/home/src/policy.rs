@@ -313,7 +313,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parses_policy_and_rejects_lower_quorum() {
+    fn validates_policy_file_contents() {
         let id = "ab".repeat(32);
         let (policy, _) = parse(&format!(
             "quorum = 4\nallow = [\"{id}\"]\nblock = [\"{}\"]\n",
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn saving_a_decision_keeps_rest_of_file() {
+    fn updating_policy_file_preserves_other_content() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();

@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn removing_a_home_keeps_preexisting_files() {
+    fn data_directory_cleanup_keeps_preexisting_files() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let earlier = [
@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn creating_a_home_never_overwrites_files() {
+    fn creating_data_directory_never_overwrites_files() {
         for name in ["charter.cbor", "reader", "synced", "reserve", "index/mine"] {
             let folder = tempfile::tempdir().unwrap();
             let path = folder.path().join(name);

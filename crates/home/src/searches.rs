@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn saved_searches_are_normalised_and_limited_in_number() {
+    fn enforces_limits_on_saved_searches() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         for words in ["Rufbus\nApp", " Rufbus  App", "", "Kita"] {

@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn check_digits_are_eight_groups_of_four() {
+    fn formats_fingerprint_as_groups_of_four_digits() {
         assert_eq!(
             check_digits(&[0; 32]).to_string(),
             "0000 0000 0000 0000 0000 0000 0000 0000"

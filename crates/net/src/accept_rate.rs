@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn ip_range_of_a_member_has_higher_burst_limit() {
+    fn member_addresses_get_a_higher_burst_limit() {
         let mut arrivals = AcceptRate::default();
         arrivals.member_seen(at(0), STRANGER);
         assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 240);

@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn manually_entered_addresses_accumulate_up_to_a_limit() {
+    fn keeps_only_the_newest_manually_added_addresses() {
         let mut addresses = PeerAddresses::default();
         for last in 0..12 {
             addresses.learn(AddressSource::ByHand, &[address(last)]);

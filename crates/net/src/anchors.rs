@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn anchors_per_ip_block_are_limited() {
+    fn limits_peers_chosen_from_one_subnet() {
         let mut candidates: Vec<_> = (0..200)
             .map(|number| candidate(number, &format!("84.200.{}.7", number), 1_000_000))
             .collect();
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn current_anchors_and_longest_connected_peers_are_preferred() {
+    fn prefers_stable_peers() {
         let mut candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, &format!("{}.10.0.1", 80 + number), number * 100))
             .collect();
@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn private_ranges_are_exempt_from_block_limit() {
+    fn allowed_ranges_are_exempt_from_the_subnet_limit() {
         let candidates: Vec<_> = (0..20)
             .map(|number| candidate(number, "127.0.0.1", 60))
             .collect();

@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn closing_sends_remaining_data_to_slow_reader() {
+    async fn close_flushes_buffered_data() {
         let (near, far) = tokio::io::duplex(1_000);
         let sent: Vec<u8> = (0..=250).cycle().take(3 * BUFFER_BYTES_MAX + 7).collect();
         let (mut near, mut far, mut received) =

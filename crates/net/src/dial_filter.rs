@@ -87,7 +87,7 @@ mod tests {
     use super::{DialFilter, DialRules, port_use};
 
     #[test]
-    fn only_quic_reuses_listening_socket() {
+    fn only_quic_dials_from_the_listening_port() {
         let quic: Multiaddr = "/ip4/192.0.2.1/udp/4001/quic-v1".parse().unwrap();
         let tcp: Multiaddr = "/ip4/192.0.2.1/tcp/4001".parse().unwrap();
         assert_eq!(port_use(&quic, PortUse::New), PortUse::Reuse);

@@ -768,7 +768,7 @@ mod tests {
     }
 
     #[test]
-    fn dialler_is_not_busy_while_retrying_a_failed_peer() {
+    fn background_retries_are_not_reported_as_busy() {
         let mut dialler = dialler(1);
         assert!(dialler.is_busy(anyone));
         dialler.next(at(0), anyone).unwrap();
@@ -792,7 +792,7 @@ mod tests {
     }
 
     #[test]
-    fn lost_long_term_peer_is_redialled_first() {
+    fn long_term_peer_is_redialled_first_after_disconnect() {
         let mut dialler = dialler(30);
         for number in 20..28 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
@@ -808,7 +808,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_in_unused_ip_blocks_are_dialled_first() {
+    fn prefers_peers_from_different_subnets() {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
         let crowd = (0..20).map(|number| {
             let text = format!("/ip4/84.200.0.{number}/tcp/4480");
@@ -832,7 +832,7 @@ mod tests {
     }
 
     #[test]
-    fn peer_that_rejected_us_is_redialled_early_only_if_needed() {
+    fn backs_off_longer_when_enough_peers_are_connected() {
         let rejected = |dialler: &mut Dialler, second, number| {
             dialler.connected(at(second), numbered(number), Some(&address(number)));
             dialler.disconnected(at(second), numbered(number), u64::MAX);
@@ -896,7 +896,7 @@ mod tests {
     }
 
     #[test]
-    fn charter_address_is_used_if_none_is_published() {
+    fn falls_back_to_the_previously_known_address() {
         let mut dialler = dialler(2);
         dialler.connected(at(0), numbered(0), Some(&address(0)));
         dialler.connected(at(0), numbered(1), None);
@@ -962,7 +962,7 @@ mod tests {
     }
 
     #[test]
-    fn failed_dial_is_ignored_if_peer_has_connected() {
+    fn late_dial_failure_causes_no_backoff() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         dialler.connected(at(1), numbered(0), None);
@@ -972,7 +972,7 @@ mod tests {
     }
 
     #[test]
-    fn address_is_not_dialled_if_another_connected_peer_uses_it() {
+    fn does_not_dial_address_of_another_peer() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {
@@ -988,7 +988,7 @@ mod tests {
     }
 
     #[test]
-    fn unexpected_peer_at_a_charter_address_is_dialled_next() {
+    fn discovers_new_peers_only_at_trusted_addresses() {
         let mut dialler = dialler(1);
         dialler.next(at(0), anyone).unwrap();
         let answered = DialOutcome::Answered {

@@ -569,7 +569,7 @@ mod tests {
     use super::Connectivity;
 
     #[test]
-    fn reports_how_long_too_few_peers_were_connected() {
+    fn reports_how_long_peer_count_has_been_low() {
         let at = Duration::from_secs;
         let alone = Connectivity::new(0, at(900), BTreeMap::new());
         assert_eq!(

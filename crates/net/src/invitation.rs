@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn invitation_prefers_tcp_and_includes_https_address() {
+    fn selects_tcp_and_https_addresses() {
         let quic = "/ip4/84.200.69.80/udp/4480/quic-v1";
         let [second, third, fourth] = [1, 2, 3].map(|it| format!("/ip4/84.200.70.{it}/tcp/4480"));
         let members: [&[&str]; 6] = [&[quic, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];

@@ -152,7 +152,7 @@ mod tests {
     use crate::test_peers::{UELZEN, peer};
 
     #[test]
-    fn restores_intranet_names_only_if_the_operator_entered_them() {
+    fn intranet_hostnames_are_dropped_unless_added_manually() {
         for (source, count) in [(AddressSource::ByHand, 1), (AddressSource::Reached, 0)] {
             let record = AddressRecord {
                 peer: peer(UELZEN).to_base58(),

@@ -375,7 +375,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_members_have_individual_rate_limits() {
+    async fn non_members_on_one_ip_share_a_rate_limit() {
         let seconds = Arc::new(AtomicU64::new(1));
         let source = Arc::clone(&seconds);
         let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));

@@ -193,7 +193,7 @@ mod tests {
     use super::{InvalidProxyUrl, Proxy, userinfo};
 
     #[test]
-    fn listed_hosts_domains_and_ranges_bypass_the_proxy() {
+    fn excluded_hosts_bypass_the_proxy() {
         let proxy = Proxy::new(
             "http://proxy.intern:3128",
             "intern.landkreis-uelzen.de, 10.0.0.0/8",

@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn many_new_peers_cannot_displace_a_ban() {
+    fn ban_is_kept_when_the_peer_table_overflows() {
         let mut standing = Reputation::default();
         standing.penalise(at(0), peer(COESFELD), 50);
         let crowd: Vec<PeerId> = (0..u64::try_from(PEERS_MAX).unwrap() + 50)

@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn oldest_slot_of_the_busiest_address_is_evicted() {
+    fn evicts_oldest_connection_from_busiest_address() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 2, 2].map(|last| slots.acquire(block(last)).unwrap());
         assert!(slots.acquire(block(2)).is_none());
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn new_address_gets_two_slots_even_when_pool_is_full() {
+    fn full_pool_makes_room_for_new_ip_address() {
         let slots = Slots::new(4, 4);
         let held = [1, 2, 3, 4, 5, 5, 1].map(|last| slots.acquire(block(last)).unwrap());
         assert!(!is_evicted(&held[4]) && !is_evicted(&held[5]));

@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn rejects_certificate_if_listener_lacks_its_key() {
+    async fn rejects_certificate_with_mismatched_key() {
         let ((coesfeld, its_key), (_, other_key)) = (new_certificate(), new_certificate());
         assert!(is_accepted(&[&coesfeld], &its_key).await);
         assert!(!is_accepted(&[&coesfeld], &other_key).await);

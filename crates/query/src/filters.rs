@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn licence_filter_matches_families_and_alternatives() {
+    fn licence_filter_matches_by_category_or_identifier() {
         assert!(
             LicenceFilter::parse("--licence", "copyleft")
                 .unwrap()

@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn link_to_the_previous_head_is_classified() {
+    fn detects_gaps_in_catalog_history() {
         let [named, other] = [Some(Digest::of(b"named")), Some(Digest::of(b"other"))];
         assert_eq!(classify_link(named, named), HeadLink::Linked);
         assert_eq!(classify_link(named, other), HeadLink::Gap);

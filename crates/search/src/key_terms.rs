@@ -275,7 +275,7 @@ mod tests {
     ];
 
     #[test]
-    fn only_entries_on_the_same_subject_match_a_need() {
+    fn key_terms_match_only_related_entries() {
         let wrong = CASES
             .iter()
             .filter_map(|&(need, title, summary, expected)| {

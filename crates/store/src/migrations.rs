@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_layout_without_migration() {
+    fn fails_if_no_migration_exists() {
         let database = redb::Builder::new()
             .create_with_backend(redb::backends::InMemoryBackend::new())
             .unwrap();

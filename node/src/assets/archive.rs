@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn file_never_takes_the_name_of_a_folder() {
+    fn file_is_renamed_on_collision_with_folder() {
         let names = ["a?", "A_/b"];
         let mut taken = folders(names.into_iter());
         let names = names.map(|path| portable_name(path, &mut taken));

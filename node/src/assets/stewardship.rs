@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failing_replica_holders_are_replaced() {
+    fn excluded_replica_hosts_are_replaced() {
         let candidate = |number: u8| Candidate {
             publisher: PublisherId::from_bytes([number; 32]),
             county: Some(format!("03{number:03}").parse().unwrap()),

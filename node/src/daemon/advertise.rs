@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn suspected_clone_republishes_its_addresses_less_often() {
+    fn key_conflict_slows_down_address_advertising() {
         let start = Instant::now();
         assert!(Schedule::default().is_due(start, true));
         let schedule = Schedule {

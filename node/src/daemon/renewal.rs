@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn old_or_postdated_catalog_needs_renewal_at_startup() {
+    fn old_and_future_timestamps_are_stale() {
         for issued in [0, NOW.as_seconds() - WEEK, u64::MAX].map(Timestamp::from_seconds) {
             assert!(HeadAge::default().observe(rank(1), issued, NOW) >= WEEK);
         }
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn new_versions_are_dated_by_the_local_clock() {
+    fn update_age_is_measured_with_the_local_clock() {
         for issued in [0, u64::MAX].map(Timestamp::from_seconds) {
             let mut age = HeadAge::default();
             age.observe(rank(1), NOW, NOW);

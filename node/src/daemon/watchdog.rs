@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn busy_but_unresponsive_component_eventually_times_out() {
+    async fn detects_component_stuck_in_a_busy_loop() {
         let limit = Duration::from_millis(10);
         // The empty prefix matches all threads, so the test's own thread makes the part look busy.
         let mut probe = Probe::new("storage", &[""], (), |()| std::future::pending());

@@ -420,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn refused_tcp_connection_suggests_that_the_node_has_moved() {
+    fn hint_for_refused_connection_mentions_address_change() {
         let dials = [
             (Route::Udp, DialFailure::TimedOut),
             (Route::Tcp, DialFailure::Refused),
@@ -429,7 +429,7 @@ mod tests {
     }
 
     #[test]
-    fn hint_suggests_that_the_node_is_full_if_https_works() {
+    fn attributes_timeout_to_overload_if_server_is_reachable() {
         let visit = || {
             Ok(Visit {
                 hello: Hello {
@@ -453,7 +453,7 @@ mod tests {
     }
 
     #[test]
-    fn stopped_node_is_not_blamed_on_firewall() {
+    fn bad_gateway_is_not_diagnosed_as_firewall_problem() {
         let status = axum::http::StatusCode::BAD_GATEWAY;
         let greeting = Err(io::Error::other(HttpsError::NoNode {
             name: String::new(),

@@ -102,7 +102,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_read_errors_are_reported_as_damage() {
+    fn only_read_errors_are_reported_as_corruption() {
         let directory = File::open("/").unwrap();
         let unreadable = copy(directory, &mut io::sink()).unwrap_err();
         assert_eq!(unreadable.code(), ErrorCode::StoreDamaged);

@@ -78,7 +78,7 @@ fn started() -> Schedule {
 }
 
 #[test]
-fn first_run_reports_only_active_recalls() {
+fn first_email_omits_old_all_clear_notices() {
     let items = ["recall", "all_clear", "adoption"].map(|what| item(what, "a", what));
     let mut schedule = Schedule::default();
     schedule.alert(&at(0), &items);
@@ -105,7 +105,7 @@ fn alert_limit_applies_to_each_county_separately() {
 }
 
 #[test]
-fn second_recall_is_mailed_if_the_first_was_lifted() {
+fn reissued_recall_notice_triggers_a_new_alert() {
     let mut schedule = started();
     for what in ["recall", "recall", "all_clear", "recall"] {
         schedule.alert(&at(1), &[item(what, "a", 0)]);
@@ -114,7 +114,7 @@ fn second_recall_is_mailed_if_the_first_was_lifted() {
 }
 
 #[test]
-fn flapping_check_is_reported_once_a_day() {
+fn flapping_health_check_sends_one_email_per_day() {
     let (mut schedule, mut mails) = (started(), 0);
     for minute in (0..47 * 60).step_by(10) {
         schedule.report_health(&at(minute * 60), &check("no_peers", minute % 60 < 30), None);
@@ -133,7 +133,7 @@ fn persistent_failure_is_reported_only_once() {
 }
 
 #[test]
-fn each_suspected_key_misuse_is_reported_immediately() {
+fn sends_one_mail_per_security_alert() {
     let mut schedule = started();
     for (alarm, mails) in [(Some("a"), 1), (Some("a"), 0), (None, 0), (Some("b"), 1)] {
         schedule.report_health(&at(0), &check("foreign_head", alarm.is_some()), alarm);
@@ -142,7 +142,7 @@ fn each_suspected_key_misuse_is_reported_immediately() {
 }
 
 #[test]
-fn digest_is_due_in_the_morning() {
+fn email_digest_is_due_in_the_morning() {
     let is_due = |time, is_weekly| started().is_digest_due(MONDAY + time, is_weekly);
     assert!(!is_due(16 * HOUR, false) && is_due(17 * HOUR, false));
     assert!(!is_due(6 * DAY + 16 * HOUR, true) && is_due(6 * DAY + 17 * HOUR, true));
@@ -207,7 +207,7 @@ fn untrusted_text_cannot_forge_lines_or_links() {
 }
 
 #[test]
-fn links_without_slashes_are_defanged() {
+fn url_like_text_is_made_unclickable() {
     let mut item = item("feedback", "a", 0);
     let split = format!("{}@abc.evil.example", "a".repeat(63));
     let title = format!("Bürger:innen it@kreis.example search-ms:x WWW.1a.c%6Fm {split} z");
@@ -238,7 +238,7 @@ fn relay(session: impl FnOnce(TcpStream) + Send + 'static) -> Config {
 const PATIENCE: Duration = Duration::from_secs(400);
 
 #[tokio::test]
-async fn endless_and_slow_responses_are_cut_off() {
+async fn aborts_smtp_responses_that_never_finish() {
     let endless = relay(|mut stream| while stream.write_all(b"220-more\r\n").is_ok() {});
     assert_eq!(send(&endless, PATIENCE).await, Some("unreachable"));
     let (disconnected, has_ended) = tokio::sync::oneshot::channel();
@@ -274,7 +274,7 @@ async fn password_is_never_sent_in_cleartext() {
 }
 
 #[tokio::test]
-async fn sending_via_sendmail_reports_success_refusal_or_timeout() {
+async fn reports_outcome_of_sendmail_delivery() {
     let (folder, mut config) = (tempfile::tempdir().unwrap(), config());
     let output = folder.path().join("output");
     for (name, script, limit, cause) in [

@@ -99,7 +99,7 @@ fn rejects_jpeg_bombs() {
 }
 
 #[test]
-fn does_not_inflate_large_png_chunks() {
+fn oversized_png_metadata_is_not_decompressed() {
     let mut profile = ZlibEncoder::new(b"icc\0\0".to_vec(), flate2::Compression::fast());
     let zeros = vec![0; PNG_CHUNK_BYTES_MAX as usize + 1];
     profile.write_all(&zeros).unwrap();
@@ -110,7 +110,7 @@ fn does_not_inflate_large_png_chunks() {
 }
 
 #[tokio::test]
-async fn survives_a_panic_and_endless_input() {
+async fn conversion_fails_gracefully_on_bad_input() {
     struct Panicking;
     impl Read for Panicking {
         fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {

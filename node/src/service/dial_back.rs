@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn result_from_peer_without_ipv6_is_inconclusive() {
+    fn peer_without_ipv6_makes_reachability_check_inconclusive() {
         let alone = summary(&["no_ipv6"]);
         assert_eq!((alone.unreached.len(), alone.untested.len()), (0, 1));
         assert_eq!(

@@ -393,13 +393,13 @@ mod tests {
     }
 
     #[test]
-    fn sync_waits_while_any_peer_is_delivering() {
+    fn sync_is_incomplete_while_a_peer_is_sending() {
         let stale = PeerOffer::default;
         assert!(!is_complete(&[stale(), stale(), stale(), offering(false)]));
     }
 
     #[test]
-    fn sync_is_complete_once_most_peers_are_done() {
+    fn sync_completes_when_most_peers_have_finished() {
         let (done, failed) = (PeerOffer::default, || offering(true));
         assert!(!is_complete(&[failed()]));
         assert!(!is_complete(&[done(), failed()]));
@@ -408,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn sync_is_incomplete_while_charter_or_member_is_pending() {
+    fn sync_waits_for_pending_membership_data() {
         let charter = PeerOffer {
             has_other_charter: true,
             ..PeerOffer::default()

@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn rejects_invalid_sets() {
+    fn rejects_request_with_invalid_ranges() {
         let request = |flat: &[u64]| {
             kreisnetz_canonical::encode(&(2, (Digest::default(), 1_000_000_u64, flat)))
         };
@@ -337,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn have_message_is_truncated_to_the_size_limit() {
+    fn availability_response_is_truncated_to_size_limit() {
         let scattered: Groups = (0..2_000_u64)
             .map(|number| 2 * number..2 * number + 1)
             .collect();

@@ -108,7 +108,7 @@ fn first_head(county: &mut County) -> Verified<Head> {
 }
 
 #[test]
-fn head_announced_by_two_peers_is_fetched_only_once() {
+fn duplicate_announcements_cause_only_one_download() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     connect(&mut engine, LOERRACH);
@@ -171,7 +171,7 @@ fn shorter_reconciliation_interval_applies_immediately() {
 }
 
 #[test]
-fn sender_of_forged_head_is_penalised() {
+fn penalises_peer_for_gossip_with_invalid_signature() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let mut bytes = first_head(&mut coesfeld).bytes().to_vec();
     *bytes.last_mut().unwrap() ^= 1;
@@ -182,7 +182,7 @@ fn sender_of_forged_head_is_penalised() {
 }
 
 #[test]
-fn rejects_head_of_other_network() {
+fn rejects_gossip_from_another_network() {
     let other = NetworkId::derive("another", &[7; 16]);
     assert_ne!(
         County::in_network(COESFELD, other).publisher(),
@@ -217,7 +217,7 @@ fn rejects_head_of_other_network() {
 }
 
 #[test]
-fn head_from_a_non_member_is_ignored_without_penalty() {
+fn ignores_non_member_announcement_without_penalty() {
     let (mut engine, mut stranger) = (uelzen(), County::new(40));
     let (verdict, all) = gossip(&mut engine, COESFELD, first_head(&mut stranger).bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
@@ -236,7 +236,7 @@ fn accepts_any_timestamp() {
 }
 
 #[test]
-fn relaying_of_heads_is_rate_limited() {
+fn gossip_is_rate_limited() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
     let verdicts: Vec<Verdict> = (0..12)
@@ -357,7 +357,7 @@ fn malformed_request_gets_response_and_penalty() {
 }
 
 #[test]
-fn request_for_unknown_catalog_gets_absent_response() {
+fn unknown_catalog_is_reported_as_not_found() {
     let mut engine = uelzen();
     let ask = Request::Delta {
         publisher: PublisherId::from_bytes([9; 32]),
@@ -388,7 +388,7 @@ pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
 }
 
 #[test]
-fn old_head_is_checked_for_forks_only_once() {
+fn repeated_stale_announcement_is_examined_only_once() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let first = coesfeld.publish(vec![put("kuubu", "kuubu")]);
     let second = coesfeld.publish(vec![put("huhu", "huhu")]);
@@ -497,7 +497,7 @@ fn large_networks_reconcile_in_two_round_trips() {
 }
 
 #[test]
-fn witness_search_ends_when_all_peers_have_answered() {
+fn waits_until_every_peer_responds_or_disconnects() {
     let (mut engine, publisher) = (uelzen(), coesfeld().publisher());
     let all = outputs(&mut engine, Input::WitnessesWanted { publisher });
     assert!(
@@ -545,7 +545,7 @@ fn witness_search_ends_when_all_peers_have_answered() {
 }
 
 #[test]
-fn importing_a_wanted_catalog_completes_the_pending_fetch() {
+fn catalog_import_completes_pending_fetch() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, LOERRACH, head.bytes());
@@ -604,7 +604,7 @@ fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
 }
 
 #[test]
-fn waiting_request_is_served_once_catalog_is_fetched() {
+fn pending_request_is_answered_when_catalog_arrives() {
     let (mut engine, head) = asked_too_early();
     let stored = Input::Stored {
         publisher: head.publisher,
@@ -624,7 +624,7 @@ fn waiting_request_is_served_once_catalog_is_fetched() {
 }
 
 #[test]
-fn waiting_request_is_served_once_catalog_is_imported() {
+fn importing_a_catalog_answers_pending_requests() {
     let (mut engine, head) = asked_too_early();
     let all = outputs(&mut engine, Input::Imported { head });
     assert!(
@@ -659,7 +659,7 @@ fn mutual_requests_do_not_deadlock() {
 }
 
 #[test]
-fn waiting_request_gets_an_absent_response_after_the_timeout() {
+fn deferred_request_times_out_with_not_found() {
     let (mut engine, _) = asked_too_early();
     let all = outputs_at(
         &mut engine,
@@ -708,7 +708,7 @@ fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) 
 }
 
 #[test]
-fn followed_publisher_is_contacted_in_every_round() {
+fn always_syncs_with_publishers_it_follows() {
     let mut engine = uelzen();
     let others = 10..40;
     for peer in others.clone() {
@@ -747,7 +747,7 @@ fn followed_publisher_is_contacted_in_every_round() {
 }
 
 #[test]
-fn catalog_of_a_followed_publisher_is_requested_first() {
+fn prioritises_catalogs_of_followed_publishers() {
     let mut engine = uelzen();
     connect(&mut engine, 9);
     let (mut coesfeld, mut loerrach) = (coesfeld(), County::new(LOERRACH));

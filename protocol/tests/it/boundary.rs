@@ -21,7 +21,7 @@ fn has_no_io_dependencies() {
 }
 
 #[test]
-fn bans_nondeterministic_apis() {
+fn clippy_config_bans_nondeterministic_apis() {
     let bans = include_str!("../../clippy.toml");
     for word in [
         "Instant::now",

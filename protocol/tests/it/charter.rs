@@ -76,7 +76,7 @@ fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
 }
 
 #[test]
-fn newer_charter_is_synced_regardless_of_who_dialled() {
+fn peers_converge_on_the_newer_network_charter() {
     let old = founded();
     let amend = |chain, number| amended(&chain, &format!("v{number}"), 2);
     let new = (0..=CHARTERS_PER_FRAME).fold(old.clone(), amend);
@@ -86,13 +86,13 @@ fn newer_charter_is_synced_regardless_of_who_dialled() {
 }
 
 #[test]
-fn unapproved_version_is_ignored_and_not_penalised() {
+fn unapproved_amendment_is_ignored_without_penalty() {
     let chains = [founded(), amended(&founded(), "by hand", 1)];
     assert_eq!(meet(chains.clone()), (chains, 0));
 }
 
 #[test]
-fn both_peers_remember_the_rival_charter_after_a_fork() {
+fn both_peers_detect_conflicting_network_charters() {
     let [a, b] = ["a", "b"].map(|name| amended(&founded(), name, 2));
     let ([first, second], _) = meet([a.clone(), b.clone()]);
     assert_eq!(
@@ -134,7 +134,7 @@ fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
 }
 
 #[test]
-fn bad_charter_delays_further_requests_to_non_members() {
+fn backs_off_after_receiving_an_invalid_charter() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });
@@ -147,7 +147,7 @@ fn bad_charter_delays_further_requests_to_non_members() {
 }
 
 #[test]
-fn only_unreadable_charters_from_members_are_counted() {
+fn unsupported_charter_is_reported_only_from_members() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
     outputs(&mut engine, Input::CharterChanged { chain });

@@ -26,7 +26,7 @@ fn clocks_asked(outputs: Vec<Output<usize>>) -> Vec<(usize, kreisnetz_protocol::
 }
 
 #[test]
-fn only_members_are_asked_for_their_clock() {
+fn time_is_requested_only_from_network_members() {
     let (mut uelzen, mut coesfeld) = (
         engine_of(&County::new(UELZEN)),
         engine_of(&County::new(COESFELD)),

@@ -95,7 +95,7 @@ fn deliver(download: &mut Download<County>, now: u64, asked: &Asked) {
 }
 
 #[test]
-fn unreachable_peers_make_room_for_others() {
+fn unreachable_peers_are_replaced() {
     const AWAY: [County; HOLDERS_MAX] = [
         "ahrweiler",
         "aurich",
@@ -194,7 +194,7 @@ fn download_is_split_between_peers_without_overlap() {
 }
 
 #[test]
-fn requests_only_missing_groups() {
+fn requests_only_missing_ranges() {
     let size = 10 * GROUP_BYTES;
     let mut download = Download::new([(size, groups(&[2..3, 7..10])), (size, Groups::none())]);
     let asked = join(&mut download, 0, UELZEN, everything(2));
@@ -418,7 +418,7 @@ fn idle_peer_takes_over_from_a_slow_peer() {
 }
 
 #[test]
-fn slow_peer_is_dropped_even_as_the_only_source() {
+fn drops_slow_peer_even_without_alternatives() {
     let mut download = download(&[4_000]);
     let asked = join(&mut download, 0, FOE, everything(1));
     let mut now = 0;
@@ -441,7 +441,7 @@ fn slow_peer_is_dropped_even_as_the_only_source() {
 }
 
 #[test]
-fn retries_busy_holder_after_delay() {
+fn retries_busy_peer_after_delay() {
     let mut download = download(&[10]);
     join(&mut download, 0, UELZEN, everything(1));
     download.handle(
@@ -460,7 +460,7 @@ fn retries_busy_holder_after_delay() {
 }
 
 #[test]
-fn resumes_until_failure_limit_is_reached() {
+fn download_is_retried_a_limited_number_of_times() {
     let mut download = download(&[64]);
     let asked = join(&mut download, 0, UELZEN, everything(1));
     download.handle(
@@ -519,7 +519,7 @@ fn data_missing_at_one_peer_is_requested_elsewhere() {
 }
 
 #[test]
-fn peer_that_had_no_files_is_queried_on_refresh() {
+fn refresh_rechecks_peers_that_had_no_files() {
     let mut download = download(&[64]);
     assert!(join(&mut download, 0, COESFELD, Have::default()).is_empty());
     assert!(download.is_starved());

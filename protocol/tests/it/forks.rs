@@ -88,7 +88,7 @@ pub(crate) fn offence(all: &Outputs) -> Option<Reason> {
 }
 
 #[test]
-fn forked_heads_are_recorded_as_a_conflict() {
+fn conflicting_announcements_are_recorded() {
     let [loser, winner] = clones();
     for (held, heard, expected) in [
         (&loser, &winner, Verdict::Accept),
@@ -107,7 +107,7 @@ fn forked_heads_are_recorded_as_a_conflict() {
 }
 
 #[test]
-fn fork_with_equal_seq_receives_the_full_catalog() {
+fn peer_on_another_fork_receives_the_full_catalog() {
     let [loser, winner] = clones();
     let request = Request::Delta {
         publisher: loser.publisher(),
@@ -127,7 +127,7 @@ fn fork_with_equal_seq_receives_the_full_catalog() {
 }
 
 #[test]
-fn forged_head_causes_no_conflict() {
+fn forged_announcement_is_not_recorded_as_a_conflict() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
     let mut forged = head(&loser).bytes().to_vec();
@@ -140,7 +140,7 @@ fn forged_head_causes_no_conflict() {
 }
 
 #[test]
-fn conflict_spreads_through_reconciliation() {
+fn peers_learn_of_a_fork_when_syncing() {
     let [loser, winner] = clones();
     let [mut uelzen, mut loerrach] =
         [UELZEN, LOERRACH].map(|number| holding(number, head(&winner)));
@@ -159,7 +159,7 @@ fn conflict_spreads_through_reconciliation() {
 }
 
 #[test]
-fn losing_side_of_a_fork_is_served_only_to_its_publisher() {
+fn only_the_publisher_can_download_a_discarded_fork() {
     let [loser, winner] = clones();
     let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
     let owners = [(COESFELD, publisher)].into_iter().collect();
@@ -194,7 +194,7 @@ fn losing_side_of_a_fork_is_served_only_to_its_publisher() {
 }
 
 #[test]
-fn dialling_stops_once_fork_offers_are_acknowledged() {
+fn fork_notification_has_a_retry_limit() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
     let owners = [(COESFELD, loser.publisher())].into_iter().collect();
@@ -244,7 +244,7 @@ fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> O
 }
 
 #[test]
-fn new_head_is_announced_after_a_fork_is_merged() {
+fn announces_catalog_update_after_merging_a_fork() {
     let [loser, mut winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
@@ -266,7 +266,7 @@ fn new_head_is_announced_after_a_fork_is_merged() {
 }
 
 #[test]
-fn penalises_peer_whose_catalog_differs_from_its_offer() {
+fn penalises_peer_for_sending_unrequested_catalog_version() {
     let [loser, winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
     let asked = offered(&mut coesfeld, &loser, true);
@@ -277,7 +277,7 @@ fn penalises_peer_whose_catalog_differs_from_its_offer() {
 }
 
 #[test]
-fn own_head_signed_on_another_machine_is_examined() {
+fn detects_own_key_being_used_by_another_node() {
     let county = County::new(COESFELD);
     let (_, all) = gossip(
         &mut engine_of(&county),
@@ -291,7 +291,7 @@ fn own_head_signed_on_another_machine_is_examined() {
 }
 
 #[test]
-fn node_is_not_caught_up_until_its_own_catalog_arrives() {
+fn initial_sync_waits_until_local_catalog_is_stored() {
     let [county, _] = clones();
     let (mut coesfeld, mut uelzen) = (engine_of(&county), holding(UELZEN, head(&county)));
     let is_caught_up = |all: &Outputs| all.iter().any(|output| matches!(output, Output::CaughtUp));

@@ -76,7 +76,7 @@ fn is_stored(all: &[Output<usize>]) -> bool {
 }
 
 #[test]
-fn tolerates_unknown_gossip_below_size_limit() {
+fn ignores_unknown_gossip_unless_oversized() {
     let message = |kind: u64| kreisnetz_canonical::encode(&(kind, Bytes::new(&[0; 60_000]), 0));
     for bytes in [later(65_000), message(99), message(19)] {
         let (verdict, all) = gossip(&mut uelzen(), GUEST, &bytes);
@@ -107,7 +107,7 @@ fn unknown_frames_are_skipped() {
 }
 
 #[test]
-fn unreadable_head_is_pulled_only_once() {
+fn unsupported_update_is_not_requested_again() {
     let (mut engine, head) = (uelzen(), later(65_000));
     let offered = [(coesfeld(), &head[..])];
     let asked = offer(&mut engine, GUEST, &offered);
@@ -123,7 +123,7 @@ fn unreadable_head_is_pulled_only_once() {
 }
 
 #[test]
-fn fetch_is_retried_after_an_unreadable_head() {
+fn retries_fetch_after_an_unreadable_response() {
     let mut engine = uelzen();
     let head = County::new(COESFELD).head_at(1);
     let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
@@ -136,7 +136,7 @@ fn fetch_is_retried_after_an_unreadable_head() {
 }
 
 #[test]
-fn unreadable_head_does_not_fail_batch() {
+fn skips_unsupported_update_in_a_batch() {
     let (mut engine, mut loerrach) = (uelzen(), County::new(LOERRACH));
     let readable = loerrach.publish(vec![put("kuubu", "kuubu")]);
     let unreadable = later(1);
@@ -168,7 +168,7 @@ fn unreadable_head_does_not_fail_batch() {
 }
 
 #[test]
-fn unreadable_identity_is_reported_only_while_it_is_wanted() {
+fn unsupported_identity_is_skipped_without_penalty() {
     let (mut engine, inception) = (uelzen(), later(65_000));
     let wanted = || Input::IdentitiesWanted {
         publishers: vec![Digest::of(&inception).into()],

@@ -21,7 +21,7 @@ fn after_lapse(coesfeld: &County) -> Engine<usize> {
 }
 
 #[test]
-fn catalog_of_former_member_is_pulled_but_not_relayed() {
+fn does_not_relay_updates_from_former_members() {
     let coesfeld = County::new(COESFELD);
     let (mut engine, head) = (after_lapse(&coesfeld), coesfeld.head_at(2));
     let (verdict, pulled) = gossip(&mut engine, COESFELD, head.bytes());
@@ -56,7 +56,7 @@ fn blocked_or_deleted_catalog_is_not_fetched() {
 }
 
 #[test]
-fn peers_are_notified_when_a_new_member_has_a_catalog() {
+fn syncs_after_storing_catalog_of_new_member() {
     let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let members = |count| Input::AdmissionChanged {
         admission: Arc::new(admission(0..count)),
@@ -74,7 +74,7 @@ fn peers_are_notified_when_a_new_member_has_a_catalog() {
 }
 
 #[test]
-fn pulls_catalog_that_was_announced_before_admission() {
+fn fetches_announced_catalog_after_its_publisher_joins() {
     let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     let members = |count| Input::AdmissionChanged {
         admission: Arc::new(admission(0..count)),
@@ -102,7 +102,7 @@ fn identity_requests(founders: usize) -> usize {
 }
 
 #[test]
-fn identities_of_founders_are_requested_only_if_few_are_missing() {
+fn does_not_request_large_numbers_of_identities() {
     assert_eq!(identity_requests(4), 1);
     assert_eq!(identity_requests(50), 0);
 }

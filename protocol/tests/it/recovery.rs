@@ -17,7 +17,7 @@ fn recovered() -> County {
 }
 
 #[test]
-fn head_signed_with_old_key_is_ignored_without_penalty() {
+fn ignores_update_signed_with_old_key() {
     let mut uelzen = engine_of(&County::new(UELZEN));
     store(&mut uelzen, &recovered().head_at(1));
     let (verdict, all) = gossip(
@@ -29,7 +29,7 @@ fn head_signed_with_old_key_is_ignored_without_penalty() {
 }
 
 #[test]
-fn recovered_node_ignores_heads_signed_with_its_old_key() {
+fn node_ignores_updates_signed_with_its_old_key() {
     let (verdict, _) = gossip(
         &mut engine_of(&recovered()),
         THIEF,
@@ -54,7 +54,7 @@ fn old_key_cannot_claim_a_later_epoch() {
 }
 
 #[test]
-fn head_with_new_key_is_fetched_despite_rate_limit() {
+fn announcement_with_new_key_bypasses_rate_limit() {
     let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
     connect(&mut uelzen, THIEF);
     connect(&mut uelzen, LOERRACH);

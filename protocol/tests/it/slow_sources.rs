@@ -69,7 +69,7 @@ fn answer(
 }
 
 #[test]
-fn member_replaces_stalled_non_member() {
+fn retries_stalled_download_with_another_peer() {
     let (mut engine, head) = engine(true);
     let (peer, stalled) = pull(&announce(&mut engine, GUEST, &head)).unwrap();
     assert_eq!((peer, engine.deadline()), (GUEST, GUEST_PULL_MS));
@@ -83,7 +83,7 @@ fn member_replaces_stalled_non_member() {
 }
 
 #[test]
-fn timeout_is_not_shortened_without_an_alternative_source() {
+fn waits_full_timeout_if_no_other_source_exists() {
     let (mut engine, head) = engine(true);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -101,7 +101,7 @@ fn timeout_is_not_shortened_without_an_alternative_source() {
 }
 
 #[test]
-fn member_is_preferred_to_many_non_members() {
+fn prefers_members_as_download_sources() {
     let (mut engine, _) = engine(true);
     let mut county = County::new(0);
     let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())]);
@@ -114,7 +114,7 @@ fn member_is_preferred_to_many_non_members() {
 }
 
 #[test]
-fn unverifiable_head_triggers_reconciliation() {
+fn unverifiable_announcement_triggers_sync_with_a_member() {
     let (mut engine, head) = engine(false);
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -122,7 +122,7 @@ fn unverifiable_head_triggers_reconciliation() {
 }
 
 #[test]
-fn slow_member_times_out() {
+fn abandons_download_from_slow_peer() {
     let (mut engine, head) = engine(true);
     connect(&mut engine, OTHER_MEMBER);
     let (_, request) = pull(&announce(&mut engine, MEMBER, &head)).unwrap();

@@ -284,7 +284,7 @@ fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
 }
 
 #[test]
-fn some_changes_are_relayed_after_a_short_delay() {
+fn relay_delays_vary_within_bounds() {
     let delays = relay_delays(8, &varied_text(), false);
     let at_once = delays.iter().filter(|delay| **delay == 0).count();
     assert!((8..=24).contains(&at_once), "{delays:?}");
@@ -292,7 +292,7 @@ fn some_changes_are_relayed_after_a_short_delay() {
 }
 
 #[test]
-fn relay_is_not_delayed_when_delay_has_no_benefit() {
+fn relays_updates_without_unnecessary_delay() {
     assert_eq!(relay_delays(8, &varied_text(), true), [0; 40]);
     assert_eq!(relay_delays(3, &varied_text(), false), [0; 40]);
     assert_eq!(relay_delays(8, "x", false), [0; 40]);
@@ -320,7 +320,7 @@ fn rejects_truncated_or_padded_deflate_stream() {
 }
 
 #[test]
-fn change_is_pulled_when_its_base_is_missing() {
+fn requests_missing_changes_after_a_gap() {
     let (mut uelzen, missed) = before_a_change("second");
     let change = Published::by(missed.county, "third");
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -346,7 +346,7 @@ fn does_not_relay_blocked_entry() {
 }
 
 #[test]
-fn only_head_is_relayed_while_fetching_is_paused() {
+fn paused_node_strips_deltas_from_relayed_announcements() {
     let (mut uelzen, change) = before_a_change("second");
     outputs(&mut uelzen, Input::Intake { is_open: false });
     let heard = hear(&mut uelzen, COESFELD, &change.message());
@@ -355,7 +355,7 @@ fn only_head_is_relayed_while_fetching_is_paused() {
 }
 
 #[test]
-fn head_is_relayed_even_if_change_is_forged() {
+fn forged_delta_is_not_relayed() {
     let (mut uelzen, change) = before_a_change("second");
     let empty =
         SmallDelta::collect(&change.head, Since::Seq(1), &[], usize::MAX, |_| None).unwrap();
@@ -389,7 +389,7 @@ fn rejects_change_with_missing_entry() {
 }
 
 #[test]
-fn own_change_is_gossiped_only_if_small() {
+fn gossip_includes_the_delta_only_if_small() {
     for (bytes, is_gossiped) in [(2_000, true), (4_000, false)] {
         let (mut uelzen, change) = before_a_change(&"x".repeat(bytes));
         let published = Input::Published {
@@ -425,7 +425,7 @@ fn catalogs_missing_from_a_batch_are_requested_again() {
 }
 
 #[test]
-fn invalid_batch_is_penalised_once_and_retried() {
+fn invalid_batch_causes_only_one_penalty() {
     let all = first_catalogs(3, "first");
     let mut swapped = all[0].part();
     swapped.inception = all[1].part().inception;
@@ -468,7 +468,7 @@ fn reassigns_batch_on_timeout_or_disconnect() {
 }
 
 #[test]
-fn silent_non_members_cannot_disable_batching() {
+fn requests_are_still_batched_after_non_member_timeouts() {
     let first = first_catalogs(16, "first");
     let mut uelzen = uelzen(16, &first);
     let changes: Vec<_> = first
@@ -517,7 +517,7 @@ fn node_limits_its_announcements_while_catching_up() {
 }
 
 #[test]
-fn catalogs_missing_from_batch_are_requested_elsewhere() {
+fn missing_catalogs_are_requested_from_another_peer() {
     let (mut uelzen, all) = (uelzen(9, &[]), first_catalogs(9, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     compare(&mut uelzen, LOERRACH, &all);
@@ -560,7 +560,7 @@ fn outdated_batch_response_is_not_penalised() {
 }
 
 #[test]
-fn pending_batch_does_not_block_gossip() {
+fn handles_gossip_while_batch_request_is_pending() {
     let (mut uelzen, _, changes) = awaiting_two_changes();
     let heard = hear(&mut uelzen, LOERRACH, changes[0].head.bytes());
     assert!(matches!(
@@ -570,7 +570,7 @@ fn pending_batch_does_not_block_gossip() {
 }
 
 #[test]
-fn only_last_head_of_a_burst_is_relayed() {
+fn burst_of_updates_causes_a_single_announcement() {
     let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(4, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     answer(
@@ -590,7 +590,7 @@ fn only_last_head_of_a_burst_is_relayed() {
 }
 
 #[test]
-fn node_that_is_catching_up_stores_heads_before_relaying() {
+fn relaying_is_delayed_while_node_catches_up() {
     for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
         let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
         let asked = compare(&mut uelzen, COESFELD, &all);
@@ -611,14 +611,14 @@ fn node_that_is_catching_up_stores_heads_before_relaying() {
 }
 
 #[test]
-fn head_is_relayed_even_if_the_store_hangs() {
+fn announcement_is_relayed_even_if_storage_hangs() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());
     assert_head_alone(&mut uelzen, &change, LATE_MS);
 }
 
 #[test]
-fn retries_greeting_after_busy_response() {
+fn resends_hello_after_busy_response() {
     let mut uelzen = uelzen(1, &[]);
     let greeting = outputs(
         &mut uelzen,
@@ -656,7 +656,7 @@ fn served(
 }
 
 #[test]
-fn each_catalog_in_batch_is_charged_to_quota() {
+fn batched_catalog_requests_are_rate_limited() {
     let held = first_catalogs(1, "first");
     let mut uelzen = uelzen(1, &held);
     let parts: Vec<_> = (0..20)
@@ -675,7 +675,7 @@ proptest! {
     }
 
     #[test]
-    fn corrupt_announcement_that_still_decodes_can_be_reencoded(place: prop::sample::Index, byte: u8) {
+    fn any_decodable_announcement_survives_a_round_trip(place: prop::sample::Index, byte: u8) {
         let mut bytes = first_catalogs(1, "first")[0].message();
         *place.get_mut(&mut bytes) = byte;
         if let Ok(announcement) = Announcement::decode(&bytes) {

@@ -47,7 +47,7 @@ fn offered_stranger() -> (Engine<usize>, County) {
 }
 
 #[test]
-fn offered_catalog_is_fetched_after_its_publisher_is_admitted() {
+fn fetches_catalog_after_its_publisher_becomes_a_member() {
     let (mut engine, loerrach) = offered_stranger();
     let publisher = loerrach.publisher();
     assert_eq!(engine.sync_status().peers[0].strangers, [publisher]);
@@ -59,7 +59,7 @@ fn offered_catalog_is_fetched_after_its_publisher_is_admitted() {
 }
 
 #[test]
-fn offer_from_a_peer_is_kept_after_it_disconnects() {
+fn disconnected_peer_remains_in_the_sync_status() {
     let (mut engine, loerrach) = offered_stranger();
     assert!(!engine.sync_status().peers[0].has_failed);
     outputs(&mut engine, Input::Disconnected { peer: COESFELD });
@@ -69,7 +69,7 @@ fn offer_from_a_peer_is_kept_after_it_disconnects() {
 }
 
 #[test]
-fn sync_does_not_wait_for_inbound_non_members() {
+fn sync_skips_inbound_connections_from_non_members() {
     let mut engine = engine_of(&County::new(UELZEN));
     connect(&mut engine, LOERRACH);
     let sent = outputs(&mut engine, Input::Sync(SyncCommand::Start));

@@ -92,7 +92,7 @@ fn resists_rollback_attack() {
 }
 
 #[test]
-fn new_key_is_accepted_after_a_fast_forward_attack() {
+fn key_rotation_recovers_from_exhausted_sequence_numbers() {
     let mut uelzen = engine_of(&County::new(UELZEN));
     store(&mut uelzen, &County::new(COESFELD).head_at(u64::MAX));
     let recovered = County::new(COESFELD).in_epoch(2).head_at(1);

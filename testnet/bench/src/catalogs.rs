@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_are_split_into_as_few_catalogs_as_possible() {
+    fn uses_as_few_catalogs_as_possible() {
         let sizes = Sizes::of(40_001, None).unwrap();
         assert_eq!(sizes.count(), 5);
         assert_eq!(sizes.iter().map(|(_, size)| size).sum::<usize>(), 40_001);

@@ -213,7 +213,7 @@ mod tests {
     use super::growth;
 
     #[test]
-    fn growth_calculation_ignores_the_first_half_of_the_samples() {
+    fn growth_measurement_ignores_warmup_samples() {
         let filling: Vec<u64> = (0..1_000).map(|sample| sample.min(500)).collect();
         let leaking: Vec<u64> = (0..1_000).collect();
         assert_eq!((growth(&filling), growth(&leaking)), (0, 400));

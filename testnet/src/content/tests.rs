@@ -237,7 +237,7 @@ fn texts_are_bilingual() {
 }
 
 #[test]
-fn drafts_have_the_fields_their_state_requires() {
+fn sample_drafts_contain_required_fields() {
     for draft in all_drafts() {
         let path = draft.path.display();
         let has = |key: &str| draft.table.contains_key(key);
@@ -267,7 +267,7 @@ fn drafts_have_the_fields_their_state_requires() {
 }
 
 #[test]
-fn asset_folder_contains_exactly_the_files_its_draft_lists() {
+fn listed_files_match_the_asset_folder() {
     for draft in all_drafts() {
         let folder = draft.path.with_extension("");
         let none = Vec::new();

@@ -201,7 +201,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn computes_the_average_number_of_new_requests_per_session() {
+    fn computes_average_requests_per_session() {
         let line = |session: &str| {
             format!(
                 "1.2 2 46.7.0.1 TCP_MISS/200 42 POST https://kreisnetz.landkreis-x.de/kreisnetz/1/{session}/up - HIER_DIRECT/46.1.0.1 -\n"

@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn discarded_change_is_considered_lost_unless_it_was_reported() {
+    fn detects_silently_discarded_change() {
         let mut acknowledged = Acknowledged::default();
         acknowledged.published(UELZEN, &live(1), &live(5), true);
         acknowledged.published(UELZEN, &live(1), &live(2), true);
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn lifting_a_recall_requires_having_seen_it() {
+    fn detects_accidental_overwrite_of_a_recall_notice() {
         let slug = "kuubu".parse().unwrap();
         let recall = [Leaf::withdrawn(slug, "asset".into(), 2, "recall".into())];
         let mut acknowledged = Acknowledged::default();

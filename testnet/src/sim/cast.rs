@@ -344,7 +344,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn counties_precede_municipalities() {
+    fn generates_county_and_municipality_members() {
         let cast = Cast::new(402);
         assert_eq!(cast.name(NodeId(0)), "uelzen");
         assert_eq!(cast.name(NodeId(401)), "gemeinde-00401");
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_depend_on_network() {
+    fn publisher_ids_differ_between_networks() {
         let (ours, theirs) = (Cast::new(1), Cast::founding("foreign", 1));
         assert_eq!(ours.name(NodeId(0)), theirs.name(NodeId(0)));
         assert_ne!(ours.publisher(NodeId(0)), theirs.publisher(NodeId(0)));

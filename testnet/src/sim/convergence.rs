@@ -126,7 +126,7 @@ mod tests {
     const UELZEN: NodeId = NodeId(0);
 
     #[test]
-    fn convergence_is_reached_once_all_nodes_have_the_catalog() {
+    fn converges_once_all_nodes_have_the_catalog() {
         let rank = |seq| Rank::from((1, seq, kreisnetz_identity::Digest::default()));
         let mut convergence = Convergence::new(1, 1, 2, &[rank(1)]);
         assert_eq!(convergence.took(), Some(0));

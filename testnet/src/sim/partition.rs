@@ -46,7 +46,7 @@ mod tests {
     const COESFELD: NodeId = NodeId(2);
 
     #[test]
-    fn inward_partition_does_not_block_outbound_traffic() {
+    fn one_way_partition_blocks_only_one_direction() {
         let partition = Partition {
             from_s: 0,
             until_s: 1,

@@ -87,7 +87,7 @@ mod tests {
     const UELZEN: NodeId = NodeId(0);
 
     #[test]
-    fn skipped_versions_count_as_delivered() {
+    fn measures_delivery_time_of_every_published_version() {
         let mut propagation = Propagation::default();
         propagation.published(UELZEN, 2, 0);
         propagation.published(UELZEN, 3, 1_000_000);

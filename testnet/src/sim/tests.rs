@@ -75,12 +75,12 @@ fn no_change_is_lost_when_a_backup_is_restored() {
 }
 
 #[test]
-fn clones_converge_without_loss() {
+fn cloned_nodes_converge_without_data_loss() {
     holds_with("clone", &FORKS);
 }
 
 #[test]
-fn key_change_locks_out_thief_within_a_minute() {
+fn key_rotation_quickly_invalidates_a_stolen_key() {
     holds_with(
         "thief",
         &[
@@ -93,7 +93,7 @@ fn key_change_locks_out_thief_within_a_minute() {
 /// Regression test: a key thief could stop a node from fetching the victim's recovered catalog (see
 /// `docs/decisions.md`).
 #[test]
-fn key_thief_cannot_block_replication_of_the_recovered_catalog() {
+fn stolen_key_cannot_block_replication_after_recovery() {
     for seed in [276, 739, 1_597, 51_752] {
         holds("thief", None, seed..seed + 1);
     }
@@ -105,7 +105,7 @@ fn forgeries_signed_with_old_keys_have_no_lasting_effect() {
 }
 
 #[test]
-fn replayed_heads_and_heads_from_other_networks_are_ignored() {
+fn resists_replay_attack() {
     holds("replay", None, 0..2);
 }
 
@@ -115,22 +115,22 @@ fn all_nodes_show_the_same_conflict() {
 }
 
 #[test]
-fn split_views_converge_after_a_partition() {
+fn nodes_converge_after_receiving_conflicting_updates() {
     holds("split-view", None, 0..3);
 }
 
 #[test]
-fn victim_gets_withheld_updates_from_other_peers() {
+fn updates_propagate_even_if_attackers_withhold_them() {
     holds("freeze", None, 0..2);
 }
 
 #[test]
-fn recall_is_delivered_despite_attempts_to_suppress_it() {
+fn attackers_cannot_suppress_a_recall_notice() {
     holds("recall", None, 0..4);
 }
 
 #[test]
-fn recall_spreads_while_publisher_is_offline() {
+fn recall_notice_propagates_while_publisher_is_offline() {
     holds("recall-orphaned", None, 0..2);
     let setup = setup("recall-orphaned", None);
     let late = setup.scenario.recall.clone().unwrap().late;
@@ -151,7 +151,7 @@ fn recall_spreads_while_publisher_is_offline() {
 }
 
 #[test]
-fn attackers_can_suppress_a_recall_without_adopters() {
+fn attacker_can_suppress_recall_of_unused_product() {
     let mut scenario = Scenario::load("recall").unwrap();
     scenario.recall.as_mut().unwrap().adopters.truncate(0);
     scenario.hold.recalled = 0;
@@ -180,7 +180,7 @@ fn flooding_peers_are_banned() {
 }
 
 #[test]
-fn all_counties_are_admitted_through_vouches() {
+fn all_counties_are_admitted_by_endorsement() {
     holds("admission", Some(30), 0..2);
 }
 
@@ -204,7 +204,7 @@ fn small_sybil() -> Scenario {
 }
 
 #[test]
-fn admitting_fake_counties_requires_keys_from_two_states() {
+fn sybil_attack_has_bounded_impact() {
     let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
     assert_eq!(
         report.figures["one Land: false municipalities admitted"],
@@ -239,7 +239,7 @@ fn small_network_survives_a_decade() {
 }
 
 #[test]
-fn decade_scenario_detects_injected_bugs() {
+fn ten_year_simulation_detects_injected_bugs() {
     let setup = setup("decade", Some(30));
     for (injected_bug, invariant) in [
         (InjectedBug::IgnoresSilentVouchers, Invariant::StaysMember),
@@ -260,7 +260,7 @@ fn entries_propagate_within_a_second() {
 /// The asserted limits come from a baseline run that fetched every change instead of gossiping it.
 /// The traffic limit adds 300 bytes for each of the 290 heads that a node sends.
 #[test]
-fn gossiping_changes_is_faster_than_fetching_them() {
+fn gossip_has_lower_latency_than_fetching() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
         panic!("replay: cargo testnet sim country --seed 42")
     };
@@ -290,7 +290,7 @@ fn small_firewalls() -> Setup {
 }
 
 #[test]
-fn firewalled_counties_keep_three_connections() {
+fn nodes_behind_firewalls_stay_connected() {
     let setup = small_firewalls();
     for seed in 0..2 {
         let report = setup.run(seed, || ()).unwrap();
@@ -304,7 +304,7 @@ fn network_with_many_attackers_converges() {
 }
 
 #[test]
-fn continent_scenario_converges_at_small_scale() {
+fn large_network_converges() {
     holds("continent", Some(150), 0..1);
 }
 
@@ -332,7 +332,7 @@ fn runs_are_independent() {
 }
 
 #[test]
-fn catches_up_in_one_reconciliation() {
+fn node_catches_up_quickly_after_outage() {
     let text = "about = \"One county is away.\"\npublishers = 8\nentries = 3\nsynced = true\nuntil_s = 300\n\
                 [[outage]]\nfrom_s = 5\nover_s = 1\ncount = 1\naway_s = [200, 200]\n\
                 [[publish]]\nfrom_s = 20\nover_s = 100\ncount = 30\n[hold]\nconverged_s = 15\n";
@@ -358,7 +358,7 @@ fn violated_by(injected_bug: InjectedBug, scenario: &str) -> Invariant {
 }
 
 #[test]
-fn checker_detects_that_an_acknowledged_publication_was_lost() {
+fn checker_detects_loss_of_acknowledged_change() {
     assert_eq!(
         violated_by(InjectedBug::ForgetsAcknowledged, "crash"),
         Invariant::Acknowledged
@@ -366,7 +366,7 @@ fn checker_detects_that_an_acknowledged_publication_was_lost() {
 }
 
 #[test]
-fn checker_fails_if_a_losing_fork_is_discarded() {
+fn checker_detects_data_loss_after_a_fork() {
     let setup = setup("restored-backup", None);
     let broken = (0..12).find_map(|seed| {
         let mut world = setup.world(seed, Side::Hostile);
@@ -380,7 +380,7 @@ fn checker_fails_if_a_losing_fork_is_discarded() {
 }
 
 #[test]
-fn checker_detects_that_an_honest_peer_was_banned() {
+fn checker_detects_ban_of_honest_peer() {
     assert_eq!(
         violated_by(InjectedBug::PenalisesAllPeers, "partition"),
         Invariant::NoHonestBans
@@ -388,7 +388,7 @@ fn checker_detects_that_an_honest_peer_was_banned() {
 }
 
 #[test]
-fn checker_detects_admitted_fake_identity() {
+fn simulation_detects_fake_members() {
     let mut world = Setup::new(small_sybil()).unwrap().world(3, Side::Hostile);
     world.injected_bug = Some(InjectedBug::AdmitsFalseIdentity);
     let violation = world.run(|| ()).unwrap_err();
@@ -396,7 +396,7 @@ fn checker_detects_admitted_fake_identity() {
 }
 
 #[test]
-fn disabling_peer_eviction_leaves_firewalled_counties_underconnected() {
+fn firewalled_nodes_stay_isolated_without_peer_eviction() {
     let mut world = small_firewalls().world(1, Side::Hostile);
     world.injected_bug = Some(InjectedBug::NeverEvicts);
     world.run(|| ()).unwrap();

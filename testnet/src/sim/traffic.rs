@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn merging_totals_sums_their_messages_and_bytes() {
+    fn traffic_counters_are_summed_when_merged() {
         let (mut all, mut one) = (Sums::default(), Sums::default());
         one.add(Kind::Gossip, 459);
         one.add(Kind::Pull, 60);

@@ -281,7 +281,7 @@ fn rejects_invalid_input_before_writing() {
 }
 
 #[test]
-fn root_keys_are_stored_only_on_recovery_sheets() {
+fn root_secrets_are_not_stored_in_data_directory() {
     let folder = TempDir::new().unwrap();
     let request = InitRequest {
         root_keys: "2/3".parse().unwrap(),
@@ -329,7 +329,7 @@ fn root_key_threshold_must_be_a_majority() {
 }
 
 #[test]
-fn recovery_sheet_must_be_outside_the_home_directory() {
+fn rejects_recovery_key_file_inside_data_directory() {
     let folder = TempDir::new().unwrap();
     let good = request(folder.path());
     fs::create_dir(&good.home).unwrap();
@@ -351,7 +351,7 @@ fn recovery_sheet_must_be_outside_the_home_directory() {
 }
 
 #[test]
-fn municipality_and_partner_can_choose_their_names() {
+fn non_county_publishers_can_choose_their_names() {
     let folder = TempDir::new().unwrap();
     let town = InitRequest {
         county: "03360025".to_owned(),
@@ -435,7 +435,7 @@ fn interrupted_init_can_be_retried() {
 }
 
 #[test]
-fn founder_init_defaults_to_the_production_network() {
+fn init_defaults_to_the_production_network() {
     let folder = TempDir::new().unwrap();
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();
@@ -467,7 +467,7 @@ fn reader(folder: &Path) -> (Home, InitRequest) {
 }
 
 #[test]
-fn read_only_home_is_still_usable_after_failed_init() {
+fn failed_initialisation_is_rolled_back() {
     let folder = TempDir::new().unwrap();
     let (home, request) = reader(folder.path());
     // Fails after the keys are written.
@@ -481,7 +481,7 @@ fn read_only_home_is_still_usable_after_failed_init() {
 }
 
 #[test]
-fn interrupted_init_of_a_reader_home_can_be_retried() {
+fn can_retry_interrupted_init_on_read_only_node() {
     let folder = TempDir::new().unwrap();
     let (home, request) = reader(folder.path());
     let marker = fs::read(home.reader_marker()).unwrap();
@@ -516,7 +516,7 @@ fn interrupted_init_of_a_reader_home_can_be_retried() {
 }
 
 #[test]
-fn never_overwrites_a_sheet() {
+fn never_overwrites_an_existing_recovery_file() {
     let folder = TempDir::new().unwrap();
     let request = request(folder.path());
     let theirs = folder.path().join("sheet.txt");

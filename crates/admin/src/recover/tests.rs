@@ -198,7 +198,7 @@ impl County {
 }
 
 #[test]
-fn recovery_replaces_keys_and_drops_node_entry() {
+fn recovery_replaces_signing_and_transport_keys() {
     let county = County::new();
     let keys = || {
         [county.home.signing_key(), county.home.transport_key()].map(|path| fs::read(path).unwrap())
@@ -298,7 +298,7 @@ fn restores_erased_entries_from_snapshot() {
 }
 
 #[test]
-fn entry_content_is_required_unless_blocked() {
+fn recovery_fails_if_a_required_entry_is_missing() {
     let mut catalog = County::new().local_state().catalog.unwrap();
     catalog
         .entries
@@ -313,7 +313,7 @@ fn entry_content_is_required_unless_blocked() {
 }
 
 #[test]
-fn recovery_fails_unless_missing_entries_are_explicitly_dropped() {
+fn incomplete_backup_needs_confirmation_to_restore() {
     let county = County::new();
     let (path, backup) = (
         county.folder.path().join("bundle"),
@@ -399,7 +399,7 @@ fn missing_entries_are_filled_from_other_peers() {
 }
 
 #[test]
-fn alarm_shows_which_entries_the_attacker_recalled() {
+fn warning_lists_changes_made_by_the_attacker() {
     let county = County::new();
     county.raise_alarm();
     let heads = kreisnetz_query::foreign_heads(&store::open_reader(&county.home).unwrap()).unwrap();
@@ -412,7 +412,7 @@ fn alarm_shows_which_entries_the_attacker_recalled() {
 }
 
 #[test]
-fn recovery_prefers_the_local_catalog_unless_its_key_is_missing() {
+fn prefers_local_catalog_unless_private_key_is_lost() {
     let county = County::new();
     let fetched = Fetched {
         queried: 1,
@@ -466,7 +466,7 @@ fn publishes_empty_catalog_only_on_request() {
 }
 
 #[test]
-fn recovery_uses_backup_settings_only_if_they_are_signed() {
+fn recovery_ignores_settings_from_an_unsigned_backup() {
     for is_signed in [true, false] {
         let county = County::new();
         let peer = peer_id(&key(7));
@@ -490,7 +490,7 @@ fn recovery_uses_backup_settings_only_if_they_are_signed() {
 }
 
 #[test]
-fn error_explains_private_addresses() {
+fn error_for_private_address_suggests_config_option() {
     let county = County::new();
     fs::remove_dir_all(county.home.root()).unwrap();
     let refusal = |ranges: Option<&str>| {
@@ -541,7 +541,7 @@ fn moves_a_damaged_store_aside() {
 }
 
 #[test]
-fn failures_change_nothing() {
+fn failed_recovery_leaves_node_unchanged() {
     let (county, other) = (County::new(), County::new());
     let typed = vec![other.sheet("sheet.txt").key.into()];
     for (request, code) in [
@@ -583,7 +583,7 @@ fn failures_change_nothing() {
 }
 
 #[test]
-fn only_distinct_sheets_count_towards_threshold() {
+fn duplicate_recovery_keys_count_only_once() {
     let folder = TempDir::new().unwrap();
     let county = County {
         home: Home::new(folder.path().join("home")),
@@ -633,7 +633,7 @@ fn only_distinct_sheets_count_towards_threshold() {
 }
 
 #[test]
-fn drops_excess_tombstones() {
+fn recovery_limits_the_number_of_tombstones() {
     let mut catalog = County::new().local_state().catalog.unwrap();
     let tombstone = |slug: String, reason: &str| {
         Leaf::withdrawn(slug.parse().unwrap(), "asset".into(), 1, reason.into())
@@ -649,7 +649,7 @@ fn drops_excess_tombstones() {
 }
 
 #[test]
-fn keeping_a_slug_overrides_a_drop_pattern() {
+fn explicitly_kept_entries_are_not_dropped() {
     let catalog = County::new().forged_catalog();
     let selection = Selection::new(
         Some(&catalog),

@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn age_uses_largest_unit() {
+    fn formats_elapsed_time_in_largest_fitting_unit() {
         let now = Moment::from_unix(1_800_000_000).unwrap();
         let before = |seconds: u64| Moment::from_unix(1_800_000_000 - seconds).unwrap();
         assert_eq!(ago(Language::English, before(42), now), "42 s ago");

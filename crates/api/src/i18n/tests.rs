@@ -172,7 +172,7 @@ fn error_codes_are_fully_localised() {
 }
 
 #[test]
-fn error_messages_match_error_codes() {
+fn every_error_message_belongs_to_a_known_code() {
     for (key, variables) in messages(Language::English) {
         let Some(rest) = ["error-", "hint-", "help-slug-"]
             .iter()
@@ -190,7 +190,7 @@ fn error_messages_match_error_codes() {
 }
 
 #[test]
-fn message_variants_used_in_code_exist() {
+fn every_referenced_message_variant_is_defined() {
     let (sources, messages) = (sources(), messages(Language::English));
     for (call, family) in [(".detail(\"", "error-"), (".hint(\"", "hint-")] {
         for variant in quoted(&sources, call) {
@@ -203,7 +203,7 @@ fn message_variants_used_in_code_exist() {
 }
 
 #[test]
-fn every_problem_slug_has_an_english_message() {
+fn every_diagnostic_has_an_english_message() {
     let (english, key_for) = (messages(Language::English), |slug: &str| {
         format!("problem-{slug}")
     });
@@ -249,7 +249,7 @@ fn message_variant_is_selected_by_context() {
 }
 
 #[test]
-fn message_is_preserved_when_the_error_code_is_unknown() {
+fn error_with_unknown_code_keeps_its_message() {
     let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","context":{}}}"#;
     let failure: Failure = serde_json::from_str(newer).unwrap();
     assert_eq!(

@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn recorded_entry_digest_is_cleared_during_publishing() {
+    fn invalidates_cached_digests_of_selected_drafts() {
         let folder = tempfile::tempdir().unwrap();
         let (kuubu, bus) = (
             draft("kuubu", "kind = \"asset\"\n"),
@@ -346,7 +346,7 @@ mod tests {
     }
 
     #[test]
-    fn draft_counts_as_published_until_edited() {
+    fn tracks_which_drafts_are_unchanged_since_publication() {
         let folder = tempfile::tempdir().unwrap();
         let (kuubu, bus) = (
             draft("kuubu", "kind = \"asset\"\n"),
@@ -422,7 +422,7 @@ mod tests {
     }
 
     #[test]
-    fn list_of_published_drafts_passes_sha256sum_check() {
+    fn checksum_file_is_compatible_with_sha256sum() {
         let folder = tempfile::tempdir().unwrap();
         let kuubu = draft("kuubu", "title = \"Können für Dörfer\"\n");
         std::fs::write(folder.path().join("kuubu.toml"), &kuubu.text).unwrap();

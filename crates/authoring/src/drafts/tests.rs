@@ -96,7 +96,7 @@ fn incomplete_draft_is_listed_with_its_title() {
 }
 
 #[test]
-fn new_draft_lists_missing_fields_and_never_overwrites() {
+fn creating_a_draft_reports_its_missing_fields() {
     let uelzen = uelzen();
     let request = DraftNewRequest {
         kind: "service".into(),
@@ -172,7 +172,7 @@ fn create_rejects_invalid_kind_or_slug() {
 }
 
 #[test]
-fn import_keeps_original_and_anonymises_copy() {
+fn import_anonymises_only_the_public_copy() {
     let uelzen = uelzen();
     let beside = uelzen.folder.path().join("repository");
     fs::create_dir(&beside).unwrap();
@@ -366,7 +366,7 @@ fn reimport_preserves_manual_edits() {
 }
 
 #[test]
-fn imported_draft_has_problem_report_and_source_comment() {
+fn import_reports_problems_in_the_source_file() {
     let text = format!("{PUBLICCODE}usedBy: [Landkreis Coesfeld, Landkreis Uelzen]\n");
     let (draft, written) = import_text(&uelzen(), "", &text);
     let used_by = draft
@@ -402,7 +402,7 @@ fn imported_draft_has_problem_report_and_source_comment() {
 }
 
 #[test]
-fn partner_may_import_a_file_with_any_county_key() {
+fn import_checks_organisation_when_publisher_is_a_county() {
     let mut partner = uelzen();
     partner.loaded.config.node.county = "landkreistag".to_owned();
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/05558";
@@ -425,7 +425,7 @@ fn partner_may_import_a_file_with_any_county_key() {
 }
 
 #[test]
-fn import_reports_a_fork_when_git_origin_differs() {
+fn import_detects_forked_git_repository() {
     let uelzen = uelzen();
     let init_repository = |folder: &str, url: &str| {
         let git = uelzen.folder.path().join(folder).join(".git");

@@ -36,7 +36,7 @@ impl Announce for Recorder {
 }
 
 #[tokio::test]
-async fn new_head_is_announced_even_if_publishing_is_cancelled() {
+async fn update_is_announced_even_if_the_caller_cancels() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let (sender, mut announced) = mpsc::channel(1);

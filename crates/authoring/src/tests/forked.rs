@@ -81,7 +81,7 @@ async fn entry_lost_in_a_fork_is_saved_as_draft() {
 }
 
 #[tokio::test]
-async fn stale_draft_does_not_revert_a_merge() {
+async fn outdated_draft_does_not_overwrite_merged_changes() {
     let (here, there, base) = clones().await;
     there.publish_bus("Dorfbus").await;
     there.replicate_to(&here).await;
@@ -101,7 +101,7 @@ async fn stale_draft_does_not_revert_a_merge() {
 }
 
 #[tokio::test]
-async fn stale_draft_does_not_undo_a_recall() {
+async fn recalled_entry_is_not_republished_by_accident() {
     let (here, there, base) = clones().await;
     let recall = WithdrawRequest {
         slug: "buergerbus".into(),
@@ -117,7 +117,7 @@ async fn stale_draft_does_not_undo_a_recall() {
 }
 
 #[tokio::test]
-async fn acknowledging_fails_if_another_foreign_head_has_arrived() {
+async fn fork_acknowledgement_rejects_outdated_count() {
     let (here, there, _) = clones().await;
     let request = |count, dry_run| AcknowledgeRequest { count, dry_run };
     let acknowledge = async |count, dry_run| {
@@ -165,7 +165,7 @@ async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
 }
 
 #[tokio::test]
-async fn node_cannot_publish_after_recovery_elsewhere() {
+async fn old_node_cannot_publish_after_key_recovery() {
     let (here, there, _) = clones().await;
     let (there, _) = recover(there, &here.folder.path().join("sheet.txt")).await;
     there.replicate_to(&here).await;
@@ -185,7 +185,7 @@ async fn node_cannot_publish_after_recovery_elsewhere() {
 }
 
 #[tokio::test]
-async fn publish_fails_if_expected_head_predates_recovery() {
+async fn publishing_fails_if_expected_epoch_is_outdated() {
     let (here, there, _) = clones().await;
     let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
     let plan = async |expect: &str| {
@@ -208,7 +208,7 @@ async fn publish_fails_if_expected_head_predates_recovery() {
 }
 
 #[tokio::test]
-async fn publish_suggests_recovery_when_sequence_numbers_are_exhausted() {
+async fn suggests_recovery_when_sequence_numbers_run_out() {
     let (here, _, _) = clones().await;
     let view = here.authoring.sources.view();
     let own = view.derived.publisher(&view.own()).unwrap();

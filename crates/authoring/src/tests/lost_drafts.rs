@@ -53,7 +53,7 @@ impl Context for SampleContext {
 }
 
 #[tokio::test]
-async fn sample_entries_survive_the_round_trip() {
+async fn drafts_can_be_rebuilt_from_entries() {
     let [uelzen] = network(["uelzen"]);
     let view = uelzen.authoring.sources.view();
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content");

@@ -31,7 +31,7 @@ async fn product_needs_only_url_and_name() {
 }
 
 #[tokio::test]
-async fn product_adoption_can_be_updated_and_ended() {
+async fn keeps_contract_details_after_product_is_retired() {
     let [uelzen] = network(["uelzen"]);
     adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
     let details = |request: &mut AdoptRequest| {
@@ -57,7 +57,7 @@ async fn product_adoption_can_be_updated_and_ended() {
 }
 
 #[tokio::test]
-async fn products_that_share_a_url_are_adopted_separately() {
+async fn distinguishes_products_with_the_same_url() {
     let [uelzen] = network(["uelzen"]);
     let home = "https://hersteller.example";
     let first = adopt(&uelzen, home, titled("Kfz")).await.unwrap();
@@ -84,7 +84,7 @@ async fn incomplete_product_is_refused() {
 }
 
 #[tokio::test]
-async fn adopting_another_countys_product_twice_creates_one_entry() {
+async fn reporting_product_usage_twice_creates_one_entry() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     let with_cost = |request: &mut AdoptRequest| {
         request.title = Some("Aktenwerk".to_owned());
@@ -149,7 +149,7 @@ async fn sensitive_product_details_are_not_published() {
 }
 
 #[tokio::test]
-async fn similar_product_name_creates_a_separate_adoption() {
+async fn similarly_named_products_are_not_merged() {
     let [uelzen] = network(["uelzen"]);
     for (address, first, second) in [
         ("https://github.com/a/suite", "Server", "Client"),
@@ -168,7 +168,7 @@ async fn similar_product_name_creates_a_separate_adoption() {
 }
 
 #[tokio::test]
-async fn adopt_fails_if_the_product_has_an_unpublished_draft() {
+async fn reporting_product_use_fails_if_draft_exists() {
     let [uelzen] = network(["uelzen"]);
     let drafts = &uelzen.authoring.sources.drafts;
     fs::create_dir_all(drafts).unwrap();

@@ -208,7 +208,7 @@ impl Office {
 }
 
 #[test]
-fn proposals_cover_the_whole_lifecycle_of_an_entry() {
+fn entry_lifecycle_can_be_managed_through_proposals() {
     let [office] = offices(["uelzen"]);
     let (_, incomplete) = office.propose(&new("asset"), &GUIDE[1..], &[]);
     let mut inputs = errors(&incomplete);
@@ -267,7 +267,7 @@ fn proposals_cover_the_whole_lifecycle_of_an_entry() {
 }
 
 #[test]
-fn confirming_an_entry_updates_only_its_date() {
+fn confirm_action_changes_only_the_date() {
     let [mut office] = offices(["uelzen"]);
     office.publish_guide();
     office.node.authoring.sources.clock = Clock::fixed("2028-01-10T13:00:00Z").unwrap();
@@ -288,7 +288,7 @@ fn confirming_an_entry_updates_only_its_date() {
 }
 
 #[test]
-fn adoption_moves_through_its_stages() {
+fn proposals_can_update_a_usage_record() {
     let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
     maker.publish_guide();
     maker.send_to(&user);
@@ -346,7 +346,7 @@ fn adoption_moves_through_its_stages() {
 }
 
 #[test]
-fn proposal_rejects_private_product_urls_and_duplicate_products() {
+fn rejects_proposals_with_invalid_products() {
     let [office] = offices(["uelzen"]);
     let product = |url| {
         [
@@ -365,7 +365,7 @@ fn proposal_rejects_private_product_urls_and_duplicate_products() {
 }
 
 #[test]
-fn vouching_requires_the_correct_check_digits() {
+fn endorsing_a_county_requires_its_check_digits() {
     let [founder, newcomer] = network_founded_by(1, ["uelzen", "celle"]).map(Office::new);
     newcomer.send_to(&founder);
     let (_, wrong) = founder.propose(
@@ -491,7 +491,7 @@ fn concurrent_edits_merge_by_field() {
 }
 
 #[test]
-fn approval_needs_second_person_and_is_logged() {
+fn approval_requires_a_second_person() {
     let [mut office] = offices(["uelzen"]);
     office.four_eyes = true;
     let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
@@ -575,7 +575,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
 }
 
 #[test]
-fn proposal_rejects_local_paths_and_protected_entries() {
+fn proposals_cannot_access_protected_data() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     fs::write(office.node.drafts().join("termine/intern.txt"), "Intern").unwrap();
@@ -627,7 +627,7 @@ fn proposal_rejects_local_paths_and_protected_entries() {
 }
 
 #[test]
-fn saving_a_stale_form_preserves_other_users_uploads() {
+fn concurrent_edits_preserve_all_uploaded_files() {
     let [office] = offices(["uelzen"]);
     let (id, _) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
     let tabs = [(); 2].map(|()| office.by("chef", |desk| desk.load(&id)).unwrap());
@@ -647,7 +647,7 @@ fn saving_a_stale_form_preserves_other_users_uploads() {
 }
 
 #[test]
-fn proposal_has_a_conflict_if_its_file_changed_meanwhile() {
+fn detects_concurrent_change_to_an_attached_file() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let (id, _) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Anna")]);
@@ -662,7 +662,7 @@ fn proposal_has_a_conflict_if_its_file_changed_meanwhile() {
 }
 
 #[test]
-fn erased_text_is_removed_from_proposals_and_the_log() {
+fn erased_text_is_removed_from_proposal_files() {
     let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
     let named = [GUIDE, &[("title.de", "Termine Geheim")]].concat();
     let (id, preview) = maker.propose(&new("asset"), &named, &[("leitfaden.pdf", "%PDF")]);

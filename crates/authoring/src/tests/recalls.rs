@@ -38,7 +38,7 @@ fn request(version: &str) -> RecallRequest {
 }
 
 #[tokio::test]
-async fn recall_with_likely_version_typo_produces_a_warning() {
+async fn warns_if_recalled_version_looks_mistyped() {
     let uelzen = maker().await;
     for (name, expected) in [
         ("2.0-2.1.3", None),
@@ -57,7 +57,7 @@ async fn recall_with_likely_version_typo_produces_a_warning() {
 }
 
 #[tokio::test]
-async fn recall_includes_product_name_even_if_entry_is_withdrawn() {
+async fn recall_notice_includes_name_of_withdrawn_product() {
     let uelzen = maker().await;
     let first = uelzen.authoring.recall(request("2.0")).await.unwrap();
     recall(&uelzen, "wahlfix").await;

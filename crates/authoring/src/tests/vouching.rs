@@ -98,7 +98,7 @@ async fn with_fourth_member() -> [TestNode; 4] {
 }
 
 #[tokio::test]
-async fn membership_ends_when_vouch_is_withdrawn() {
+async fn membership_ends_when_endorsement_is_withdrawn() {
     let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
     loerrach.write("buergerbus", SERVICE);
     let published = loerrach.authoring.publish(loerrach.request()).await;
@@ -158,7 +158,7 @@ async fn dry_run_reports_who_would_lose_membership() {
 }
 
 #[tokio::test]
-async fn vouching_for_new_identity_replaces_the_old_vouch() {
+async fn endorsing_a_new_identity_replaces_the_old_endorsement() {
     let nodes = with_fourth_member().await;
     let (uelzen, old) = (&nodes[0], id(&nodes[3]));
     let new = add_identity(uelzen, "08336", "Landkreis Lörrach").await;
@@ -212,7 +212,7 @@ async fn county_claimed_by_two_identities_is_ambiguous() {
 }
 
 #[tokio::test]
-async fn self_chosen_name_cannot_shadow_a_county() {
+async fn publisher_cannot_impersonate_a_county_by_name() {
     let [uelzen] = network(["uelzen"]);
     add_identity(&uelzen, "", "Landkreis Celle").await;
     add_identity(&uelzen, "03360001", "Neustadt").await;
@@ -234,7 +234,7 @@ async fn self_chosen_name_cannot_shadow_a_county() {
 }
 
 #[tokio::test]
-async fn vouch_does_not_contain_the_name_of_its_subject() {
+async fn endorsement_omits_the_name_of_the_endorsed_organisation() {
     let [uelzen] = network(["uelzen"]);
     let partner = add_identity(&uelzen, "", "Büro Mustermann").await;
     let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
@@ -276,7 +276,7 @@ async fn membership_is_recomputed_only_after_relevant_changes() {
 }
 
 #[tokio::test]
-async fn vouching_fails_once_the_limit_is_reached() {
+async fn enforces_endorsement_limit() {
     let [uelzen] = network(["uelzen"]);
     for number in 0..VOUCHES_MAX {
         let county = add_identity(&uelzen, &format!("099{number:02}"), "Kreis").await;
@@ -297,7 +297,7 @@ async fn vouching_fails_once_the_limit_is_reached() {
 }
 
 #[tokio::test]
-async fn vouch_command_rejects_bad_input_and_supports_dry_run() {
+async fn endorsement_command_validates_its_arguments() {
     let nodes = network_founded_by(1, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &nodes;
     let identity = luechow
@@ -361,7 +361,7 @@ async fn vouch_command_rejects_bad_input_and_supports_dry_run() {
 }
 
 #[tokio::test]
-async fn rejects_vouch_for_locally_blocked_publisher() {
+async fn cannot_endorse_a_blocked_publisher() {
     let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "coesfeld"]);
     let [uelzen, luechow, coesfeld] = &nodes;
     introduce(&nodes, uelzen).await;

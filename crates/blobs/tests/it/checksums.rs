@@ -57,7 +57,7 @@ fn refuses_file_that_is_damaged_on_disk() {
 }
 
 #[test]
-fn files_of_invalid_manifest_are_not_kept() {
+fn invalid_manifest_does_not_prevent_garbage_collection() {
     let (shared, other) = (content(1, 100), content(2, 100));
     let fixture = TestStore::with_files(&[&shared, &other]);
     let invalid = Manifest::new(vec![forged("a", &shared), manifest_file("b", &other)]).unwrap();
@@ -76,7 +76,7 @@ fn files_of_invalid_manifest_are_not_kept() {
 }
 
 #[test]
-fn request_with_wrong_size_cannot_damage_stored_file() {
+fn forged_blob_size_cannot_corrupt_stored_file() {
     let bytes = content(1, 100_000);
     let real = blob(&bytes);
     let forged = Blob::new(*real.root(), 20_000);

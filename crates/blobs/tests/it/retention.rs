@@ -58,7 +58,7 @@ fn garbage_collection_removes_only_unreferenced_or_expired_files() {
 }
 
 #[test]
-fn shared_file_stays_while_any_asset_needs_it() {
+fn garbage_collection_keeps_referenced_files() {
     let (shared, only) = (content(1, 30_000), content(2, 30_000));
     let fixture = TestStore::with_files(&[&shared, &only]);
     let (first, second) = (
@@ -191,7 +191,7 @@ fn empty_files_count_against_the_quota() {
 }
 
 #[test]
-fn free_space_check_respects_reserve() {
+fn enforces_minimum_free_disk_space() {
     let folder = tempfile::tempdir().unwrap();
     let store = BlobStore::open(
         folder.path(),
@@ -232,7 +232,7 @@ fn corrupt_retention_record_does_not_cause_file_deletion() {
 }
 
 #[test]
-fn retiring_an_asset_fails_if_the_quota_is_full() {
+fn keeps_old_versions_only_within_quota() {
     let fixture = TestStore::empty();
     let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
     for (version, fits) in versions.iter().zip([true, false]) {

@@ -177,7 +177,7 @@ fn lookup_distinguishes_damaged_and_missing_catalogs() {
 }
 
 #[test]
-fn missing_end_record_does_not_affect_next_catalog() {
+fn truncated_catalog_does_not_invalidate_the_next_catalog() {
     let counties = counties(2);
     let (bytes, _) = bundle(&counties);
     // Remove the first catalog's `end` record: the length prefix and three bytes.

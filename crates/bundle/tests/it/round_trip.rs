@@ -36,7 +36,7 @@ fn eight_catalogs_survive_round_trip() {
 }
 
 #[test]
-fn checksum_still_matches_when_catalogs_are_skipped() {
+fn verifies_checksum_when_reading_only_headers() {
     let counties = counties(3);
     let (bytes, _) = bundle(&counties);
     let mut reader = Reader::open(&bytes[..]).unwrap();
@@ -89,7 +89,7 @@ fn rejects_bundle_of_other_network() {
 }
 
 #[test]
-fn newer_bundle_format_is_not_mistaken_for_garbage() {
+fn distinguishes_newer_format_from_invalid_input() {
     let open = |bytes: &[u8]| Reader::open(bytes).err().unwrap();
     assert!(matches!(open(b""), OpenError::NotABundle));
     assert!(matches!(open(&[7; 4096]), OpenError::NotABundle));

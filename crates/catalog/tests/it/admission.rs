@@ -89,7 +89,7 @@ fn membership_needs_three_counties_from_two_states() {
 }
 
 #[test]
-fn municipality_is_admitted_once_its_own_county_vouches() {
+fn municipality_needs_endorsement_from_its_county() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&["03354", "05558"], "03360025");
     assert_eq!(net.unmet("03360025"), [UnmetRequirement::OwnCounty]);
@@ -98,7 +98,7 @@ fn municipality_is_admitted_once_its_own_county_vouches() {
 }
 
 #[test]
-fn only_counties_can_vouch() {
+fn only_endorsements_by_counties_are_counted() {
     let mut net = Network::founded_by(&["03360", "05558", "03354001", "institute"]);
     net.vouch(&["03360", "05558", "03354001", "institute"], "08336");
     assert_eq!(
@@ -108,7 +108,7 @@ fn only_counties_can_vouch() {
 }
 
 #[test]
-fn outsiders_cannot_admit_each_other() {
+fn endorsements_from_non_members_do_not_grant_membership() {
     let mut net = Network::founded_by(&FOUNDERS);
     let ring = ["08336", "09374", "12069", "13075"];
     for name in ring {
@@ -118,7 +118,7 @@ fn outsiders_cannot_admit_each_other() {
 }
 
 #[test]
-fn two_identities_of_one_county_count_once() {
+fn county_with_two_identities_cannot_vote_twice() {
     let mut net = Network::founded_by(&["03360", "03360/new", "05558"]);
     net.vouch(&["03360", "03360/new", "05558"], "08336");
     assert_eq!(
@@ -131,7 +131,7 @@ fn two_identities_of_one_county_count_once() {
 }
 
 #[test]
-fn vouches_over_the_limit_have_no_effect() {
+fn endorsements_over_the_limit_are_ignored() {
     let mut net = Network::founded_by(&FOUNDERS);
     let counties = (0..=VOUCHES_MAX).map(|number| format!("09{number:03}"));
     let towns = (0..=MUNICIPALITY_VOUCHES_MAX).map(|number| format!("03360{number:03}"));
@@ -149,7 +149,7 @@ fn vouches_over_the_limit_have_no_effect() {
 }
 
 #[test]
-fn blocking_a_founder_revokes_its_membership_and_its_vouches() {
+fn blocking_a_founder_revokes_its_endorsements() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&FOUNDERS, "08336");
     let before = net.register.admit();
@@ -166,7 +166,7 @@ fn blocking_a_founder_revokes_its_membership_and_its_vouches() {
 }
 
 #[test]
-fn critical_vouchers_include_indirect_ones() {
+fn finds_endorsers_that_a_member_indirectly_depends_on() {
     let mut net = Network::founded_by(&["03360", "03354", "05558", "07231"]);
     net.vouch(&FOUNDERS, "08336");
     net.vouch(&["03360", "03354", "07231", "08336"], "09374");
@@ -175,7 +175,7 @@ fn critical_vouchers_include_indirect_ones() {
 }
 
 #[test]
-fn counties_are_admitted_first_when_the_network_is_full() {
+fn counties_have_priority_at_the_member_limit() {
     let mut net = Network::founded_by(&FOUNDERS);
     let mut counties = FOUNDERS.map(str::to_owned).to_vec();
     for number in 0..60 {

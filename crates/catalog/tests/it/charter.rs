@@ -75,7 +75,7 @@ fn new_version_needs_majority_of_trustees() {
 }
 
 #[test]
-fn chain_built_from_a_trusted_digest_excludes_forged_charters() {
+fn ignores_forged_charters_when_building_a_chain() {
     let first = founded(&[1, 2, 3]);
     let second = renamed(&first, &[1, 2], "second");
     let third = renamed(&second, &[2, 3], "third");
@@ -87,7 +87,7 @@ fn chain_built_from_a_trusted_digest_excludes_forged_charters() {
 }
 
 #[test]
-fn trustee_approval_requires_enough_root_key_signatures() {
+fn approval_requires_a_threshold_of_signatures() {
     let terms = Terms {
         trustees: vec![trustee_with(&[1, 2, 3], 2)],
         ..founded(&[]).terms().clone()
@@ -139,7 +139,7 @@ fn retired_trustees_cannot_rewrite_history() {
 }
 
 #[test]
-fn merging_charters_requires_a_majority_of_local_trustees() {
+fn charter_merge_requires_majority_approval() {
     let (north, south) = (founded(&[1, 2, 3]), founded(&[4, 5, 6]));
     let south_2 = renamed(&south, &[4, 5], "south");
     assert_eq!(synced(&north, &south_2), north);
@@ -163,14 +163,14 @@ fn charters_of_different_networks_cannot_merge() {
 }
 
 #[test]
-fn removed_trustee_is_still_a_trust_root() {
+fn removing_a_trustee_preserves_the_trust_roots() {
     let id = trustee(3).publisher();
     let second = amended(&founded(&[1, 2, 3]), &[], |terms| terms.remove_trustee(&id));
     assert!(second.trustee(&id).is_none() && second.starting_points().any(|it| it == id));
 }
 
 #[test]
-fn blocked_entry_cannot_be_unblocked() {
+fn charter_amendment_cannot_unblock_an_entry() {
     let entry = (trustee(1).publisher(), "kuubu".parse().unwrap());
     let first = founded(&[1]);
     let second = amended(&first, &[1], |terms| terms.blocked_entries = [entry].into());
@@ -211,7 +211,7 @@ fn unknown_fields_and_signatures_are_skipped() {
 }
 
 #[test]
-fn competing_version_cannot_block_new_proposals() {
+fn malicious_fork_cannot_prevent_later_amendments() {
     let first = founded(&[1]);
     let mut node = amended(&first, &[1], |terms| terms.trustees = vec![trustee(2)]);
     let exhausting = edited(&merged(&first, &founded(&[9]), &[]), |fields, _| {
@@ -230,7 +230,7 @@ fn competing_version_cannot_block_new_proposals() {
 }
 
 #[test]
-fn altered_proposal_is_not_well_formed() {
+fn tampering_makes_a_proposal_invalid() {
     let entry = (trustee(1).publisher(), "kuubu".parse().unwrap());
     let local = amended(&founded(&[1]), &[1], |terms| {
         terms.blocked_entries = [entry].into()
@@ -251,7 +251,7 @@ fn altered_proposal_is_not_well_formed() {
 }
 
 #[test]
-fn unknown_charter_version_is_reported_instead_of_missing_fields() {
+fn reports_unknown_format_version() {
     let bytes = edited(&founded(&[1]), |fields, _| {
         *fields = vec![("v".into(), 2.into())]
     });

@@ -23,7 +23,7 @@ fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
 }
 
 #[test]
-fn conflict_encoding_does_not_depend_on_head_order() {
+fn conflict_encoding_is_order_independent() {
     let county = uelzen();
     let found = conflict(&county, ["a", "b"]);
     assert_eq!(found, conflict(&county, ["b", "a"]));
@@ -37,7 +37,7 @@ fn conflict_encoding_does_not_depend_on_head_order() {
 }
 
 #[test]
-fn only_different_heads_at_the_same_position_are_a_conflict() {
+fn reports_no_conflict_without_a_fork() {
     let first = branch(&uelzen(), "a");
     let mut recovered = first.clone();
     recovered.recover(2, key(8));
@@ -52,7 +52,7 @@ fn only_different_heads_at_the_same_position_are_a_conflict() {
 }
 
 #[test]
-fn two_delegations_for_one_epoch_cause_a_conflict() {
+fn detects_conflicting_signing_keys_within_an_epoch() {
     let [a, b] = [8, 9].map(|seed| {
         let mut county = uelzen();
         county.recover(2, key(seed));
@@ -62,7 +62,7 @@ fn two_delegations_for_one_epoch_cause_a_conflict() {
 }
 
 #[test]
-fn refuses_unsorted_repeated_and_forged_pairs() {
+fn rejects_invalid_conflict_proofs() {
     let county = uelzen();
     let found = conflict(&county, ["a", "b"]);
     let [loser, winner] = found.heads().each_ref().map(|head| head.bytes());
@@ -79,7 +79,7 @@ fn refuses_unsorted_repeated_and_forged_pairs() {
 }
 
 #[test]
-fn conflicts_are_ranked_by_position_then_by_lower_id() {
+fn conflicts_are_ranked_by_epoch_seq_and_id() {
     let mut ties = [["a", "b"], ["a", "c"]].map(|titles| conflict(&uelzen(), titles));
     ties.sort_by_key(Conflict::id);
     let [lower_id, higher_id] = ties;

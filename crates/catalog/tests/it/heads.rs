@@ -170,7 +170,7 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
 }
 
 #[test]
-fn heads_are_ranked_by_epoch_seq_and_digest() {
+fn catalog_versions_are_strictly_ordered() {
     let county = uelzen();
     let ranks: Vec<_> = valid()
         .iter()
@@ -180,7 +180,7 @@ fn heads_are_ranked_by_epoch_seq_and_digest() {
 }
 
 #[test]
-fn refuses_invalid_heads() {
+fn rejects_invalid_catalog_heads() {
     let county = uelzen();
     assert_eq!(
         check(&with_delegation_signed_by(&[1, 7]), county.identity()),
@@ -192,7 +192,7 @@ fn refuses_invalid_heads() {
 }
 
 #[test]
-fn vectors_match_their_golden_file() {
+fn generated_test_vectors_match_golden_file() {
     let case = |name, head| json!({ "name": name, "head": hex::encode::<Vec<u8>>(head) });
     let vectors = json!({
         "network": network().to_string(),
@@ -215,7 +215,7 @@ fn refuses_any_flipped_bit() {
 }
 
 #[test]
-fn largest_head_is_within_the_size_limit() {
+fn accepts_catalog_head_of_maximum_size() {
     let roots: Vec<SecretKey> = (1..).map(key).take(ROOT_KEYS_MAX).collect();
     let roots = Vec::from_iter(&roots);
     let identity = Identity::create(network(), Class::Partner, None, "a", &roots, ROOT_KEYS_MAX);
@@ -228,7 +228,7 @@ fn largest_head_is_within_the_size_limit() {
 }
 
 #[test]
-fn new_epoch_is_required_when_sequence_numbers_run_out() {
+fn key_recovery_resets_exhausted_sequence_number() {
     let mut county = published();
     county.publish_delta(vec![put("radweg", "Radweg")], 0);
     let last = county.verify(&county.forge(|head| head.seq = u64::MAX));

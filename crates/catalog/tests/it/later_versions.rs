@@ -117,7 +117,7 @@ fn unknown_fields_and_signatures_are_skipped() {
 }
 
 #[test]
-fn delegation_is_rejected_if_a_required_signature_is_unrecognised() {
+fn unknown_signature_cannot_replace_a_required_one() {
     let county = published();
     for replaced in 0..2 {
         let delegation = edited(county.signer.delegation().bytes(), |parts| {
@@ -129,7 +129,7 @@ fn delegation_is_rejected_if_a_required_signature_is_unrecognised() {
 }
 
 #[test]
-fn rejects_head_with_extra_unsigned_data() {
+fn rejects_unsigned_data_added_to_signed_message() {
     let county = published();
     let edits: [fn(&mut Vec<Value>); 3] = [
         |parts| parts.push(large_value()),
@@ -143,7 +143,7 @@ fn rejects_head_with_extra_unsigned_data() {
 }
 
 #[test]
-fn heads_that_differ_only_in_unknown_field_are_a_conflict() {
+fn conflict_detection_considers_unknown_fields() {
     let county = published();
     let [a, b] = [1, 2].map(|new| county.verify(&head_with(&county, [("new", new.into())])));
     let conflict = Conflict::between(&a, &b).unwrap();
@@ -157,7 +157,7 @@ fn heads_that_differ_only_in_unknown_field_are_a_conflict() {
 }
 
 #[test]
-fn newer_head_format_is_not_reported_as_malformed() {
+fn distinguishes_newer_formats_from_malformed_data() {
     let county = published();
     let filler = |bytes| ("new", Value::Bytes(vec![0; bytes]));
     let later = |head: &[u8]| match parse_head(head) {

@@ -97,7 +97,7 @@ fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
 }
 
 #[test]
-fn merge_prefers_recalls_then_newer_changes_then_withdrawals() {
+fn conflicting_changes_are_resolved_by_precedence() {
     let (edit, edit_again) = (Step::Put("a", "y"), Step::Put("a", "z"));
     let (mistake, recall) = (
         Step::Withdraw("a", "mistake"),
@@ -117,14 +117,14 @@ fn merge_prefers_recalls_then_newer_changes_then_withdrawals() {
 }
 
 #[test]
-fn higher_digest_wins_when_revs_are_equal() {
+fn merge_breaks_revision_ties_by_digest() {
     let [merged, a, b] = winner_of(&[Step::Put("a", "y")], &[Step::Put("a", "z")]);
     let digest = |leaf: Option<Leaf>| leaf.unwrap().entry().unwrap().0;
     assert_eq!(digest(merged), digest(a).max(digest(b)));
 }
 
 #[test]
-fn merge_does_not_restore_entry_after_tombstone_expires() {
+fn merging_does_not_resurrect_purged_entries() {
     let [merged, purged, stale] = winner_of(&[Step::Withdraw("a", "mistake"), Step::Purge], &[]);
     assert!(stale.is_some());
     assert_eq!((merged, purged), (None, None));
@@ -139,7 +139,7 @@ fn catalog_signed_with_new_key_is_not_a_fork() {
 }
 
 #[test]
-fn fork_is_detected_even_if_conflicting_change_was_overwritten() {
+fn detects_fork_hidden_by_later_edits() {
     let loser = after(&start(), &[Step::Put("a", "y")]);
     let winner = after(
         &start(),
@@ -177,7 +177,7 @@ proptest! {
     }
 
     #[test]
-    fn merge_preserves_revisions_and_permanent_withdrawals(common in steps(), a in steps(), b in steps()) {
+    fn merging_preserves_permanent_withdrawals(common in steps(), a in steps(), b in steps()) {
         let [a, b] = forked(&common, &a, &b);
         let merged = after(&repair(&a, &b, 1), &[Step::Purge]).leaves;
         let sides = [a.leaves, b.leaves].concat();
@@ -188,7 +188,7 @@ proptest! {
     }
 
     #[test]
-    fn descendant_is_not_a_fork(common in steps(), mut later in steps()) {
+    fn linear_history_is_not_a_fork(common in steps(), mut later in steps()) {
         let ancestor = after(&start(), &common);
         let is_recalled = |slug| leaf(&ancestor.leaves, slug).is_some_and(Leaf::is_permanent);
         later.retain(|step| !matches!(step, Step::Put(slug, _) if is_recalled(*slug)));
@@ -198,7 +198,7 @@ proptest! {
     }
 
     #[test]
-    fn missing_change_is_detected_as_fork(common in steps(), a in steps(), b in steps()) {
+    fn detects_fork_when_histories_diverge(common in steps(), a in steps(), b in steps()) {
         let [loser, winner] = forked(&common, &a, &b);
         let is_child = winner.head().prev == Some(loser.head().digest());
         let adds = merge(&loser, &winner).leaves.iter().any(|leaf| !winner.leaves.contains(leaf));
@@ -206,7 +206,7 @@ proptest! {
     }
 
     #[test]
-    fn honest_delta_is_accepted_or_fails_with_root_mismatch(
+    fn delta_from_a_fork_never_corrupts_the_catalog(
         common in steps(), a in steps(), b in steps(), recovered in prop::option::of(steps()),
     ) {
         let [stored, mut sender] = forked(&common, &a, &b);

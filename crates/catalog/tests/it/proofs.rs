@@ -88,7 +88,7 @@ fn published() -> County {
 }
 
 #[test]
-fn entry_proof_includes_its_witnesses() {
+fn proof_includes_confirmations_from_other_publishers() {
     let (uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let late = witness_by(&mut loerrach, &[&uelzen], 9);
     let early = witness_by(&mut coesfeld, &[&uelzen, &loerrach], 3);
@@ -135,7 +135,7 @@ fn proves_absence_at_any_position() {
 }
 
 #[test]
-fn proves_withdrawal() {
+fn proves_that_an_entry_was_withdrawn() {
     let mut uelzen = published();
     uelzen.publish_seeing(vec![withdraw("kuubu", "recall")], &[], 1);
     assert!(
@@ -208,7 +208,7 @@ impl<'a> Forged<'a> {
 }
 
 #[test]
-fn rejects_path_with_wrong_tree_size() {
+fn rejects_merkle_proof_with_wrong_tree_size() {
     let uelzen = published();
     let leaves: Vec<Vec<u8>> = uelzen.leaves.iter().map(Leaf::encode).collect();
     let [first, _, last] = [0, 1, 2].map(|index| InclusionPath::for_leaf(&leaves, index).unwrap());
@@ -296,7 +296,7 @@ fn matches_golden_bytes() {
 }
 
 #[test]
-fn proof_keeps_the_earliest_witnesses_when_over_the_limit() {
+fn number_of_attestations_per_proof_is_limited() {
     let uelzen = published();
     let seeds: Vec<u8> = (0..70).map(|number| 30 + 3 * number).collect();
     let statements = seeds.iter().zip(1..).map(|(seed, day)| {
@@ -329,7 +329,7 @@ fn rejects_unexpected_network() {
 }
 
 #[test]
-fn proof_ignores_witnesses_of_earlier_heads() {
+fn proof_ignores_attestations_of_older_catalog_versions() {
     let (mut uelzen, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let before = witness_by(&mut coesfeld, &[&uelzen], 1);
     uelzen.publish_seeing(Vec::new(), &[], 2);
@@ -349,7 +349,7 @@ fn proof_ignores_witnesses_of_earlier_heads() {
 }
 
 #[test]
-fn witness_that_saw_another_head_is_reported_as_contradiction() {
+fn reports_attestation_that_contradicts_the_proof() {
     let mut uelzen = published();
     let mut shown_to_coesfeld = published();
     uelzen.publish_seeing(vec![put("wahl")], &[], 2);
@@ -369,7 +369,7 @@ fn witness_that_saw_another_head_is_reported_as_contradiction() {
 }
 
 #[test]
-fn key_change_does_not_invalidate_earlier_witnesses() {
+fn earlier_proof_stays_valid_after_key_change() {
     let (old, mut coesfeld, mut loerrach) = (published(), coesfeld(), loerrach());
     let mut recovered = old.clone();
     recovered.recover(2, key(8));
@@ -384,7 +384,7 @@ fn key_change_does_not_invalidate_earlier_witnesses() {
 }
 
 #[test]
-fn rejects_witness_statement_about_itself_or_with_wrong_author() {
+fn rejects_attestation_with_invalid_signer() {
     let (mut uelzen, mut coesfeld) = (published(), coesfeld());
     let item = uelzen.item();
     let head = uelzen.publish_seeing(Vec::new(), &[], 1);
@@ -405,7 +405,7 @@ fn rejects_witness_statement_about_itself_or_with_wrong_author() {
 }
 
 #[test]
-fn rejects_witness_that_is_not_in_the_signed_frontier() {
+fn rejects_forged_attestation() {
     let (uelzen, mut coesfeld, loerrach) = (published(), coesfeld(), loerrach());
     let (witness, identity) = witness_by(&mut coesfeld, &[&uelzen], 3);
     let invented = FrontierItem {

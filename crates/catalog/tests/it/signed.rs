@@ -109,7 +109,7 @@ fn rejects_tampered_deltas() {
 }
 
 #[test]
-fn blocked_entry_is_neither_required_nor_stored() {
+fn delta_verification_skips_blocked_entries() {
     let sent = uelzen().publish_delta(vec![put("a", "a"), put("b", "b")], 0);
     let mut stripped = sent.clone();
     stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
@@ -147,7 +147,7 @@ fn catalog_referencing(bytes: &[u8]) -> Delta {
 }
 
 #[test]
-fn rejects_entry_that_is_malformed_or_has_another_slug() {
+fn rejects_invalid_entries() {
     let verify = |bytes: &[u8]| catalog_referencing(bytes).verify(&[], |_| None).err();
     let refused = Some(CatalogError::InvalidEntry("kuubu".parse().unwrap()));
     assert_eq!(verify(&entry("kuubu", "kuubu")), None);

@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn help_exists_for_every_topic_error_and_check() {
+    fn every_help_topic_exists_in_both_languages() {
         for language in Language::ALL {
             let checks = CheckId::ALL.iter().map(|check| check.as_str());
             for topic in TOPICS

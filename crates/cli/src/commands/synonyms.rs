@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn synonyms_of_risky_commands_fail_with_a_hint() {
+    fn risky_command_is_suggested_instead_of_run() {
         for (typed, named) in [
             ("push --yes", "kreisnetz publish"),
             ("rm kuubu", "kreisnetz withdraw"),

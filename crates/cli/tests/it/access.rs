@@ -17,7 +17,7 @@ fn run_unprivileged(node: &Node, args: &[&str]) -> CommandOutput {
 
 #[test]
 #[ignore = "needs root"]
-fn commands_drop_root_privileges_before_opening_home_files() {
+fn drops_root_privileges_before_opening_files() {
     let mut town = Town::founded(1);
     let secret = town.folder().join("secret");
     fs::write(&secret, "").unwrap();

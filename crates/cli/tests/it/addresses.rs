@@ -42,7 +42,7 @@ fn title_at(node: &Node) -> Option<String> {
 }
 
 #[test]
-fn updating_addresses_does_not_modify_the_draft() {
+fn address_change_leaves_draft_file_untouched() {
     let mut town = Town::founded(3);
     let before = move_to_another_port(&mut town.nodes[0]);
     town.nodes.iter_mut().for_each(Node::start);

@@ -47,7 +47,7 @@ fn wait_searchable(node: &Node) {
 }
 
 #[test]
-fn membership_ends_only_when_vouches_are_withdrawn() {
+fn membership_lasts_until_an_endorsement_is_withdrawn() {
     let mut town = Town::started(3);
     town.join("07231", STRANGER);
     let [uelzen, luechow, coesfeld, stranger] = &town.nodes[..] else {
@@ -131,7 +131,7 @@ fn membership_ends_only_when_vouches_are_withdrawn() {
 }
 
 #[test]
-fn two_identities_of_one_county_are_counted_once() {
+fn county_with_two_identities_is_not_counted_twice() {
     let mut town = Town::started(2);
     town.join("3354", "luechow-dannenberg");
     let [uelzen, luechow, rival] = &town.nodes[..] else {
@@ -272,7 +272,7 @@ fn trust_decisions_affect_only_the_local_node() {
 }
 
 #[test]
-fn unknown_newcomer_can_be_found_by_id() {
+fn trust_command_finds_unknown_node_by_id() {
     let mut town = Town::started(2);
     town.nodes[0].wait_peers(1);
     let port = town.nodes[0].port.to_string();

@@ -151,7 +151,7 @@ fn assert_checksums(folder: &Path) {
 }
 
 #[test]
-fn adoption_completes_despite_bad_peers_and_a_crash() {
+fn download_completes_despite_bad_peers_and_a_crash() {
     let (files, all) = asset_size();
     let mut town = town(7, if files > 100 { "10MiB" } else { "2MiB" });
     town.nodes[0]
@@ -288,7 +288,7 @@ fn adoption_completes_despite_bad_peers_and_a_crash() {
 }
 
 #[test]
-fn nodes_replicate_files_without_adopting_them() {
+fn published_files_are_replicated_automatically() {
     let town = Town::started(4);
     town.nodes.iter().for_each(|node| node.wait_peers(3));
     write_asset(&town.nodes[0], 12, 3_000_000);
@@ -304,7 +304,7 @@ fn nodes_replicate_files_without_adopting_them() {
 }
 
 #[test]
-fn full_disk_or_quota_prevents_adoption() {
+fn download_fails_when_storage_is_exhausted() {
     let mut town = town(2, "none");
     town.nodes[1]
         .run(&["config", "set", "assets.free_min", "1000TiB"])
@@ -397,7 +397,7 @@ fn download_resumes_after_disk_full() {
 }
 
 #[test]
-fn adoption_is_not_signed_until_the_files_are_fetched() {
+fn adopt_command_fails_while_files_are_unavailable() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -442,7 +442,7 @@ fn adoption_is_not_signed_until_the_files_are_fetched() {
 }
 
 #[test]
-fn fetches_single_file_without_adopting() {
+fn downloads_only_the_requested_file() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -569,7 +569,7 @@ fn measure_download_throughput() {
 }
 
 #[test]
-fn fetch_errors_have_http_status_404_or_409() {
+fn unavailable_content_returns_404_or_409() {
     let mut town = town(2, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -611,7 +611,7 @@ fn fetch_errors_have_http_status_404_or_409() {
 }
 
 #[test]
-fn blocking_a_publisher_deletes_files_adopted_from_it() {
+fn blocking_a_publisher_deletes_its_downloaded_files() {
     let mut town = town(3, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -661,7 +661,7 @@ fn blocking_a_publisher_deletes_files_adopted_from_it() {
 }
 
 #[test]
-fn warns_about_file_of_recalled_entry() {
+fn warns_when_downloading_from_a_recalled_entry() {
     let town = Town::started(2);
     let (publisher, adopter) = (&town.nodes[0], &town.nodes[1]);
     write_asset(publisher, 4, 100);

@@ -40,7 +40,7 @@ fn seq_at(node: &Node, county: &str) -> Option<u64> {
 }
 
 #[test]
-fn lost_home_is_restored_from_backup_and_network() {
+fn restores_lost_data_from_backup_and_peers() {
     let mut town = Town::started(2);
     write_asset(&town.nodes[0], 4, 200_000);
     publish(&town.nodes[0], "landraeume", "LandRäume");
@@ -188,7 +188,7 @@ fn rejects_corrupt_backup() {
 }
 
 #[test]
-fn old_backups_are_rotated_and_replaced_home_is_kept() {
+fn restoring_moves_existing_data_aside() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
     publish(node, "landraeume", "LandRäume");

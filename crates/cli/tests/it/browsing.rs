@@ -52,7 +52,7 @@ fn on_terminal(node: &Node, line: &str) -> String {
 }
 
 #[test]
-fn browses_the_catalogs() {
+fn list_commands_show_replicated_entries() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     uelzen.write_draft("kuubu", &service("Kuubu"));

@@ -127,7 +127,7 @@ fn imported_catalog_reaches_peers() {
 }
 
 #[test]
-fn older_copy_of_own_catalog_is_merged_only_once() {
+fn importing_own_backup_is_idempotent() {
     let mut town = Town::started(1);
     let file = town.folder().join("own.bundle");
     let (node, path) = (&mut town.nodes[0], file.to_str().unwrap());
@@ -215,7 +215,7 @@ fn import_skips_forged_catalog() {
 }
 
 #[test]
-fn rejects_invalid_or_foreign_bundle() {
+fn import_rejects_invalid_bundles() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let path = node.home.join("fremd");

@@ -99,7 +99,7 @@ fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
 }
 
 #[test]
-fn founding_requires_three_commands_per_founder() {
+fn setup_instructions_produce_a_working_network() {
     let mut town = Town::unfounded(4);
     let (commands, invitations) = found(&Recipe::load("docs/founding.md", "Founding"), &mut town);
     assert_eq!(commands, [3, 3, 3]);
@@ -122,7 +122,7 @@ fn founding_requires_three_commands_per_founder() {
 }
 
 #[test]
-fn trustees_can_block_a_hijacked_founder() {
+fn charter_update_can_block_a_compromised_member() {
     let mut town = Town::founded(4);
     // Lörrach is offline and receives updates by bundle.
     for (key, value) in [
@@ -266,7 +266,7 @@ fn refuses_to_sign_charter_without_its_predecessor() {
 }
 
 #[test]
-fn charter_without_a_majority_is_applied_only_if_confirmed() {
+fn charter_change_needs_a_majority_or_explicit_override() {
     let town = Town::founded(4);
     let [uelzen, luechow, coesfeld, loerrach] = &town.nodes[..] else {
         unreachable!()
@@ -317,7 +317,7 @@ fn charter_without_a_majority_is_applied_only_if_confirmed() {
 }
 
 #[test]
-fn charter_fork_is_reported_until_merged() {
+fn warns_about_conflicting_charters_until_they_are_merged() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
         unreachable!()

@@ -138,7 +138,7 @@ fn failed_connect_leaves_nothing_behind() {
 }
 
 #[test]
-fn connect_accepts_only_valid_bundles_of_the_same_network() {
+fn connect_rejects_invalid_bundles() {
     let mut town = Town::started(1);
     town.nodes[0].publish_service("lotse", "Lotse");
     let bundle = town.folder().join("kreise.bundle");

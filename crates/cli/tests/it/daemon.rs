@@ -189,7 +189,7 @@ fn root_can_run_commands_but_cannot_start_the_node() {
 /// paths in a mount namespace.
 #[test]
 #[ignore = "needs root and namespaces"]
-fn group_has_read_only_access_under_systemd() {
+fn unix_group_members_get_read_only_access() {
     const GROUP: u32 = NOBODY;
     require_root();
     let mut town = Town::founded(1);

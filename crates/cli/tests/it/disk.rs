@@ -104,7 +104,7 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
 /// The store is on a separate disk, so the node gets no warning before that disk fills up.
 #[test]
 #[ignore = "needs user namespaces"]
-fn node_can_restart_after_exiting_on_a_full_disk() {
+fn node_recovers_from_a_full_disk() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     fs::create_dir(node.home.join("elsewhere")).unwrap();

@@ -150,7 +150,7 @@ fn peer_id_of(node: &Node) -> String {
 }
 
 #[test]
-fn reports_network_obstacles_with_remedies() {
+fn suggests_fixes_for_network_problems() {
     let mut town = Town::founded(1);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
@@ -341,7 +341,7 @@ fn reports_network_obstacles_with_remedies() {
 }
 
 #[test]
-fn doctor_shows_which_addresses_peers_can_reach() {
+fn doctor_command_reports_address_reachability() {
     let mut town = Town::founded(2);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));

@@ -28,7 +28,7 @@ fn new_support_request_is_valid_without_editing() {
 }
 
 #[test]
-fn search_without_hits_suggests_a_working_command() {
+fn failed_search_suggests_a_working_command() {
     let town = Town::started(2);
     let uelzen = &town.nodes[0];
     for (language, query, topic) in [
@@ -68,7 +68,7 @@ fn search_without_hits_suggests_a_working_command() {
 }
 
 #[test]
-fn adoption_can_refer_to_an_old_version() {
+fn can_report_use_of_an_older_version() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);
@@ -120,7 +120,7 @@ fn warns_about_files_not_listed_in_the_draft() {
 }
 
 #[test]
-fn lint_looks_for_files_in_the_folder_of_the_draft() {
+fn linter_resolves_files_relative_to_the_draft() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     write_asset(uelzen, 4, 100);

@@ -223,7 +223,7 @@ fn wait_retired(node: &Node) {
 }
 
 #[test]
-fn withdrawn_name_is_hidden_then_deleted() {
+fn withdrawn_personal_data_is_eventually_deleted() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
     let marked = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
@@ -380,7 +380,7 @@ fn blocked_entry_is_promptly_erased_from_disk() {
 }
 
 #[test]
-fn erasure_also_applies_to_the_publishers_previous_identity() {
+fn erases_entries_published_under_a_previous_identity() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");
@@ -448,7 +448,7 @@ fn erasure_also_applies_to_the_publishers_previous_identity() {
 }
 
 #[test]
-fn recovery_from_a_bundle_restores_erased_files() {
+fn erased_files_can_be_recovered_from_a_bundle() {
     let mut town = Town::started(2);
     write_asset(&town.nodes[0], 4, 100);
     town.nodes.iter().for_each(|node| drop(node.publish()));

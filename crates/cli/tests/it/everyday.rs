@@ -10,7 +10,7 @@ use crate::prerequisites::require_root;
 use crate::town::{CommandOutput, NOBODY, Town, wait_for};
 
 #[test]
-fn printed_draft_path_is_usable_from_any_folder() {
+fn linter_prints_paths_usable_from_any_directory() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let elsewhere = tempfile::tempdir().unwrap();

@@ -24,7 +24,7 @@ fn town(count: usize, open: &[usize]) -> Town {
 }
 
 #[test]
-fn steward_relays_files_between_firewalled_nodes() {
+fn firewalled_nodes_exchange_files_through_another_node() {
     let mut town = town(4, &[1, 3]);
     // Disable stewardship on two nodes: Lüchow-Dannenberg, which is queried first, and Coesfeld,
     // which is the adopter.

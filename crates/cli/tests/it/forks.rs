@@ -31,7 +31,7 @@ fn has_conflict_file(node: &Node, slug: &str, title: &str) -> bool {
 }
 
 #[test]
-fn recall_survives_restoring_an_older_snapshot() {
+fn entry_stays_recalled_after_restoring_a_snapshot() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
         unreachable!()
@@ -107,7 +107,7 @@ fn recall_survives_restoring_an_older_snapshot() {
 }
 
 #[test]
-fn clones_converge_while_both_are_running() {
+fn nodes_sharing_a_key_converge() {
     let mut town = Town::founded(2);
     town.nodes[0]
         .run(&["config", "set", "replication.reconcile_every", "2s"])
@@ -165,7 +165,7 @@ fn ban(node: &Node, peer: &Value) {
 }
 
 #[test]
-fn banned_node_still_detects_its_forked_catalog() {
+fn banned_node_detects_that_its_catalog_has_diverged() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
@@ -205,7 +205,7 @@ fn banned_node_still_detects_its_forked_catalog() {
 }
 
 #[test]
-fn old_backups_are_kept_during_a_foreign_head_alarm() {
+fn keeps_old_backups_when_key_theft_is_suspected() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()

@@ -248,7 +248,7 @@ fn node_can_publish_even_if_its_clock_is_wrong() {
 }
 
 #[test]
-fn monitoring_output_works_without_node_or_home() {
+fn monitoring_output_reports_stopped_or_missing_node() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let nagios = uelzen.run(&["status", "--format", "nagios"]);

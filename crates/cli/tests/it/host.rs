@@ -217,7 +217,7 @@ fn forge_backup(folder: &Path, backup: &str, signed: bool) -> PathBuf {
 }
 
 #[test]
-fn backup_is_private_and_tamper_evident() {
+fn detects_tampered_backup() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));

@@ -239,7 +239,7 @@ localisation: {localisationReady: true, availableLanguages: [de]}
 ";
 
 #[test]
-fn publiccode_export_equals_the_import_until_entry_is_edited() {
+fn unedited_publiccode_file_round_trips() {
     let mut town = Town::started(1);
     let port = crate::portals::restart_with_web(&mut town.nodes[0]);
     let uelzen = &town.nodes[0];

@@ -16,7 +16,7 @@ impl Drop for Running {
 
 #[test]
 #[ignore = "needs root and namespaces"]
-fn status_all_lists_every_instance_including_broken_ones() {
+fn status_command_lists_healthy_and_broken_instances() {
     require_root();
     let mut town = Town::founded(1);
     town.nodes[0].chown_to(NOBODY);

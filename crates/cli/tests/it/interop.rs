@@ -37,7 +37,7 @@ fn search_works_with_curl() {
 
 #[test]
 #[ignore = "needs Python"]
-fn python_verifies_catalog() {
+fn python_script_can_verify_catalog_signature() {
     let python = python();
     let town = Town::started(1);
     for number in 0..5 {

@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn publish_accepts_other_encodings_and_skips_bad_drafts() {
+fn invalid_drafts_do_not_block_valid_ones() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let drafts = node.home.join("drafts");
@@ -156,7 +156,7 @@ fn error_for_oversized_entry_lists_the_largest_fields() {
 }
 
 #[test]
-fn node_refuses_to_start_with_world_readable_or_invalid_key() {
+fn startup_fails_with_a_bad_key_file() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let key = node.home.join("keys/signing.key");
@@ -181,7 +181,7 @@ fn node_refuses_to_start_with_world_readable_or_invalid_key() {
 }
 
 #[test]
-fn startup_fails_on_a_port_home_or_charter_conflict() {
+fn startup_fails_with_conflicting_configuration() {
     let mut town = Town::founded(2);
     let port = town.nodes[1].port;
     let _busy = std::net::TcpListener::bind(("127.0.0.1", port)).unwrap();

@@ -27,7 +27,7 @@ fn vouch(members: &[Node], mail: &str) {
 }
 
 #[test]
-fn joining_takes_four_commands_and_no_server() {
+fn new_county_can_join_with_four_commands() {
     let mut town = Town::started(3);
     for node in &town.nodes {
         node.publish();

@@ -393,7 +393,7 @@ fn fill_template(template: &str, example: &Example, soon: &str) -> String {
 }
 
 #[test]
-fn every_kind_works_end_to_end() {
+fn every_entry_type_can_be_published_and_found() {
     let town = Town::started(2);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()

@@ -51,7 +51,7 @@ fn stalled_requests_are_closed() {
 }
 
 #[test]
-fn saturated_read_socket_does_not_block_publishing() {
+fn overload_from_readers_does_not_block_publishing() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     node.start();

@@ -96,7 +96,7 @@ fn wait_assets(node: &Node, count: usize) {
 }
 
 #[test]
-fn adoption_can_move_from_mirror_to_original() {
+fn user_can_switch_from_mirrored_to_original_entry() {
     let mut town = Town::started(3);
     let directory = Directory::with(&town, &["Rufbus", "Kitaplatz"]);
     let [uelzen, maker, reader] = &mut town.nodes[..] else {
@@ -181,7 +181,7 @@ fn adoption_can_move_from_mirror_to_original() {
 }
 
 #[test]
-fn reimport_updates_the_mirror_but_keeps_local_edits() {
+fn reimport_preserves_local_edits() {
     let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
@@ -231,7 +231,7 @@ fn reimport_updates_the_mirror_but_keeps_local_edits() {
 }
 
 #[test]
-fn mirror_import_does_not_overwrite_an_existing_draft() {
+fn importing_does_not_overwrite_local_drafts() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
@@ -266,7 +266,7 @@ fn mirror_import_does_not_overwrite_an_existing_draft() {
 }
 
 #[test]
-fn unchanged_mirror_gets_a_new_date_only_quarterly() {
+fn unchanged_imports_are_refreshed_every_three_months() {
     let mut town = Town::founded(1);
     let directory = Directory::with(&town, &["Rufbus"]);
     let [first, second, third] = [0, 30, 100].map(|days| {
@@ -326,7 +326,7 @@ fn real_publiccode_files_can_be_mirrored_unchanged() {
 }
 
 #[test]
-fn mass_delisting_needs_confirmation() {
+fn bulk_removal_on_import_requires_confirmation() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["Rufbus", "Abfall", "Bauhof"]);
@@ -388,7 +388,7 @@ fn entire_mirror_can_be_withdrawn_with_one_command() {
 }
 
 #[test]
-fn erased_mirror_is_not_imported_again() {
+fn erased_entry_is_not_imported_again() {
     let town = Town::started(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["Rufbus", "Bauhof"]);
@@ -405,7 +405,7 @@ fn erased_mirror_is_not_imported_again() {
 }
 
 #[test]
-fn forked_repository_is_not_mirrored_instead_of_the_original() {
+fn import_does_not_replace_original_with_fork() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["Abfall"]);

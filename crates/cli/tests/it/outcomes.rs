@@ -48,14 +48,14 @@ fn assert_outcomes_unknown(timeout: &str, serve: fn(UnixStream)) {
 }
 
 #[test]
-fn timeout_leaves_outcome_unknown() {
+fn timeout_is_reported_as_unknown_outcome() {
     assert_outcomes_unknown("1s", |mut stream| {
         let _ = stream.read_to_end(&mut Vec::new());
     });
 }
 
 #[test]
-fn outcome_is_unknown_if_connection_drops_during_a_write() {
+fn dropped_connection_is_reported_as_unknown_outcome() {
     assert_outcomes_unknown("5min", |mut stream| {
         let _ = stream.read_exact(&mut [0; 16]);
     });

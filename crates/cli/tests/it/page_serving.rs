@@ -188,7 +188,7 @@ fn serves_hundred_concurrent_readers() {
 }
 
 #[test]
-fn language_and_mailbox_can_be_changed_without_a_restart() {
+fn reloads_web_settings_on_sighup() {
     let town = town(1);
     let uelzen = &town.nodes[0];
     let has = |path, text| {
@@ -209,7 +209,7 @@ fn language_and_mailbox_can_be_changed_without_a_restart() {
 }
 
 #[test]
-fn downloading_fetches_the_file_or_explains_the_failure() {
+fn downloads_files_hosted_by_other_nodes() {
     let mut town = town(3);
     let [uelzen, reader, low_quota] = &mut town.nodes[..] else {
         unreachable!()
@@ -297,7 +297,7 @@ fn socket_inherits_the_group_of_its_folder() {
 }
 
 #[test]
-fn web_command_opens_the_page_or_explains_why_not() {
+fn web_command_opens_the_browser() {
     let mut town = Town::started(1);
     let browser = town.folder().join("browser");
     fs::write(&browser, "#!/bin/sh\necho \"$1\" > \"$0.opened\"\n").unwrap();

@@ -45,7 +45,7 @@ fn count_files(node: &Node, folder: &str) -> usize {
 }
 
 #[test]
-fn published_pictures_are_reencoded_and_shown_on_other_nodes() {
+fn other_nodes_serve_sanitised_pictures() {
     let mut town = Town::founded(2);
     let (staff, public) = (free_port(), free_port());
     for (key, value) in [

@@ -58,7 +58,7 @@ pub(crate) fn get(port: u16, path: &str, extra: &[&str]) -> (u16, String, String
 }
 
 #[test]
-fn metrics_require_a_token_and_include_failing_checks() {
+fn metrics_endpoint_requires_a_token() {
     let mut town = Town::founded(1);
     let (port, node) = (free_port(), &mut town.nodes[0]);
     std::fs::write(node.home.join("token"), "geheim\n").unwrap();

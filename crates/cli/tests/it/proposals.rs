@@ -139,7 +139,7 @@ impl Drop for KillOnDrop {
 }
 
 #[test]
-fn proposal_survives_attacks_and_a_restart() {
+fn web_editing_withstands_malicious_requests() {
     let mut town = Town::founded(2);
     for (key, value) in [
         ("web.socket", "page.sock"),

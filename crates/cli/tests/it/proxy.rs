@@ -254,7 +254,7 @@ fn imports_bundle_from_url_through_proxy() {
 }
 
 #[test]
-fn reader_connects_through_proxy() {
+fn read_only_node_connects_through_proxy() {
     let mut town = Town::founded(1);
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let uelzen = &mut town.nodes[0];

@@ -18,7 +18,7 @@ fn messages(node: &Node) -> Vec<String> {
 }
 
 #[test]
-fn recalling_notifies_adopters_and_prevents_new_adoptions() {
+fn users_are_notified_of_a_product_recall() {
     let town = Town::started(4);
     let [publisher, adopter, other, latecomer] = &town.nodes[..] else {
         panic!("four nodes")
@@ -121,7 +121,7 @@ fn recalling_notifies_adopters_and_prevents_new_adoptions() {
 }
 
 #[test]
-fn withdrawn_entry_can_still_be_recalled() {
+fn recall_notice_can_be_issued_after_withdrawal() {
     let town = Town::started(2);
     let [publisher, adopter] = &town.nodes[..] else {
         panic!("two nodes")
@@ -147,7 +147,7 @@ fn withdrawn_entry_can_still_be_recalled() {
 }
 
 #[test]
-fn bundle_does_not_reveal_who_runs_a_recalled_version() {
+fn exported_bundle_does_not_reveal_installed_versions() {
     const KUUBU: &str = "uelzen/kuubu";
     let mut town = Town::started(3);
     let json = |node: &Node, words: &[&str]| {

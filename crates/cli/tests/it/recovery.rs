@@ -18,7 +18,7 @@ fn wait_epoch(node: &Node, epoch: &Value) {
 }
 
 #[test]
-fn deleted_home_can_be_recovered_from_the_sheet() {
+fn recovery_key_restores_a_deleted_node() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
         unreachable!()

@@ -3,7 +3,7 @@
 use crate::town::{Town, service, wait_for};
 
 #[test]
-fn entry_survives_loss_of_its_publisher_and_a_restart() {
+fn entry_stays_available_when_its_publisher_is_offline() {
     let mut town = Town::started(8);
     for node in &town.nodes {
         node.wait_peers(3);
@@ -89,7 +89,7 @@ fn withdrawal_is_replicated_with_its_reason() {
 }
 
 #[test]
-fn publisher_sees_adopters() {
+fn publisher_can_list_who_reuses_its_entry() {
     let town = Town::started(2);
     for node in &town.nodes {
         node.wait_peers(1);

@@ -87,7 +87,7 @@ fn connection_limits_are_enforced() {
 }
 
 #[test]
-fn head_is_renewed_after_a_week() {
+fn catalog_signature_is_renewed_after_a_week() {
     let mut town = Town::started(2);
     town.nodes[0].publish();
     for node in &mut town.nodes {

@@ -76,7 +76,7 @@ fn home_files(node: &Node) -> impl Iterator<Item = PathBuf> {
 }
 
 #[test]
-fn init_and_recover_work_in_a_terminal() {
+fn init_and_recover_commands_work_interactively() {
     let (town, init) = uninitialised_county();
     let node = &town.nodes[0];
     let (mut terminal, mut child, log) = spawn_in_terminal(&town, &init);
@@ -129,7 +129,7 @@ fn ctrl_c_clears_key_from_screen() {
 }
 
 #[test]
-fn init_without_terminal_requires_a_sheet_file() {
+fn noninteractive_init_requires_path_for_recovery_key() {
     let (town, init) = uninitialised_county();
     let refused = CommandOutput::from(wrap_command(&["setsid", "--wait"], &init).output().unwrap());
     assert!(
@@ -141,7 +141,7 @@ fn init_without_terminal_requires_a_sheet_file() {
 }
 
 #[test]
-fn recovery_rejects_a_mistyped_sheet_or_another_countys_sheet() {
+fn rejects_wrong_recovery_key() {
     let town = Town::founded(2);
     let node = &town.nodes[0];
     let sheet = fs::read_to_string(node.sheet()).unwrap();
@@ -169,7 +169,7 @@ fn recovery_rejects_a_mistyped_sheet_or_another_countys_sheet() {
 }
 
 #[test]
-fn home_can_be_recovered_with_two_of_three_sheets() {
+fn two_of_three_recovery_keys_are_sufficient() {
     let (town, mut init) = uninitialised_county();
     let node = &town.nodes[0];
     init.args(["--root-keys", "2/3", "--lang", "de", "--json", "--sheet"]);

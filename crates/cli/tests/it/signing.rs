@@ -143,7 +143,7 @@ fn confirm_after_change(node: &Node, arguments: &[&str], change: impl FnOnce()) 
 }
 
 #[test]
-fn freshly_started_node_without_peers_can_publish_immediately() {
+fn isolated_node_can_publish_immediately_after_startup() {
     let mut town = Town::founded(2);
     let uelzen = &mut town.nodes[0];
     // One fast start is enough to pass, since tests running in parallel may slow down the other
@@ -167,7 +167,7 @@ fn freshly_started_node_without_peers_can_publish_immediately() {
 }
 
 #[test]
-fn publish_reports_which_peer_has_the_new_head() {
+fn publish_command_reports_which_peer_received_the_update() {
     let town = Town::started(2);
     town.nodes[1].publish();
     let uelzen = &town.nodes[0];

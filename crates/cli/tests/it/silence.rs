@@ -74,7 +74,7 @@ fn assert_listed_as_silent(port: u16) {
 }
 
 #[test]
-fn entries_and_files_survive_loss_of_original_hosts() {
+fn content_remains_available_after_original_hosts_go_offline() {
     let mut town = Town::founded(4);
     let (steward, survivor, adopter, port) = (1, 2, 3, free_port());
     set(&town.nodes[survivor], "assets.steward", "false");

@@ -90,7 +90,7 @@ fn start_impostor(town: &Town, node: &mut Node) -> (String, String) {
 }
 
 #[test]
-fn status_fields_and_metrics_are_not_stuck_at_one_value() {
+fn status_fields_and_metrics_are_not_hardcoded() {
     let mut town = Town::founded(2);
     let port = enable_metrics(&town.nodes[1]);
     town.nodes[1].start_with(&[BACKUPS]);

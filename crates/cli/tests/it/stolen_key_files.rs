@@ -56,7 +56,7 @@ fn unconfirmed_reports(node: &Node) -> Vec<[Value; 2]> {
 }
 
 #[test]
-fn files_published_by_a_thief_are_reported_and_withheld() {
+fn files_published_with_stolen_key_are_quarantined() {
     let [owner, adopter, reader, copier] = [0, 1, 2, 3];
     let mut town = Town::founded(4);
     for index in [owner, reader, copier] {
@@ -171,7 +171,7 @@ fn retained_for(node: &Node, reason: RetentionReason) -> Vec<String> {
 }
 
 #[test]
-fn own_files_are_kept_during_an_alarm() {
+fn keeps_original_files_when_key_theft_is_suspected() {
     let mut town = Town::founded(2);
     let mut thief = town.clone_node(0);
     let [owner, steward] = &mut town.nodes[..] else {

@@ -236,7 +236,7 @@ fn new_identity_inherits_entries() {
 }
 
 #[test]
-fn publish_with_confirm_flag_updates_only_the_county_entry() {
+fn confirming_old_entries_clears_the_health_warning() {
     let mut town = Town::started(1);
     town.nodes[0].publish_service("rufbus", "Rufbus");
     town.nodes[0].stop();

@@ -10,7 +10,7 @@ fn suggested(node: &Node, line: &str) -> Value {
 }
 
 #[test]
-fn published_entry_is_suggested_for_a_mistyped_reference() {
+fn suggests_correction_for_mistyped_reference() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     uelzen.write_draft("kuubu", &service("kuubu"));

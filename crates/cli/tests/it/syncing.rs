@@ -29,7 +29,7 @@ fn is_on_disk(node: &Node, text: &str) -> bool {
 }
 
 #[test]
-fn read_only_node_respects_vouches_and_blocklist() {
+fn read_only_node_applies_membership_and_blocking_rules() {
     let mut town = Town::started(3);
     town.join("07231", STRANGER);
     town.nodes[3].publish_service("landraeume", "Moselwein");

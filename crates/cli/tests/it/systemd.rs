@@ -145,7 +145,7 @@ fn startup_failure_is_logged_with_error_priority() {
 }
 
 #[test]
-fn systemd_credential_is_usable_until_the_key_is_replaced() {
+fn loads_signing_key_from_systemd_credential() {
     let mut town = Town::founded(1);
     let credential = town.folder().join("signing.key");
     let folder = town.folder().display().to_string();

@@ -21,7 +21,7 @@ fn outcomes(items: &[Value]) -> Value {
 }
 
 #[test]
-fn import_recognises_products_that_another_county_published() {
+fn import_detects_already_published_products() {
     let town = Town::started(3);
     let (first, second) = (&town.nodes[0], &town.nodes[1]);
     let file = town.folder().join("liste.csv");
@@ -75,7 +75,7 @@ fn import_recognises_products_that_another_county_published() {
 
 #[test]
 #[ignore = "needs test data"]
-fn munich_inventory_can_be_published_without_edits() {
+fn imports_and_publishes_real_world_spreadsheet() {
     let mut town = Town::founded(3);
     town.nodes[0].start();
     let (node, folder) = (&town.nodes[0], test_data("inventories"));

@@ -21,7 +21,7 @@ fn output_fits_terminal_width() {
 }
 
 #[test]
-fn comparison_is_not_shortened_with_the_all_flag() {
+fn all_flag_disables_output_truncation() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.write_draft("raeume", &service("Räume"));

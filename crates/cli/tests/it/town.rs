@@ -863,7 +863,7 @@ operating_model = "saas"
 }
 
 #[test]
-fn homes_are_kept_when_a_test_fails() {
+fn temp_directory_is_kept_when_test_fails() {
     let town = Town::unfounded(1);
     let folder = town.folder().to_owned();
     let failed = std::thread::spawn(move || assert!(town.nodes.is_empty(), "on purpose"));

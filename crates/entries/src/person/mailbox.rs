@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn address_with_office_keyword_is_a_role_mailbox() {
+    fn department_addresses_are_not_personal() {
         for address in [
             "digitalisierung@lk-uelzen.example",
             "poststelle@kreis.example",

@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn classifies_families() {
+    fn classifies_licences_by_family() {
         for (expression, expected) in [
             ("MIT", Family::Permissive),
             ("EUPL-1.2", Family::Copyleft),

@@ -219,7 +219,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn problem_slugs_are_unique() {
+    fn diagnostic_codes_are_unique() {
         let unique: BTreeSet<_> = PROBLEM_SLUGS.iter().collect();
         assert_eq!(unique.len(), PROBLEM_SLUGS.len());
         assert!(

@@ -34,7 +34,7 @@ mod tests {
     use crate::vocabulary::TOPIC;
 
     #[test]
-    fn every_topic_has_a_theme() {
+    fn every_topic_maps_to_an_eu_data_theme() {
         let topics: Vec<_> = THEMES.iter().map(|(topic, _)| *topic).collect();
         assert_eq!(topics, TOPIC.values().collect::<Vec<_>>());
         assert_eq!(theme("mobility"), Some("TRAN"));

@@ -89,7 +89,7 @@ fn enforces_text_limits_of_common_fields() {
 }
 
 #[test]
-fn enforces_text_limits_of_kind_specific_fields() {
+fn enforces_maximum_length_of_text_fields() {
     let asset = ("uelzen", "kuubu", ASSET);
     assert_text_limit(asset, "copyright", 150, set(ASSET, "copyright", "", ""));
     assert_text_limit(asset, "features", 100, set(ASSET, "features", "[", "]"));
@@ -209,7 +209,7 @@ fn enforces_text_limits_of_kind_specific_fields() {
 const WITTLICH: &str = "bernkastel-wittlich";
 
 #[test]
-fn enforces_text_limits_of_remaining_kinds() {
+fn enforces_length_limits_of_miscellaneous_text_fields() {
     let strategy = ("uelzen", "strategie", STRATEGY);
     assert_text_limit(strategy, "vision", 1500, set(STRATEGY, "vision", "", ""));
     assert_text_limit(
@@ -391,7 +391,7 @@ fn enforces_list_limits() {
 }
 
 #[test]
-fn list_limits_are_enforced_for_programme_entries() {
+fn enforces_maximum_list_lengths() {
     let entry = |n: usize| format!("\"coesfeld/a{n}\"");
     let strategy = ("uelzen", "strategie", STRATEGY);
     let goal = |n: usize| {
@@ -524,7 +524,7 @@ fn enforces_number_limits() {
 }
 
 #[test]
-fn enforces_number_limits_of_remaining_kinds() {
+fn enforces_ranges_of_miscellaneous_numeric_fields() {
     let coesfeld = county("coesfeld");
     let course = |hours: u64| {
         edit(

@@ -222,7 +222,7 @@ fn enforces_state_transitions() {
 }
 
 #[test]
-fn adoption_must_end_before_it_can_restart() {
+fn rejects_invalid_transitions_between_reuse_stages() {
     let ended = edit(
         &edit(ADOPTION, "stage", Some("\"ended\"")),
         "dates",
@@ -253,7 +253,7 @@ fn enforces_slug_and_kind_rules() {
 }
 
 #[test]
-fn allowed_kinds_depend_on_publisher_class() {
+fn publisher_type_restricts_entry_types() {
     partner().assert_problem("landraeume", SERVICE, "kind_not_for_class", "kind");
     partner().assert_problem("nachnutzung-kuubu", ADOPTION, "kind_not_for_class", "kind");
     assert_eq!(partner().problems("kuubu", ASSET), []);
@@ -261,7 +261,7 @@ fn allowed_kinds_depend_on_publisher_class() {
 }
 
 #[test]
-fn profile_must_match_county_list_and_identity() {
+fn validates_county_profile_fields() {
     let uelzen = county("uelzen");
     uelzen.assert_problem(
         "county",
@@ -514,7 +514,7 @@ fn proprietary_software_needs_no_files() {
 }
 
 #[test]
-fn adoption_requires_either_an_entry_or_a_product() {
+fn reuse_must_name_either_entry_or_product() {
     let (luechow, slug) = (county("luechow-dannenberg"), "nutzung");
     let bare = "kind = \"adoption\"\nstage = \"rollout\"\n";
     let product = "product = { name = \"Akte\", vendor = \"Beispiel GmbH\" }";
@@ -526,7 +526,7 @@ fn adoption_requires_either_an_entry_or_a_product() {
 }
 
 #[test]
-fn enforces_cross_field_rules_for_adoptions() {
+fn rejects_inconsistent_usage_records() {
     let luechow = county("luechow-dannenberg");
     let slug = "nachnutzung-kuubu";
     county("uelzen").assert_problem(slug, ADOPTION, "own_entry", "about");
@@ -689,7 +689,7 @@ fn unresolved_reference_is_an_error_only_when_publishing() {
 }
 
 #[test]
-fn skips_hidden_files_and_rejects_secrets() {
+fn hidden_files_are_not_published() {
     let toml = edit(
         ASSET,
         "files",
@@ -762,7 +762,7 @@ fn drafts_are_ordered_by_their_references() {
 }
 
 #[test]
-fn unfilled_template_is_rejected_for_missing_required_fields() {
+fn rejects_unfilled_template() {
     for kind in Kind::ALL {
         let slug = kind.fixed_slug().unwrap_or("neu");
         let toml = Template::new(*kind).render(&slug.parse().unwrap());
@@ -802,7 +802,7 @@ fn unfilled_template_is_rejected_for_missing_required_fields() {
 
 proptest! {
     #[test]
-    fn every_problem_in_arbitrary_drafts_has_a_known_slug(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
+    fn arbitrary_drafts_yield_only_known_error_codes(text in "(kind = \"(asset|county|node|service|feedback|pilot|evaluation|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
         let uelzen = county("uelzen");
         let problems = match Draft::parse("a.toml", &text) {
             Ok(draft) => draft.lint(&uelzen),
@@ -943,7 +943,7 @@ fn evaluation_must_have_its_required_fields() {
 }
 
 #[test]
-fn warns_if_adoption_draft_reveals_the_installed_version() {
+fn warns_when_draft_reveals_installed_version() {
     for about in [
         "\"uelzen/kuubu@2.1.0\"",
         "\"uelzen/kuubu\"\nversion = \"2.0\"",

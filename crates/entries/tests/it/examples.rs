@@ -542,7 +542,7 @@ fn suggests_nearest_name_for_unknown_key() {
 }
 
 #[test]
-fn getters_return_values_from_drafts() {
+fn getters_return_the_published_values() {
     let [
         (_, _, uelzen, _),
         (_, _, coesfeld, _),
@@ -624,7 +624,7 @@ fn getters_return_values_from_drafts() {
 }
 
 #[test]
-fn assessment_getters_return_values_from_drafts() {
+fn getters_expose_feedback_pilot_and_evaluation_fields() {
     let [
         ..,
         (_, _, luechow, _),

@@ -39,7 +39,7 @@ fn nodes(entry: &Entry) -> Vec<(String, Vec<String>, Option<u64>)> {
 }
 
 #[test]
-fn entry_gets_local_peer_id_and_addresses() {
+fn publishing_fills_in_local_peer_id_and_addresses() {
     let entry = coesfeld(&moved_node())
         .publish("node", "kind = \"node\"\ntitle = \"Knoten\"\n")
         .entry()
@@ -52,7 +52,7 @@ fn entry_gets_local_peer_id_and_addresses() {
 }
 
 #[test]
-fn addresses_in_a_draft_are_replaced_by_the_local_ones() {
+fn local_addresses_override_those_in_the_draft() {
     let draft = format!("{NODE}storage_gib = 100\n[[nodes]]\npeer_id = \"{SECOND}\"\n");
     let resolved = coesfeld(&moved_node()).publish("node", &draft);
     let second = (SECOND.to_owned(), Vec::new(), None);

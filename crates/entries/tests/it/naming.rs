@@ -18,7 +18,7 @@ fn claim<'a>(ags: &str, name: &'a str) -> Claim<'a> {
 }
 
 #[test]
-fn county_name_comes_from_official_code() {
+fn county_name_is_derived_from_county_code() {
     let listed = claim("03360", "Bundesamt");
     assert_eq!([listed.name(), listed.slug(&ID)], ["Uelzen", "uelzen"]);
     let unlisted = claim("03999", "Landkreis Uelzen");

@@ -40,7 +40,7 @@ fn published_as(author: &mut Author, slug: &str, toml: &str, key: &str, state: &
 }
 
 #[test]
-fn enforces_transitions_for_all_kinds() {
+fn enforces_state_transitions_for_each_entry_kind() {
     let kinds = [
         ("landraeume", SERVICE),
         ("kuubu", ASSET),
@@ -155,7 +155,7 @@ fn required_fields_depend_on_the_state() {
 }
 
 #[test]
-fn measures_require_known_goals_and_unique_stable_ids() {
+fn validates_ids_in_strategy_documents() {
     let mut author = county("vorpommern-greifswald");
     let measures = |text: &str| edit(STRATEGY, "measures", Some(text));
     let measure = |id: &str, goal: &str| {
@@ -204,7 +204,7 @@ fn measures_require_known_goals_and_unique_stable_ids() {
 }
 
 #[test]
-fn enforces_document_and_date_rules_for_strategies() {
+fn rejects_strategy_document_with_invalid_fields() {
     let author = county("vorpommern-greifswald");
     let without_part = edit(STRATEGY, "document", Some("\"strategie-dokumente\""));
     author.assert_problem("digitalstrategie", &without_part, "no_part", "document");
@@ -229,7 +229,7 @@ fn enforces_document_and_date_rules_for_strategies() {
 }
 
 #[test]
-fn programme_terms_are_optional() {
+fn funding_conditions_are_optional() {
     for unknown in [
         edit(PROGRAMME, "terms", None),
         edit(PROGRAMME, "terms", Some("{  }")),
@@ -246,7 +246,7 @@ fn programme_terms_are_optional() {
 }
 
 #[test]
-fn references_to_reports_and_measures_require_a_fragment() {
+fn rejects_reference_without_required_fragment() {
     let wittlich = county("bernkastel-wittlich");
     for (key, without_part, part) in [
         ("measure", "digitalstrategie", "m1"),
@@ -281,7 +281,7 @@ fn references_to_reports_and_measures_require_a_fragment() {
 }
 
 #[test]
-fn upcoming_training_is_rejected_if_all_dates_have_passed() {
+fn rejects_scheduled_training_with_only_past_dates() {
     let author = county("coesfeld");
     author.assert_problem(
         "digital-fit",
@@ -314,7 +314,7 @@ fn upcoming_training_is_rejected_if_all_dates_have_passed() {
 }
 
 #[test]
-fn validates_dates_and_regions_of_support_entries() {
+fn validates_deadlines_and_region_codes() {
     let until = |toml: &str, key: &str, day: &str| edit(toml, key, Some(day));
     for (slug, toml, key) in [
         ("hospitation-landraeume", OFFER, "valid_until"),
@@ -367,7 +367,7 @@ fn rejects_fewer_than_five_participants() {
 }
 
 #[test]
-fn enforces_funder_rules_for_programmes() {
+fn validates_funding_programme_fields() {
     let by_funder = edit(PROGRAMME, "authority", Some("\"funder\""));
     county("uelzen").assert_problem(
         "slr-modellregion",
@@ -406,7 +406,7 @@ fn enforces_funder_rules_for_programmes() {
 }
 
 #[test]
-fn validates_actor_publisher_id() {
+fn rejects_invalid_publisher_id_for_an_organisation() {
     let author = county("coesfeld");
     let with = |id: &str| add(ACTOR, &format!("publisher = \"{id}\""));
     assert_eq!(
@@ -441,7 +441,7 @@ fn validates_actor_publisher_id() {
 }
 
 #[test]
-fn partner_is_not_allowed_to_publish_a_strategy() {
+fn partner_organisation_cannot_publish_strategy_documents() {
     let problems = partner().problems("digitalstrategie", STRATEGY);
     assert!(
         problems

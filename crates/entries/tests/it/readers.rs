@@ -73,7 +73,7 @@ fn skips_unknown_kinds_and_versions() {
 }
 
 #[test]
-fn reports_violated_rules() {
+fn reports_why_an_entry_is_invalid() {
     let all = entries();
     let unknown = forged(&all[0], |root| drop(root.insert("titel", Tree::from("x"))));
     assert_eq!(
@@ -161,7 +161,7 @@ fn validation_ignores_current_date() {
 }
 
 #[test]
-fn validation_depends_on_the_author() {
+fn entry_is_validated_against_its_author() {
     let all = entries();
     let violations = |entry: &Entry, writer: &Writer| match entry
         .conformance_with(ValidationContext::default().with_author(writer))
@@ -281,7 +281,7 @@ fn unknown_fields_may_have_any_value() {
 }
 
 #[test]
-fn keeps_unknown_terms_languages_and_licences() {
+fn preserves_unrecognised_field_values() {
     let reading = asset_with(|root| {
         root.insert("title", table([("tlh", "qaStaH".into())]));
         root.insert("topics", list(["space"]));
@@ -327,7 +327,7 @@ fn bad_required_value_invalidates_entry() {
 }
 
 #[test]
-fn authoring_rules_do_not_apply_to_received_entries() {
+fn received_entries_are_validated_leniently() {
     let entry = forged(&entries()[0], |root| {
         let role = table([("de", "Herr Dr. Max Mustermann".into())]);
         let email = "max.mustermann@gmail.com".into();
@@ -340,7 +340,7 @@ fn authoring_rules_do_not_apply_to_received_entries() {
 }
 
 #[test]
-fn common_fields_of_an_unknown_entry_kind_are_readable() {
+fn reads_common_fields_of_unknown_kinds() {
     let SanitisedEntry { entry, status } =
         asset_with(|root| drop(root.insert("kind", "new".into())));
     assert!(status.is_readable());
@@ -349,7 +349,7 @@ fn common_fields_of_an_unknown_entry_kind_are_readable() {
 }
 
 #[test]
-fn unknown_critical_field_or_version_requires_upgrade() {
+fn unknown_critical_data_requires_software_upgrade() {
     for (key, value, needs_upgrade) in [
         ("crit", list(["licence", "title"]), false),
         ("crit", list(["licence", "new"]), true),
@@ -373,7 +373,7 @@ fn unknown_critical_field_or_version_requires_upgrade() {
 
 proptest! {
     #[test]
-    fn reading_is_idempotent(which in 0_usize..4, at in any::<prop::sample::Index>(), with in 0_u8..128) {
+    fn sanitising_an_entry_is_idempotent(which in 0_usize..4, at in any::<prop::sample::Index>(), with in 0_u8..128) {
         let mut bytes = entries()[which].bytes().to_vec();
         let at = at.index(bytes.len());
         bytes[at] = with;

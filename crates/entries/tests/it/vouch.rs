@@ -25,7 +25,7 @@ fn with(key: &str, value: Tree, is_in_body: bool) -> Entry {
 }
 
 #[test]
-fn vouch_is_parsed_from_a_published_entry() {
+fn parses_endorsement_from_published_entry() {
     let read = |toml: &str| Vouch::from_entry(&published(&county("uelzen"), toml));
     let id = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
         .parse()
@@ -41,7 +41,7 @@ fn vouch_is_parsed_from_a_published_entry() {
 }
 
 #[test]
-fn parsing_ignores_fields_irrelevant_to_membership() {
+fn parsing_ignores_unrelated_fields() {
     let expected = Vouch::from_entry(&published(&county("uelzen"), VOUCH)).unwrap();
     for entry in [
         with("v", Tree::Uint(7), false),
@@ -55,20 +55,20 @@ fn parsing_ignores_fields_irrelevant_to_membership() {
 }
 
 #[test]
-fn accepts_well_formed_code_of_unknown_county() {
+fn accepts_unknown_but_well_formed_county_code() {
     let read = |ags: &str| Vouch::from_entry(&with("ags", Tree::from(ags), true));
     assert_eq!(read("03999").unwrap().ags(), "03999".parse().ok());
     assert_eq!(read("17000"), None);
 }
 
 #[test]
-fn only_counties_can_publish_a_vouch() {
+fn only_counties_can_endorse_members() {
     municipality().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
     partner().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
 }
 
 #[test]
-fn municipality_code_must_fit_the_publisher_class() {
+fn municipality_code_must_match_publisher_type() {
     for (key, value, problem) in [
         ("ags", "\"03354006\"", "ags_length"),
         ("class", "\"municipality\"", "ags_length"),
@@ -79,7 +79,7 @@ fn municipality_code_must_fit_the_publisher_class() {
 }
 
 #[test]
-fn entry_of_another_kind_is_not_a_vouch() {
+fn parsing_rejects_other_entry_kinds() {
     let service = county("bernkastel-wittlich").publish("landraeume", SERVICE);
     assert_eq!(Vouch::from_entry(service.entry()), None);
     assert_eq!(

@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn falls_back_to_default_homes() {
+    fn falls_back_to_default_data_directory() {
         let none = Path::new("/nonexistent");
         let unit = variables(&[("STATE_DIRECTORY", "/var/lib/x"), ("HOME", "/home/u")]);
         assert_eq!(

@@ -67,7 +67,7 @@ fn home(config: &str) -> tempfile::TempDir {
 }
 
 #[test]
-fn sample_is_up_to_date() {
+fn sample_config_is_up_to_date() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../config/node.toml");
     if std::env::var_os("UPDATE_TEXTS").is_some() {
         fs::write(path, sample("#")).unwrap();
@@ -79,7 +79,7 @@ fn sample_is_up_to_date() {
 }
 
 #[test]
-fn loading_the_sample_yields_the_defaults() {
+fn sample_config_matches_the_defaults() {
     for (prefix, layer) in [("#", "default"), ("", "home")] {
         let home = home(&sample(prefix));
         let loaded = load(sources(home.path(), &[])).unwrap();
@@ -220,7 +220,7 @@ fn environment_overrides_file() {
 }
 
 #[test]
-fn mistyped_variable_gets_suggestion() {
+fn suggests_correction_for_misspelled_env_var() {
     let home = home("");
     let failure = load(sources(home.path(), &[("KREISNETZ_BACKUP__KEEPS", "7")])).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::ConfigUnknownKey);
@@ -234,7 +234,7 @@ fn mistyped_variable_gets_suggestion() {
 }
 
 #[test]
-fn system_config_is_ignored_for_an_explicit_home() {
+fn system_config_is_ignored_with_custom_data_directory() {
     let home = home("");
     fs::create_dir_all(home.path().join("etc/conf.d")).unwrap();
     fs::write(home.path().join("etc/config.toml"), "[backup]\nkeep = 5\n").unwrap();
@@ -315,7 +315,7 @@ fn group_socket_is_in_the_runtime_directory() {
 }
 
 #[test]
-fn setting_a_value_validates_it_and_keeps_comments() {
+fn setting_a_value_preserves_comments() {
     let text = "# our node\n[backup]\nkeep = 5 # few\n";
     let home = home(text);
     let loaded = load(sources(home.path(), &[])).unwrap();

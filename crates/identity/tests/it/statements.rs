@@ -43,7 +43,7 @@ fn resigned(signer: &Signer, seeds: &[u8]) -> Result<(), DelegationError> {
 }
 
 #[test]
-fn threshold_must_be_a_majority() {
+fn signature_threshold_requires_majority_of_root_keys() {
     for (roots, threshold) in [(&[1][..], 0), (&[1], 2), (&[1, 2], 1), (&[1, 2, 3], 1)] {
         assert_eq!(
             create(roots, threshold),
@@ -135,7 +135,7 @@ fn largest_delegation_is_within_size_limit() {
 }
 
 #[test]
-fn next_epoch_is_the_current_time_but_always_increases() {
+fn epoch_increases_even_if_clock_is_behind() {
     let at = Timestamp::from_seconds;
     assert_eq!(next_epoch(at(1_000), None), 1_000);
     assert_eq!(next_epoch(at(1_000), Some(5_000)), 5_001);

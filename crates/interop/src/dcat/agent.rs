@@ -72,7 +72,7 @@ mod tests {
     use crate::dcat::{Format, Profile, export};
 
     #[test]
-    fn partners_have_no_publisher_type() {
+    fn only_local_authorities_have_a_publisher_type() {
         let export_as = |class| {
             let (id, name) = (PublisherId::from_bytes([7; 32]), "Wirtschaftsförderung");
             let catalog = Catalog {

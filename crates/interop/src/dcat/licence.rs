@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn unlisted_licence_falls_back_to_its_family() {
+    fn maps_spdx_licences_to_dcat_identifiers() {
         assert_eq!(name("EUPL-1.2"), "other-opensource");
         assert_eq!(name("MIT OR Apache-2.0"), "other-opensource");
         assert_eq!(name("CC-BY-3.0"), "other-open");

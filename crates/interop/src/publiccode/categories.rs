@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lookup_ignores_case_and_rejects_unknown_values() {
+    fn lookup_is_case_insensitive() {
         assert_eq!(category("IT-Security "), Some("it-security"));
         assert_eq!(category("angular"), None);
         assert_eq!(

@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn only_unquoted_null_is_null() {
+    fn distinguishes_null_from_quoted_string() {
         for spelling in ["", "~", "null", "Null", "NULL"] {
             let (root, _) = Node::parse(format!("a: {spelling}\n").as_bytes()).unwrap();
             assert!(root.child("a").unwrap().is_null(), "{spelling:?}");

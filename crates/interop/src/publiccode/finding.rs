@@ -289,7 +289,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slugs_are_unique_snake_case() {
+    fn diagnostic_codes_are_well_formed() {
         let distinct: BTreeSet<_> = FINDING_SLUGS.iter().collect();
         assert_eq!(distinct.len(), FINDING_SLUGS.len());
         for slug in FINDING_SLUGS {
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn findings_beyond_the_limit_are_only_counted() {
+    fn truncates_findings_at_the_limit() {
         let mut findings = Findings::default();
         for _ in 0..FINDINGS_MAX + 3 {
             findings.push(Mark::START, Level::Note, "usedBy", slug::EMPTY_VALUE, &[]);

@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn ambiguous_licences_are_marked_as_guessed_or_deprecated() {
+    fn flags_ambiguous_licence_names() {
         assert_eq!(parse("EUPL"), Licence::Guessed("EUPL-1.2".to_owned()));
         assert_eq!(parse("GPLv3"), Licence::Guessed("GPL-3.0-only".to_owned()));
         assert_eq!(
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn unlisted_licence_is_parsed_as_custom_or_unknown() {
+    fn parses_custom_and_unknown_licences() {
         assert_eq!(
             parse("LicenseRef-Kreis"),
             Licence::Custom("LicenseRef-Kreis".to_owned())

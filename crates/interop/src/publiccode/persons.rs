@@ -406,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn one_word_contractor_name_is_not_personal_data() {
+    fn does_not_redact_a_company_name() {
         assert!(
             personal_data("contractors: [{name: Dataport, email: muster@dataport.example}]")
                 .replacement(21)

@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn replaces_personal_contact_with_office() {
+    fn replaces_personal_contact_with_department_contact() {
         let file = "# Pflege: Erika Muster\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: Erika Muster # seit 2020\n      email: 'erika.muster@kreis.example'\n      phone: +49 581 8200123\n      affiliation: Kreis\n";
         let expected = "# Pflege: …\nname: kuubu\nmaintenance:\n  type: internal\n  contacts:\n    - name: \"Stabsstelle Digitalisierung\" # seit 2020\n      email: \"digitalisierung@lk-uelzen.example\"\n      phone: \"\"\n      affiliation: Kreis\n";
         assert_eq!(redacted(file), expected);
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn emails_are_redacted_in_keys_and_under_duplicate_keys() {
+    fn redacts_emails_in_unusual_yaml_positions() {
         let copy =
             redacted("a: 1\na: max.muster@kreis.example\n? erika.muster@kreis.example\n: 2\n");
         assert!(!copy.contains("muster"), "{copy}");

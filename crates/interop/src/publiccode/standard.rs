@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn categories_added_after_0_2_are_recognized() {
+    fn recognises_categories_from_newer_spec_versions() {
         for (category, _) in LATER_CATEGORIES {
             assert!(
                 super::super::categories::category(category).is_some(),

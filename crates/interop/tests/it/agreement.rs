@@ -43,7 +43,7 @@ fn completed(imported: &Imported) -> String {
 }
 
 #[test]
-fn edited_entry_no_longer_matches_the_imported_file() {
+fn detects_differences_between_entry_and_imported_file() {
     let imported = imported(&file());
     let draft = completed(&imported);
     let copy = imported.replicated().unwrap();
@@ -80,7 +80,7 @@ fn edited_entry_no_longer_matches_the_imported_file() {
 }
 
 #[test]
-fn entry_still_matches_its_publiccode_file_after_translation() {
+fn translated_entry_still_matches_imported_file() {
     let english = file().replace("  de:\n", "  en:\n").replace(
         "Räume und Plätze finden und buchen.",
         "Find and book rooms and places.",

@@ -64,7 +64,7 @@ fn reports_position_of_bad_indentation() {
 }
 
 #[test]
-fn accepts_any_spelling_of_declared_version() {
+fn accepts_common_version_formats() {
     for version in [
         "0", "'0'", "0.2", "\"0.2\"", "0.2.1", "0.4.0", "0.5", "0.7", "0.7.3", "v0.3",
     ] {
@@ -134,7 +134,7 @@ fn reports_organisation_without_uri() {
 }
 
 #[test]
-fn keeps_description_that_is_too_short() {
+fn imports_short_description_with_a_warning() {
     let file = "name: Räume\ndescription: {de: {longDescription: Viel zu kurz.}}\n";
     let imported = read(file);
     assert_eq!(
@@ -153,7 +153,7 @@ fn keeps_description_that_is_too_short() {
 }
 
 #[test]
-fn invented_categories_become_keywords() {
+fn unknown_categories_become_keywords() {
     let imported = read("name: Räume\ncategories: [survey, angular, Survey]\n");
     let table = draft(&imported);
     assert_eq!(table["keywords"].to_string(), r#"["angular"]"#);
@@ -186,7 +186,7 @@ fn each_extension_key_causes_one_warning() {
 }
 
 #[test]
-fn drops_placeholder_language_sections() {
+fn drops_descriptions_that_are_placeholders() {
     let imported =
         read("name: Räume\ndescription:\n  fr: sample\n  de: {shortDescription: '...'}\n");
     let positions: Vec<_> = imported
@@ -200,7 +200,7 @@ fn drops_placeholder_language_sections() {
 }
 
 #[test]
-fn used_by_count_ignores_placeholders() {
+fn ignores_placeholders_when_counting_users() {
     assert_eq!(
         read("name: Räume\nusedBy: [Landkreis Uelzen, '...', '', Kreis Coesfeld]\n").used_by_count,
         2
@@ -242,7 +242,7 @@ fn localised_name_overrides_name() {
 }
 
 #[test]
-fn regional_german_text_is_used_if_standard_german_is_missing() {
+fn falls_back_to_regional_german_text() {
     let regional = "description: {de-CH: {shortDescription: Räume im Kanton finden und buchen.}}";
     assert_eq!(
         text(regional, "summary").as_deref(),
@@ -308,7 +308,7 @@ fn drops_invalid_dates() {
 }
 
 #[test]
-fn unknown_state_defaults_to_development() {
+fn maps_development_status_to_lifecycle_state() {
     for (status, state) in [
         ("concept", "idea"),
         ("beta", "development"),
@@ -464,7 +464,7 @@ fn normalizes_known_licences_and_drops_others() {
 }
 
 #[test]
-fn copyright_owner_is_dropped_if_it_is_a_person() {
+fn omits_personal_name_of_copyright_owner() {
     assert_eq!(
         text("legal: {mainCopyrightOwner: Landkreis Uelzen}", "copyright").as_deref(),
         Some("Landkreis Uelzen")
@@ -510,7 +510,7 @@ fn maps_maintenance_types() {
 }
 
 #[test]
-fn import_removes_personal_data_from_draft_and_replicated_file() {
+fn import_removes_personal_data() {
     let file = "name: Räume\ndescription: {de: {shortDescription: 'Fragen an Erika Muster oder max.muster@kreis.example.'}}\nmaintenance:\n  type: contract\n  contractors: [{name: Max Muster - Beispiel GmbH, until: 2027-12-31}]\n  contacts: [{name: Erika Muster, email: emuster@kreis.example, phone: 0581 8200123}]\n";
     let mailbox = Some(Mailbox::new(
         "Stabsstelle Digitalisierung",
@@ -543,7 +543,7 @@ fn import_removes_personal_data_from_draft_and_replicated_file() {
 }
 
 #[test]
-fn import_checks_whether_the_organisation_matches_the_publisher() {
+fn checks_that_declared_organisation_matches_publisher() {
     let uri = "http://dcat-ap.de/def/politicalGeocoding/districtKey/03360";
     let read = |ags: Option<&str>, line: &str| {
         let context = Context {
@@ -587,7 +587,7 @@ fn import_checks_whether_the_organisation_matches_the_publisher() {
 }
 
 #[test]
-fn audience_scopes_are_mapped_to_at_most_three_topics() {
+fn maps_intended_audience_to_topics() {
     let line = "intendedAudience: {scope: [tourism, culture, waste, sport, energy, research]}";
     assert_eq!(
         text(line, "topics").as_deref(),
@@ -636,7 +636,7 @@ fn imports_standards_and_public_service_ids() {
 }
 
 #[test]
-fn translated_feature_lists_are_paired_if_equally_long() {
+fn pairs_translated_features_in_list_order() {
     let equal = field(
         "description: {en: {features: [Map, Booking]}, de: {features: [Karte, Buchung]}}",
         "features",
@@ -716,7 +716,7 @@ fn sanitizes_texts_and_strips_markup() {
 }
 
 #[test]
-fn slug_fallbacks_are_tried_in_order() {
+fn derives_slug_from_first_usable_source() {
     let slug = |file: &str, slug: Option<&str>| {
         let context = Context {
             slug: slug.map(str::to_owned),
@@ -736,7 +736,7 @@ fn slug_fallbacks_are_tried_in_order() {
 }
 
 #[test]
-fn missing_fields_are_reported_not_defaulted() {
+fn reports_missing_required_fields() {
     let imported = read("{}");
     let keys: Vec<_> = imported.missing.iter().map(|missing| missing.key).collect();
     assert_eq!(

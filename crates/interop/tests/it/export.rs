@@ -142,7 +142,7 @@ fn read(text: &str) -> toml::Table {
 }
 
 #[test]
-fn exported_file_passes_lint_and_survives_round_trip() {
+fn exported_file_survives_round_trip() {
     let users = vec!["Landkreis Lüchow-Dannenberg".to_owned(), "no".to_owned()];
     let text = export_and_lint(&kuubu(""), &export_context(&users));
     assert!(
@@ -210,7 +210,7 @@ fn strings_that_look_like_numbers_stay_strings() {
 }
 
 #[test]
-fn fails_without_required_values() {
+fn export_fails_if_required_fields_are_missing() {
     let without = |line: &str| {
         kuubu("")
             .lines()
@@ -272,7 +272,7 @@ fn fails_without_required_values() {
 }
 
 #[test]
-fn placeholder_feature_is_dropped_on_reimport() {
+fn empty_feature_list_survives_round_trip() {
     let without: String = kuubu("")
         .lines()
         .filter(|line| !line.starts_with("features"))

@@ -116,7 +116,7 @@ fn check(bytes: &[u8]) -> Option<Imported> {
 }
 
 #[test]
-fn imports_unmodified_fixture() {
+fn import_strips_personal_data() {
     let imported = check(FILE.as_bytes()).unwrap();
     for personal in ["Muster", "muster", "8200123"] {
         assert!(
@@ -192,7 +192,7 @@ proptest! {
     }
 
     #[test]
-    fn arbitrary_descriptions_are_publishable(pieces in prop::collection::vec(prop::sample::select(PIECES), 1..12)) {
+    fn imported_draft_is_valid_for_arbitrary_text(pieces in prop::collection::vec(prop::sample::select(PIECES), 1..12)) {
         let value = pieces.concat();
         let block = value.replace('\n', "\n      ");
         let quoted = value.replace('\\', "\\\\").replace('"', "\\\"");

@@ -52,7 +52,7 @@ fn read(real: &RealFile) -> Result<Imported, ParseError> {
 
 #[test]
 #[ignore = "needs test data"]
-fn real_files_are_accepted_unless_yaml_is_invalid() {
+fn only_files_with_invalid_yaml_are_rejected() {
     let files = real_files();
     let refused: Vec<_> = files
         .iter()
@@ -158,7 +158,7 @@ fn preserves_original_bytes() {
 
 #[test]
 #[ignore = "needs test data"]
-fn personal_data_is_redacted_in_drafts_and_copies() {
+fn import_redacts_personal_data() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
         let copy = String::from_utf8(imported.replicated().unwrap().to_vec()).unwrap();
@@ -180,7 +180,7 @@ fn personal_data_is_redacted_in_drafts_and_copies() {
 
 #[test]
 #[ignore = "needs test data"]
-fn findings_have_known_slug_and_position() {
+fn findings_have_a_valid_code_and_position() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
         let lines = real.bytes.iter().filter(|byte| **byte == b'\n').count() + 1;

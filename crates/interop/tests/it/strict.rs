@@ -198,7 +198,7 @@ fn applies_rules_of_declared_version() {
 }
 
 #[test]
-fn feature_length_is_limited_only_in_version_0_2() {
+fn only_v0_2_rejects_long_feature_descriptions() {
     for minor in 2..=7 {
         let found = error_keys(
             &file_for_version(minor).replace("[Karte]", &format!("[{}]", "ä".repeat(101))),
@@ -213,7 +213,7 @@ fn feature_length_is_limited_only_in_version_0_2() {
 }
 
 #[test]
-fn full_description_is_required_in_one_language() {
+fn only_one_language_needs_a_full_description() {
     let second = valid_file().replace(
         "legal:\n",
         "  en:\n    shortDescription: Sharing knowledge\nlegal:\n",
@@ -260,7 +260,7 @@ fn with_key(minor: u32, key: &str) -> String {
 }
 
 #[test]
-fn findings_match_the_table_of_test_cases() {
+fn linter_reports_expected_findings_for_each_version() {
     let minor = |version: &str| version.strip_prefix("0.").unwrap().parse::<u32>().unwrap();
     let rows = RULES
         .lines()

@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn older_connection_is_considered_dead_after_a_reconnect() {
+    fn reconnecting_marks_the_old_connection_as_dead() {
         let mut connections = Connections::default();
         assert!(
             connections
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn old_connection_gets_grace_period_after_quick_reconnect() {
+    fn replaced_connection_expires_after_grace_period() {
         let mut connections = Connections::default();
         assert!(
             connections
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn peer_may_close_either_of_two_parallel_connections() {
+    fn closing_duplicate_connection_keeps_the_other_open() {
         for (dropped, kept) in [(1, 2), (2, 1)] {
             let mut connections = Connections::default();
             assert!(
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn simultaneous_dials_do_not_mark_connections_dead() {
+    fn simultaneous_connections_to_a_peer_are_kept() {
         let mut connections = Connections::default();
         assert!(
             connections

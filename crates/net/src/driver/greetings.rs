@@ -73,7 +73,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn deferred_handshake_is_either_cancelled_or_returned_once() {
+    fn deferred_handshake_can_be_cancelled_before_its_deadline() {
         let at = Duration::from_secs;
         let mut greetings = Greetings::default();
         greetings.defer(at(0), peer(UELZEN));

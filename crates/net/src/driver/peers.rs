@@ -221,7 +221,7 @@ mod tests {
     use crate::test_peers::{COESFELD, UELZEN, peer};
 
     #[test]
-    fn only_other_members_that_respond_count_as_connected() {
+    fn only_connections_to_other_members_are_counted() {
         let [own, other] = [b"a", b"b"].map(|name| PublisherId::from(Digest::of(name)));
         let (member, sibling, guest) = (peer(COESFELD), peer(UELZEN), PeerId::random());
         let owners = [(member, other), (sibling, own)].into_iter().collect();

@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn postponed_message_is_accepted_once_stored() {
+    fn deferred_validation_accepts_message_after_announcement() {
         let mut verdicts = Verdicts::default();
         verdicts.submitted(1, message(1), true);
         assert!(verdicts.resolve(at(0), 1, peer(UELZEN), NEW_HERE).is_none());

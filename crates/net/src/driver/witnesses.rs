@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn witness_lookup_over_the_limit_returns_immediately() {
+    fn limits_number_of_concurrent_lookups() {
         let mut witnesses = Witnesses::default();
         for number in 0..=u8::try_from(PUBLISHERS_MAX).unwrap() {
             let (reply, mut result) = oneshot::channel();

@@ -454,7 +454,7 @@ mod tests {
     }
 
     #[test]
-    fn masked_data_never_resembles_a_multipart_boundary() {
+    fn encoded_upload_contains_no_multipart_boundary() {
         let bytes = b"--Uelzen\n--Coesfeld\r\n--".repeat(64);
         for _ in 0..64 {
             let form = form("uelzen", &bytes);

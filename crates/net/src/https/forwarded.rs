@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn sender_is_last_untrusted_hop() {
+    fn client_ip_is_rightmost_untrusted_address() {
         assert_eq!(sender("127.0.0.1", &["84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("::ffff:127.0.0.1", &["84.10.0.1"]), "84.10.0.1");
         assert_eq!(
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn malformed_header_cannot_pose_as_the_web_server() {
+    fn malformed_header_cannot_make_client_appear_local() {
         assert_eq!(sender("127.0.0.1", &["ä, 84.10.0.1"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1:50123"]), "84.10.0.1");
         assert_eq!(sender("127.0.0.1", &["84.10.0.1, unknown"]), "0.0.0.0");

@@ -375,7 +375,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn later_request_replaces_pending_one() {
+    async fn new_request_replaces_pending_request() {
         let (session, mut connection) = Session::begin();
         let session = Arc::new(session);
         let waiting = tokio::spawn({

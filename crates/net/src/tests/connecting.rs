@@ -38,7 +38,7 @@ async fn connects_over_quic_and_tcp() {
 }
 
 #[tokio::test]
-async fn node_at_connection_limit_admits_a_member_that_retries() {
+async fn full_node_accepts_member_on_second_attempt() {
     for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
         let mut full = settings("Uelzen", &[listen]);
         full.connections_in = 1;

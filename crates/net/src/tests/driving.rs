@@ -350,7 +350,7 @@ async fn rejects_malformed_gossip_messages() {
 }
 
 #[tokio::test]
-async fn node_cannot_catch_up_without_a_peer() {
+async fn initial_sync_completes_only_after_a_peer_connects() {
     let uelzen = County::start("Uelzen", Vec::new());
     uelzen.publish(&["kuubu"], 300).await;
     let contact = uelzen.contact().await;

@@ -104,7 +104,7 @@ fn limits_handshakes_per_address() {
 }
 
 #[test]
-fn number_of_non_members_per_address_is_limited() {
+fn limits_non_member_connections_per_ip() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     for number in 0..24 {
@@ -220,7 +220,7 @@ fn attacker_with_many_addresses_cannot_block_newcomer() {
 }
 
 #[test]
-fn handshake_flood_does_not_block_members_or_other_transports() {
+fn member_can_connect_during_a_handshake_flood() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 0, peer(UELZEN)));
@@ -251,7 +251,7 @@ fn member_evicts_non_member_when_node_is_full() {
 }
 
 #[test]
-fn members_do_not_use_non_member_slots() {
+fn network_members_are_exempt_from_connection_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     limits.set_members(Arc::new([peer(UELZEN)].into()));
     assert!(arrives(&mut limits, "127.0.0.9", 1, peer(UELZEN)));
@@ -263,7 +263,7 @@ fn members_do_not_use_non_member_slots() {
 }
 
 #[test]
-fn long_term_peer_is_exempt_from_total_connection_limit() {
+fn established_peer_bypasses_the_global_connection_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
     let members = (0..41).map(numbered).chain([peer(COESFELD)]).collect();
     limits.set_members(Arc::new(members));
@@ -305,7 +305,7 @@ fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
 }
 
 #[test]
-fn refused_member_that_retries_replaces_the_oldest_member() {
+fn oldest_connection_is_evicted_when_new_peer_retries() {
     let (mut limits, seconds) = full_of_members();
     let mut comes = |second, number, peer| {
         seconds.store(second, Ordering::Relaxed);
@@ -329,7 +329,7 @@ fn refused_member_that_retries_replaces_the_oldest_member() {
 }
 
 #[test]
-fn node_full_of_members_still_accepts_some_guests() {
+fn reserves_some_slots_for_non_members() {
     let (mut limits, seconds) = full_of_members();
     let mut guest = |ip, number| arrives(&mut limits, ip, number, numbered(number as u64));
     assert!((100..105).all(|number| guest("127.0.0.7", number)));

@@ -104,7 +104,7 @@ async fn opening_a_stream_does_not_dial() {
 }
 
 #[tokio::test]
-async fn excess_streams_are_refused_as_busy_or_reset() {
+async fn refuses_inbound_streams_over_the_limit() {
     let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
     hostile.swarm.behaviour_mut().streams.lift_opening_bound();
     connect(&mut uelzen, &mut hostile).await;

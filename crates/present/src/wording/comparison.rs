@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_clearly_cheaper_column_is_marked_best() {
+    fn highlights_cheapest_option_only_if_clearly_cheaper() {
         let range = |min_cents, max_cents, sureness| {
             Some(FactValue::CostRange(CostRange {
                 median_cents: max_cents,

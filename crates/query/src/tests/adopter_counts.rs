@@ -72,7 +72,7 @@ const NO_ADOPTERS: AdoptionCounts = AdoptionCounts {
 };
 
 #[test]
-fn ignores_adoption_by_the_publisher_itself() {
+fn user_count_excludes_the_publisher() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -80,7 +80,7 @@ fn ignores_adoption_by_the_publisher_itself() {
 }
 
 #[test]
-fn adoption_by_the_publishers_second_identity_is_not_counted() {
+fn publisher_cannot_inflate_its_own_user_count() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN_RIVAL, vec![adoption("zweite", &about, "operation")]);
@@ -88,7 +88,7 @@ fn adoption_by_the_publishers_second_identity_is_not_counted() {
 }
 
 #[test]
-fn adoption_by_the_publishers_own_municipality_is_not_counted() {
+fn reuse_within_the_same_county_is_not_counted() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(BEVENSEN, vec![adoption("gemeinde", &about, "operation")]);
@@ -96,7 +96,7 @@ fn adoption_by_the_publishers_own_municipality_is_not_counted() {
 }
 
 #[test]
-fn ignores_adoptions_by_non_members() {
+fn ignores_usage_reported_by_non_members() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![adoption("erfunden", &about, "operation")]);
@@ -104,7 +104,7 @@ fn ignores_adoptions_by_non_members() {
 }
 
 #[test]
-fn ignores_adoption_made_on_behalf_of_another_county() {
+fn ignores_forged_usage_reports() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -125,7 +125,7 @@ fn ignores_adoption_made_on_behalf_of_another_county() {
 }
 
 #[test]
-fn duplicate_adoptions_count_once() {
+fn usage_count_includes_each_county_only_once() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     let many = |count: usize| {
@@ -145,7 +145,7 @@ fn duplicate_adoptions_count_once() {
 }
 
 #[test]
-fn count_drops_when_adoption_ends_or_goes_stale() {
+fn counts_current_unconfirmed_and_former_users_separately() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);

@@ -116,7 +116,7 @@ fn exported_identifiers_are_derived_from_the_publisher() {
 }
 
 #[test]
-fn files_without_url_are_omitted_and_counted() {
+fn export_omits_files_without_a_url() {
     let world = world();
     let of_luechow = |profile: &str| {
         let request = CatalogueRequest {
@@ -144,7 +144,7 @@ fn files_without_url_are_omitted_and_counted() {
 }
 
 #[test]
-fn incomplete_catalog_is_labelled_as_incomplete() {
+fn page_warns_when_entries_are_omitted() {
     let catalogs = world().view(3);
     let incomplete = page(&catalogs, "luechow-dannenberg", "");
     assert!(
@@ -155,7 +155,7 @@ fn incomplete_catalog_is_labelled_as_incomplete() {
 }
 
 #[test]
-fn services_have_a_status() {
+fn export_maps_service_state_to_status_uri() {
     for (state, code) in [
         ("planned", "DEVELOP"),
         ("operation", "COMPLETED"),
@@ -214,7 +214,7 @@ fn training_material_is_linked_to_its_asset() {
 }
 
 #[test]
-fn training_without_material_is_omitted() {
+fn export_omits_course_whose_material_was_withdrawn() {
     let mut world = world();
     let slides = world
         .entry_ref(UELZEN, "haushalt")
@@ -247,7 +247,7 @@ fn exported_service_includes_its_area_and_contact_page() {
 }
 
 #[test]
-fn filters_by_publisher_kind_and_programme() {
+fn export_applies_requested_filters() {
     let world = world();
     let request = CatalogueRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],

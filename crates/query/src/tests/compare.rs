@@ -7,7 +7,7 @@ use super::demo;
 
 /// Checks that every cell keeps its type after a round trip through JSON.
 #[test]
-fn comparison_cells_are_unchanged_after_a_json_round_trip() {
+fn comparison_survives_json_round_trip() {
     let world = demo::world();
     let view = world.view(demo::DAYS);
     let mut compared = 0;

@@ -132,7 +132,7 @@ fn cost_range_is_shown_in_all_views() {
 }
 
 #[test]
-fn costs_are_counted_once_per_county() {
+fn cost_range_counts_each_county_once() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     let expensive = json!([cost("per-year", 9_900_000, "actual")]);

@@ -189,7 +189,7 @@ fn computes_five_year_costs() {
 }
 
 #[test]
-fn municipality_costs_are_not_scaled_by_county_population() {
+fn shows_per_capita_costs_to_municipalities() {
     let mut world = World::new(BEVENSEN, &[COESFELD, BEVENSEN]);
     world.publish(
         COESFELD,
@@ -246,7 +246,7 @@ fn summary_fits_one_screen() {
 }
 
 #[test]
-fn evaluation_of_a_service_is_shown_on_its_asset() {
+fn evaluations_of_a_service_appear_on_its_software() {
     let mut world = world();
     world.publish(
         NEUSTADT,
@@ -280,7 +280,7 @@ fn evaluation_of_a_service_is_shown_on_its_asset() {
 }
 
 #[test]
-fn entry_without_a_shared_keyword_is_not_an_alternative() {
+fn suggested_alternative_must_share_a_keyword() {
     let mut world = world();
     let rooms = asset("hilfe", "Räume in der Nachbarschaft", "2");
     world.publish(UELZEN, vec![with_keywords(rooms, &["Raumbuchung"])]);
@@ -288,7 +288,7 @@ fn entry_without_a_shared_keyword_is_not_an_alternative() {
 }
 
 #[test]
-fn comparison_fits_screen_and_shows_costs() {
+fn comparison_fits_on_one_screen() {
     let request = CompareRequest {
         references: vec!["uelzen/kuubu".into(), "uelzen/hilfe".into()],
         only_diff: false,
@@ -307,7 +307,7 @@ fn comparison_fits_screen_and_shows_costs() {
 }
 
 #[test]
-fn decision_paper_mentions_costs_that_exceed_the_budget() {
+fn decision_paper_shows_estimated_and_reported_costs() {
     let mut world = world();
     let text = |world: &World| {
         Paper::new(&paper(world, &["uelzen/kuubu"]).unwrap(), Language::German).markdown()
@@ -367,7 +367,7 @@ fn describes_relative_county_size() {
 }
 
 #[test]
-fn sheet_starts_with_the_most_important_columns() {
+fn spreadsheet_starts_with_the_most_important_columns() {
     let mut hits = search(&world().view(9), "kuubu").data.items;
     hits.retain(|hit| hit.entry.reference == "uelzen/kuubu");
     let sheet = sheet::hits::sheet(&hits, Language::German);
@@ -377,7 +377,7 @@ fn sheet_starts_with_the_most_important_columns() {
 }
 
 #[test]
-fn decision_paper_includes_former_adopters_and_open_questions() {
+fn report_includes_key_facts_in_both_formats() {
     let data = paper(&world(), &["uelzen/kuubu", "uelzen/hilfe"]).unwrap();
     let digest = format!(
         "Version 2.1.0, signiert von Uelzen am 20.11.2026, Prüfsumme {}",
@@ -426,7 +426,7 @@ fn warns_if_maintenance_ends_within_two_years() {
 }
 
 #[test]
-fn related_entries_produce_the_same_decision_paper() {
+fn report_on_linked_entries_describes_their_target() {
     let mut world = world();
     world.publish(
         UELZEN,
@@ -449,7 +449,7 @@ fn related_entries_produce_the_same_decision_paper() {
 }
 
 #[test]
-fn markup_in_a_title_is_escaped_in_the_paper() {
+fn report_escapes_markup_in_titles() {
     let mut data = paper(&World::with_kuubu(), &["uelzen/kuubu"]).unwrap();
     data.items[0].shown.entry.title = "<script>![a](b)|\u{202e}\n# c".into();
     let paper = Paper::new(&data, Language::German);

@@ -145,7 +145,7 @@ fn entries_with_the_same_repository_are_linked() {
 }
 
 #[test]
-fn search_shows_duplicates_only_if_both_entries_declare_it() {
+fn search_marks_only_mutually_confirmed_duplicates() {
     let mut world = world();
     let kuubu_there = world.entry_ref(UELZEN, "kuubu");
     let hilfe = || {
@@ -222,7 +222,7 @@ fn search_shows_duplicates_only_if_both_entries_declare_it() {
 }
 
 #[test]
-fn duplicate_declared_by_url_is_resolved_to_its_entry() {
+fn resolves_repository_url_to_the_original_entry() {
     let mut world = world();
     let copy = with_repository(
         asset("kopie", "Eine Kopie von kuubu", "1"),

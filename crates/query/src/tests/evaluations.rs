@@ -83,7 +83,7 @@ fn shows_evaluation_with_publisher_reply() {
 }
 
 #[test]
-fn only_independent_final_evaluation_counts_as_evidence() {
+fn interim_and_self_evaluations_are_not_evidence() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![evaluation("selbst", &[&about], "final")]);
@@ -145,7 +145,7 @@ fn self_commissioned_evaluation_is_not_independent() {
 }
 
 #[test]
-fn operation_by_the_publisher_itself_is_shown_as_evidence() {
+fn shows_that_publisher_uses_its_own_software() {
     let mut world = world();
     let kuubu = world.entry_ref(UELZEN, "kuubu");
     let text = |world: &World| {
@@ -201,7 +201,7 @@ fn operation_by_the_publisher_itself_is_shown_as_evidence() {
 }
 
 #[test]
-fn yearly_cost_comes_from_the_latest_actual_figure() {
+fn comparison_shows_latest_annual_cost_ignoring_estimates() {
     let mut world = world();
     let cost = |eur: u64, year: u64, confidence: &str| json!({ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": eur, "year": year, "confidence": confidence });
     let costs = json!([
@@ -246,7 +246,7 @@ fn ignores_superseded_evaluation() {
 }
 
 #[test]
-fn compares_assets_row_by_row() {
+fn builds_comparison_table_for_two_entries() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -371,7 +371,7 @@ fn profile_lists_similar_counties() {
 }
 
 #[test]
-fn solutions_used_by_similar_counties_are_sorted_first() {
+fn sorts_search_results_by_county_similarity() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(
         UELZEN,

@@ -61,7 +61,7 @@ fn adopted() -> World {
 }
 
 #[test]
-fn new_version_is_compared_with_the_adopted_one() {
+fn inbox_reports_new_version_of_a_reused_entry() {
     let mut world = adopted();
     assert!(inbox(&world, 3).is_empty());
     assert_eq!(diff(&world), Ok(Vec::new()));
@@ -100,13 +100,13 @@ fn new_version_is_compared_with_the_adopted_one() {
 }
 
 #[test]
-fn diff_fails_if_the_entry_is_not_adopted() {
+fn cannot_show_changes_for_an_unused_entry() {
     let world = World::with_kuubu();
     assert_eq!(diff(&world), Err(ErrorCode::NotFound));
 }
 
 #[test]
-fn message_marked_as_read_is_hidden_until_the_next_change() {
+fn inbox_shows_only_unread_messages() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let catalogs = world.view(3);
@@ -130,7 +130,7 @@ fn message_marked_as_read_is_hidden_until_the_next_change() {
 }
 
 #[test]
-fn recall_stays_in_the_inbox_until_the_adoption_ends() {
+fn recall_notice_stays_visible_while_entry_is_used() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     world.withdraw(UELZEN, "kuubu", "recall");
@@ -184,7 +184,7 @@ fn recall_stays_in_the_inbox_until_the_adoption_ends() {
 }
 
 #[test]
-fn withdrawn_entry_is_reported_and_hidden_from_search() {
+fn withdrawing_an_entry_notifies_its_adopters() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
@@ -192,7 +192,7 @@ fn withdrawn_entry_is_reported_and_hidden_from_search() {
 }
 
 #[test]
-fn erasure_message_suggests_the_help_command() {
+fn erasure_notice_asks_users_to_delete_their_copies() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "personal-data");
     let item = &inbox(&world, 3)[0];
@@ -202,7 +202,7 @@ fn erasure_message_suggests_the_help_command() {
 }
 
 #[test]
-fn entry_blocked_by_charter_is_not_reported_as_withdrawn() {
+fn blocked_entry_is_not_reported_as_withdrawn() {
     for whole_publisher in [false, true] {
         let mut world = adopted();
         let (uelzen, mut terms) = (world.id(UELZEN), world.charter.terms().clone());
@@ -239,7 +239,7 @@ fn entry_blocked_by_charter_is_not_reported_as_withdrawn() {
 }
 
 #[test]
-fn reminder_appears_when_an_adoption_needs_reconfirming() {
+fn user_is_reminded_to_confirm_old_usage_record() {
     let world = adopted();
     // Confirmed on 2026-11-01, 19 days before the first head.
     let days_until = |month_days: u64| month_days - 19;
@@ -299,7 +299,7 @@ fn publisher_is_notified_of_reactions_to_its_entries() {
 }
 
 #[test]
-fn adopter_is_notified_of_evaluations_but_not_feedback() {
+fn users_are_notified_of_new_evaluations() {
     let mut world = adopted();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(
@@ -356,7 +356,7 @@ fn events_are_ordered_and_filtered() {
 }
 
 #[test]
-fn earlier_events_keep_their_kind_and_time_after_withdrawal() {
+fn withdrawal_does_not_rewrite_event_history() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("9.0")]);
     let events = |world: &World| {
@@ -390,7 +390,7 @@ fn earlier_events_keep_their_kind_and_time_after_withdrawal() {
 }
 
 #[test]
-fn adopter_list_and_comparison_include_recall_warning() {
+fn queries_warn_about_recalled_entries() {
     let mut world = adopted();
     world.publish(UELZEN, vec![super::entries::asset("portal", "Portal", "1")]);
     world.withdraw(UELZEN, "kuubu", "recall");
@@ -414,7 +414,7 @@ fn adopter_list_and_comparison_include_recall_warning() {
 }
 
 #[test]
-fn asset_is_not_found_by_another_publishers_digest() {
+fn asset_lookup_rejects_digest_from_another_publisher() {
     let mut world = adopted();
     world.publish(LUECHOW, vec![kuubu("0.6")]);
     let digest = world.entry_ref(LUECHOW, "kuubu").pin().unwrap().1;

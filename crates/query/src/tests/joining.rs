@@ -28,7 +28,7 @@ fn inbox(world: &World) -> InboxData {
 }
 
 #[test]
-fn first_three_suggested_vouching_counties_are_from_two_states() {
+fn suggested_endorsers_come_from_two_regions() {
     let (own, other) = ("Niedersachsen", "Nordrhein-Westfalen");
     let mut world = World::new(UELZEN, &MEMBERS);
     for ags in MEMBERS {
@@ -38,13 +38,13 @@ fn first_three_suggested_vouching_counties_are_from_two_states() {
 }
 
 #[test]
-fn municipality_asks_only_its_county_to_vouch() {
+fn municipality_asks_only_its_county_for_endorsement() {
     assert_eq!(asked(&World::new(BEVENSEN, &[UELZEN, LUECHOW])).len(), 1);
     assert!(asked(&World::new(BEVENSEN, &[LUECHOW])).is_empty());
 }
 
 #[test]
-fn vouch_request_reaches_only_the_selected_members() {
+fn join_request_reaches_only_selected_members() {
     for (member, count) in [(CELLE, 1), (COESFELD, 1), ("08336", 0)] {
         let mut world = World::new(member, &MEMBERS);
         for ags in MEMBERS.into_iter().chain([UELZEN]) {
@@ -55,7 +55,7 @@ fn vouch_request_reaches_only_the_selected_members() {
 }
 
 #[test]
-fn inbox_shows_at_most_five_vouch_requests() {
+fn inbox_shows_at_most_five_membership_requests() {
     let mut world = World::new(COESFELD, &[COESFELD]);
     for county in county::all().iter().take(50) {
         let stranger = signer(county.ags().as_str().to_owned().leak());

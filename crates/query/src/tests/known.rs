@@ -9,7 +9,7 @@ use super::world::{COESFELD, UELZEN, World};
 use crate::{Context, HomeView, Query};
 
 #[test]
-fn own_adoption_is_matched_by_name_unless_vendors_differ() {
+fn matches_usage_records_by_product_and_vendor() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let product = json!({ "name": "Vois", "vendor": "HSH" });
     let body = json!({ "product": product, "stage": "operation", "confirmed_on": "2026-11-01" });

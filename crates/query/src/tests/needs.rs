@@ -101,7 +101,7 @@ fn page(world: &World, path: &str, query: &str) -> String {
 }
 
 #[test]
-fn requests_are_matched_by_words_rather_than_topic() {
+fn suggests_entries_that_match_a_request() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let others = vec![
@@ -129,7 +129,7 @@ fn requests_are_matched_by_words_rather_than_topic() {
 }
 
 #[test]
-fn requester_is_notified_of_each_match_only_once() {
+fn matching_entries_trigger_only_one_notification_each() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     assert!(unread(&world, 9).is_empty());
@@ -147,7 +147,7 @@ fn requester_is_notified_of_each_match_only_once() {
 }
 
 #[test]
-fn one_county_cannot_crowd_out_matches_from_other_counties() {
+fn spam_does_not_hide_matches_from_other_counties() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     world.publish(LOERRACH, vec![asset("app", "Müllkalender", "1")]);
@@ -164,7 +164,7 @@ fn one_county_cannot_crowd_out_matches_from_other_counties() {
 }
 
 #[test]
-fn county_that_joins_a_request_twice_is_listed_once() {
+fn lists_each_interested_county_only_once() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(COESFELD, "gesuch");
@@ -186,7 +186,7 @@ fn county_that_joins_a_request_twice_is_listed_once() {
 }
 
 #[test]
-fn start_page_has_a_link_for_joining_a_request() {
+fn home_page_links_to_joinable_support_requests() {
     let mut world = world();
     world.publish(UELZEN, vec![request("gesuch", CALENDAR)]);
     let original = world.entry_ref(UELZEN, "gesuch");
@@ -201,7 +201,7 @@ fn start_page_has_a_link_for_joining_a_request() {
 }
 
 #[test]
-fn joining_a_request_does_not_reorder_start_page() {
+fn joining_a_request_does_not_affect_list_order() {
     let mut world = world();
     world.publish(UELZEN, vec![request("alt", CALENDAR)]);
     world.publish(UELZEN, vec![request("neu", "Brunnenbau")]);
@@ -217,7 +217,7 @@ fn joining_a_request_does_not_reorder_start_page() {
 }
 
 #[test]
-fn help_requests_are_not_solutions_in_the_search_record() {
+fn help_requests_do_not_count_as_solutions() {
     let mut world = world();
     world.publish(COESFELD, vec![request("gesuch", CALENDAR)]);
     let record = page(&world, "/record", "q=Abfallkalender");
@@ -228,7 +228,7 @@ fn help_requests_are_not_solutions_in_the_search_record() {
 }
 
 #[test]
-fn search_record_includes_the_query_and_its_scope() {
+fn search_report_shows_the_query_and_its_scope() {
     let mut world = world();
     world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
     world.publish(LUECHOW, vec![offer("a", "Brunnenbau")]);

@@ -68,7 +68,7 @@ fn programme(title: &str, terms: Value) -> Value {
 }
 
 #[test]
-fn measures_are_linked_to_entries_and_pilots() {
+fn strategy_document_lists_actions_and_related_entries() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let kuubu = world.entry_ref(UELZEN, "kuubu");
@@ -185,7 +185,7 @@ fn support_requests_are_matched_with_suitable_offers() {
 }
 
 #[test]
-fn inbox_lists_matching_entries_and_accepted_offers() {
+fn inbox_lists_matching_support_offers_and_requests() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let messages = |world: &World| -> Vec<(String, String, String)> {
         let items = world
@@ -382,7 +382,7 @@ fn facet_counts_agree_with_filtered_results() {
 }
 
 #[test]
-fn entries_without_region_restriction_match_every_region_filter() {
+fn unrestricted_entries_match_any_region_filter() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let mut elsewhere = offer("2027-06-30", &["shadowing"]);
     elsewhere["body"]["laender"] = json!(["05"]);
@@ -450,7 +450,7 @@ fn expired_survey_is_not_open() {
 }
 
 #[test]
-fn compares_strategies_by_topic() {
+fn compares_strategy_documents_by_topic() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let measure = |id: &str, goal: &str, state: &str| json!({ "id": id, "goals": [goal], "title": { "de": "Etwas" }, "state": state });
     let strategy = |measures: Value| {

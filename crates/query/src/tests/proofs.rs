@@ -38,7 +38,7 @@ fn witnesses(world: &World) -> Option<u64> {
 }
 
 #[test]
-fn proof_includes_witness_statement_from_a_member() {
+fn proof_includes_attestation_from_another_member() {
     let mut world = world();
     assert_eq!(witnesses(&world), Some(0));
     let statement = world.witness(LUECHOW, UELZEN, 2);
@@ -62,7 +62,7 @@ fn proof_includes_witness_statement_from_a_member() {
 }
 
 #[test]
-fn ignores_irrelevant_witnesses() {
+fn ignores_irrelevant_attestations() {
     let mut world = world();
     for ags in [DUELMEN, COESFELD] {
         let statement = world.witness(ags, UELZEN, 2);
@@ -85,7 +85,7 @@ fn ignores_irrelevant_witnesses() {
 }
 
 #[test]
-fn invalid_and_unknown_witnesses_do_not_count() {
+fn accepts_only_verifiable_attestations() {
     let mut world = world();
     let mut elsewhere = super::proofs::world();
     let good = elsewhere.witness(LUECHOW, UELZEN, 2).encode();
@@ -105,7 +105,7 @@ fn invalid_and_unknown_witnesses_do_not_count() {
 }
 
 #[test]
-fn witness_statement_about_an_earlier_head_is_ignored() {
+fn ignores_attestation_of_an_older_catalog_version() {
     let mut world = world();
     let statement = world.witness(LUECHOW, UELZEN, 0);
     receive_witness(&mut world, &statement.encode());
@@ -116,7 +116,7 @@ fn witness_statement_about_an_earlier_head_is_ignored() {
 }
 
 #[test]
-fn withdrawal_and_absence_can_be_proven() {
+fn creates_proofs_for_withdrawn_and_missing_entries() {
     let mut world = world();
     world.withdraw(UELZEN, "kuubu", "recall");
     let catalogs = world.view(9);
@@ -175,7 +175,7 @@ fn wrong_check_digits_invalidate_proof() {
 }
 
 #[tokio::test]
-async fn signatures_by_replaced_keys_are_marked_and_not_counted() {
+async fn signatures_from_old_keys_are_marked_as_superseded() {
     let mut world = world();
     let statement = world.witness(LUECHOW, UELZEN, 2);
     receive_witness(&mut world, &statement.encode());

@@ -62,7 +62,7 @@ fn search_finds_inflected_forms_of_a_word() {
 }
 
 #[test]
-fn finds_organisation_with_former_municipality_code() {
+fn organisation_with_obsolete_municipality_code_is_searchable() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let actor = json!({
         "kind": "actor", "title": { "de": "Fahrverein Wartburg" }, "summary": { "de": "Ehrenamtliche, die den Rufbus lenken." },
@@ -76,7 +76,7 @@ fn finds_organisation_with_former_municipality_code() {
 }
 
 #[test]
-fn filters_narrow_results_and_are_echoed() {
+fn search_applies_filters() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -162,7 +162,7 @@ fn filters_narrow_results_and_are_echoed() {
 }
 
 #[test]
-fn show_command_returns_the_entry_and_its_signed_head() {
+fn show_command_returns_entry_with_signature_metadata() {
     let world = World::with_kuubu();
     let response = show(&world.view(3), "Landkreis Uelzen/kuubu@2.1.0").unwrap();
     let data = &response.data;
@@ -241,7 +241,7 @@ fn non_member_can_be_resolved_only_by_id() {
 }
 
 #[test]
-fn county_and_its_municipality_are_counted_once() {
+fn usage_counts_are_aggregated_by_county() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -271,7 +271,7 @@ fn county_and_its_municipality_are_counted_once() {
 }
 
 #[test]
-fn adoption_becomes_unconfirmed_after_twelve_months() {
+fn reuse_counts_as_unconfirmed_after_a_year() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "operation")]);
@@ -287,7 +287,7 @@ fn adoption_becomes_unconfirmed_after_twelve_months() {
 }
 
 #[test]
-fn own_invalid_and_non_member_adoptions_are_ignored() {
+fn own_and_invalid_usage_records_are_not_counted() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
@@ -308,7 +308,7 @@ fn own_invalid_and_non_member_adoptions_are_ignored() {
 }
 
 #[test]
-fn search_matches_county_name_ags_and_reference() {
+fn finds_entry_by_county_or_reference() {
     let mut world = World::with_kuubu();
     world.publish(
         COESFELD,
@@ -397,7 +397,7 @@ fn facet_filter_accepts_only_known_values_or_labels() {
 }
 
 #[test]
-fn search_result_includes_corrected_and_unknown_words() {
+fn search_reports_spelling_corrections_and_unmatched_words() {
     let catalogs = World::with_kuubu().view(3);
     let summarise = |words: &str| {
         let data = search(&catalogs, words).data;
@@ -419,7 +419,7 @@ fn search_result_includes_corrected_and_unknown_words() {
 }
 
 #[test]
-fn hits_can_be_filtered_by_adopters() {
+fn filters_search_results_by_who_uses_them() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
@@ -454,7 +454,7 @@ fn hits_can_be_filtered_by_adopters() {
 }
 
 #[test]
-fn ended_adoptions_are_listed_only_on_request() {
+fn discontinued_reuse_is_hidden_by_default() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "ended")]);
@@ -478,7 +478,7 @@ fn ended_adoptions_are_listed_only_on_request() {
 }
 
 #[test]
-fn adoptions_are_listed_with_costs_and_updates() {
+fn lists_details_of_reused_entries() {
     let mut world = World::with_kuubu();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);

@@ -60,7 +60,7 @@ fn typo_fix_is_not_reported_as_new_version() {
 }
 
 #[test]
-fn adopter_with_unknown_version_gets_every_recall() {
+fn recall_notices_apply_to_users_of_unspecified_version() {
     let (mut world, about) = world();
     let unpinned = about.clone().with_pin(None);
     world.publish(COESFELD, vec![adoption("nutzung", &unpinned, "rollout")]);
@@ -74,7 +74,7 @@ fn adopter_with_unknown_version_gets_every_recall() {
 }
 
 #[test]
-fn many_recalls_do_not_hide_the_relevant_one() {
+fn inbox_lists_relevant_recall_notice_first() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     let others = (0..50).map(|index| recall(&format!("a{index}"), &about, "1.0"));
@@ -87,7 +87,7 @@ fn many_recalls_do_not_hide_the_relevant_one() {
 }
 
 #[test]
-fn recall_is_reported_for_services_that_use_the_asset() {
+fn recall_notice_is_shown_for_dependent_services() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![service_on("portal", &about, "operation")]);
     world.publish(LUECHOW, vec![service_on("portal", &about, "operation")]);
@@ -116,7 +116,7 @@ fn recall_is_reported_for_services_that_use_the_asset() {
 }
 
 #[test]
-fn only_the_publisher_can_recall() {
+fn only_the_publisher_can_recall_an_entry() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     world.publish(LUECHOW, vec![recall("r", &about, "2.1.0")]);
@@ -137,7 +137,7 @@ fn only_the_publisher_can_recall() {
 }
 
 #[test]
-fn recall_reaches_users_of_the_same_product() {
+fn users_of_a_recalled_product_are_notified() {
     let (mut world, about) = world();
     let product = json!({ "name": "kuubu", "url": "https://code.example/kuubu" });
     let body = json!({ "product": product, "stage": "operation", "confirmed_on": "2026-11-01" });
@@ -154,7 +154,7 @@ fn recall_reaches_users_of_the_same_product() {
 }
 
 #[test]
-fn recall_matches_any_notation_of_the_version() {
+fn recall_notice_accepts_various_version_formats() {
     for name in ["2.0.0-2.1.3", "2.1", "v2.1.0", "<2.2", "alle"] {
         let (mut world, about) = world();
         world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
@@ -164,7 +164,7 @@ fn recall_matches_any_notation_of_the_version() {
 }
 
 #[test]
-fn product_users_receive_the_recall_of_a_withdrawn_entry() {
+fn shows_recall_notice_for_withdrawn_entry() {
     const URL: &str = "https://code.example/kuubu";
     let (mut world, about) = world();
     let named = with_field(recall("r", &about, "2.1.0"), "product", "kuubu".into());
@@ -196,7 +196,7 @@ fn product_users_receive_the_recall_of_a_withdrawn_entry() {
 }
 
 #[test]
-fn updating_an_adoption_does_not_change_the_all_clear_id() {
+fn recall_cancellation_notice_has_a_stable_id() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "rollout")]);
     let words = tree(&json!({ "de": "Fehlalarm." }));
@@ -213,7 +213,7 @@ fn updating_an_adoption_does_not_change_the_all_clear_id() {
 }
 
 #[test]
-fn recall_survives_merging_a_forked_catalog() {
+fn merging_a_fork_preserves_recall_notices() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");

@@ -50,7 +50,7 @@ fn entries_stay_searchable_when_a_catalog_is_forked() {
 }
 
 #[test]
-fn key_recovery_discards_the_conflict_and_old_signing_dates() {
+fn key_recovery_clears_recorded_conflict() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
     let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
@@ -129,7 +129,7 @@ fn key_recovery_creates_no_events_for_unchanged_entries() {
 }
 
 #[test]
-fn head_signed_elsewhere_causes_a_warning_until_acknowledged() {
+fn key_misuse_warning_persists_until_acknowledged() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     world.receive_foreign_head(

@@ -113,7 +113,7 @@ fn known_queries_meet_the_search_quality_target() {
 }
 
 #[test]
-fn unseen_queries_meet_quality_target() {
+fn search_quality_meets_target_on_validation_set() {
     let (shares, nonsense) = evaluate([
         include_str!("queries/demo-unseen.tsv"),
         include_str!("queries/titles-unseen.tsv"),
@@ -155,7 +155,7 @@ fn search_ranks_the_expected_entry_first() {
 }
 
 #[test]
-fn related_entries_are_collapsed_into_their_solution() {
+fn related_entries_are_collapsed_into_one_result() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     let found = search(&catalogs, "LandRäume");
@@ -187,7 +187,7 @@ fn related_entries_are_collapsed_into_their_solution() {
 }
 
 #[test]
-fn entries_are_found_by_licence_state_topic_or_programme() {
+fn finds_entries_by_their_metadata() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     for (words, expected) in [

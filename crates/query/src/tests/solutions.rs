@@ -97,7 +97,7 @@ fn adopters(view: &QueryView, reference: &str) -> Vec<String> {
 }
 
 #[test]
-fn adoptions_of_the_same_product_are_grouped_in_search() {
+fn search_groups_usage_reports_by_product() {
     let view = with_products().view(1);
     let expected = [
         ("celle/ris", "Session", 3),
@@ -129,7 +129,7 @@ fn facet_count_equals_number_of_filtered_results() {
 }
 
 #[test]
-fn products_can_be_compared_and_proposed() {
+fn products_can_be_compared() {
     let view = with_products().view(1);
     let references = vec!["celle/ris".to_owned(), "luechow-dannenberg/b".to_owned()];
     let request = CompareRequest {
@@ -147,7 +147,7 @@ fn products_can_be_compared_and_proposed() {
 }
 
 #[test]
-fn same_named_products_from_different_vendors_are_not_identical() {
+fn products_with_the_same_name_are_distinguished_by_vendor() {
     let view = with_products().view(1);
     let known = |vendor| {
         let found = view.known_solutions("Session 6", None, vendor).unwrap();
@@ -159,7 +159,7 @@ fn same_named_products_from_different_vendors_are_not_identical() {
 }
 
 #[test]
-fn adoptions_of_a_mirrored_entry_are_not_transferred_automatically() {
+fn users_are_counted_for_the_entry_they_reference() {
     let mut world = world();
     world.publish(CELLE, vec![mirror()]);
     let about = world.entry_ref(CELLE, "rufbus");
@@ -198,7 +198,7 @@ fn adoptions_of_a_mirrored_entry_are_not_transferred_automatically() {
 }
 
 #[test]
-fn impostor_does_not_take_over_a_product() {
+fn publisher_cannot_hijack_an_existing_product() {
     let mut world = world();
     for ags in [CELLE, LUECHOW] {
         world.publish(ags, vec![usage("bus", "Rufbus", REPOSITORY, "mobility")]);
@@ -219,7 +219,7 @@ fn impostor_does_not_take_over_a_product() {
 }
 
 #[test]
-fn impostor_cannot_hide_an_entry_that_has_no_adopters() {
+fn impostor_cannot_hide_genuine_entry_from_search() {
     for honest in [mirror(), software("rufbus", "Rufbus")] {
         let mut world = world();
         world.publish(CELLE, vec![honest]);
@@ -252,7 +252,7 @@ fn bait(world: &World) -> String {
 }
 
 #[test]
-fn impostor_does_not_inherit_adopters_of_the_imitated_software() {
+fn impostor_entry_does_not_inherit_users() {
     let world = with_switched_bait("interest");
     let view = world.view(1);
     assert_eq!(adopters(&view, &bait(&world)), ["celle"]);
@@ -262,7 +262,7 @@ fn impostor_does_not_inherit_adopters_of_the_imitated_software() {
 }
 
 #[test]
-fn impostor_with_adopters_does_not_hide_the_original_entry() {
+fn search_finds_original_entry_despite_popular_imitation() {
     let mut world = with_switched_bait("operation");
     let maker = world.entry_ref(UELZEN, "bus");
     world.publish(COESFELD, vec![adoption("bus", &maker, "rollout")]);
@@ -273,7 +273,7 @@ fn impostor_with_adopters_does_not_hide_the_original_entry() {
 }
 
 #[test]
-fn recalled_version_does_not_inherit_adopters() {
+fn users_of_recalled_versions_are_not_counted() {
     for (version, users) in [("0.9", 2), ("1", 1)] {
         let mut world = with_switched_bait("operation");
         let about = world.entry_ref(HANNOVER, "koeder").with_pin(None);
@@ -286,7 +286,7 @@ fn recalled_version_does_not_inherit_adopters() {
 }
 
 #[test]
-fn asset_is_still_found_when_counties_adopt_its_repository() {
+fn software_stays_searchable_when_others_report_using_it() {
     for name in ["Murks", "Rufbus"] {
         let mut world = world();
         world.publish(UELZEN, vec![software("bus", "Rufbus")]);
@@ -313,7 +313,7 @@ fn decision(paper: &Paper) -> String {
 }
 
 #[test]
-fn one_county_cannot_dictate_a_product_url() {
+fn conflicting_product_urls_are_shown_with_their_sources() {
     let used = |url| vec![usage("post", "Postfux", url, "administration")];
     let mut world = world();
     world.publish(UELZEN, used("https://postfux.de"));
@@ -337,7 +337,7 @@ fn one_county_cannot_dictate_a_product_url() {
 }
 
 #[test]
-fn purchased_product_is_not_described_as_reused() {
+fn commercial_product_is_not_described_as_reused() {
     let mut world = with_products();
     let used = usage("akte", "Enaio", "https://enaio.example", "administration");
     world.publish(CELLE, vec![with_keywords(used, &["E-Akte"])]);
@@ -361,7 +361,7 @@ fn purchased_product_is_not_described_as_reused() {
 }
 
 #[test]
-fn like_filter_finds_solutions_that_similar_counties_use() {
+fn finds_solutions_used_by_similar_counties() {
     let mut world = with_products();
     let own = usage("bus", "Rufbus", REPOSITORY, "mobility");
     world.publish(HANNOVER, vec![own]);

@@ -89,7 +89,7 @@ fn product_world() -> World {
 }
 
 #[test]
-fn all_views_show_how_to_obtain_a_product() {
+fn all_views_include_procurement_details() {
     let world = product_world();
     let catalogs = world.view(5);
     let screen = Screen {
@@ -143,7 +143,7 @@ fn all_views_show_how_to_obtain_a_product() {
 }
 
 #[test]
-fn expired_offers_and_withdrawn_papers_disappear() {
+fn product_details_omit_expired_and_withdrawn_entries() {
     let mut world = product_world();
     assert_eq!(offers(&show(&world, 5, PRODUCT)), ["coesfeld/betrieb"]);
     world.withdraw(COESFELD, "vergabe", "legal");
@@ -153,7 +153,7 @@ fn expired_offers_and_withdrawn_papers_disappear() {
 }
 
 #[test]
-fn spam_does_not_hide_honest_offers_and_documents() {
+fn spam_does_not_hide_legitimate_related_entries() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -173,7 +173,7 @@ fn spam_does_not_hide_honest_offers_and_documents() {
 }
 
 #[test]
-fn software_entry_includes_offers_for_services_that_use_it() {
+fn software_entry_lists_offers_to_host_it() {
     let mut world = World::with_kuubu();
     let software = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![service_on("portal", &software, "operation")]);
@@ -186,7 +186,7 @@ fn software_entry_includes_offers_for_services_that_use_it() {
 }
 
 #[test]
-fn adoption_cannot_attach_another_publishers_documents() {
+fn ignores_attached_documents_from_another_publisher() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![paper("anderes", "contract")]);
     let ours = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
@@ -196,7 +196,7 @@ fn adoption_cannot_attach_another_publishers_documents() {
 }
 
 #[test]
-fn adoption_of_a_product_has_no_update_notices() {
+fn external_products_have_no_update_notifications() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
     let listed = world.view(400).adoptions(&AdoptionsRequest::default());
@@ -212,7 +212,7 @@ fn adoption_of_a_product_has_no_update_notices() {
 }
 
 #[test]
-fn product_must_be_confirmed_after_a_year() {
+fn user_is_reminded_to_confirm_old_product_entry() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
     let is_due = |days| {

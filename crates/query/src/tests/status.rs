@@ -209,7 +209,7 @@ fn warns_of_sync_lag_and_inactivity() {
 }
 
 #[test]
-fn warns_if_not_admitted() {
+fn warns_while_membership_is_pending() {
     let world = World::new(COESFELD, &[UELZEN]);
     let status = status(&world, &world.view(0), Some(&running()));
     assert_eq!(
@@ -268,7 +268,7 @@ fn queries_use_the_store_when_node_is_stopped() {
 }
 
 #[test]
-fn publisher_without_a_server_is_ready() {
+fn node_is_ready_without_a_system_service() {
     let world = World::with_kuubu();
     std::fs::remove_file(world.home().service_marker()).unwrap();
     let laptop = status(&world, &world.view(0), None);
@@ -279,7 +279,7 @@ fn publisher_without_a_server_is_ready() {
 }
 
 #[test]
-fn store_is_not_repaired_while_home_is_locked() {
+fn opening_the_store_fails_while_directory_is_locked() {
     let world = World::with_kuubu();
     let (_folder, killed) = world.crashed_home();
     let lock = HomeLock::acquire(&killed).unwrap();
@@ -290,7 +290,7 @@ fn store_is_not_repaired_while_home_is_locked() {
 }
 
 #[test]
-fn lazy_index_build_is_aborted_when_a_node_starts() {
+fn index_is_not_opened_during_node_startup() {
     let world = World::with_kuubu();
     let (_folder, home) = world.crashed_home();
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
@@ -325,7 +325,7 @@ fn ignores_stale_index() {
 }
 
 #[test]
-fn rejects_foreign_or_uninitialised_home() {
+fn rejects_uninitialised_directory_or_wrong_network() {
     let world = World::with_kuubu();
     let (_folder, home) = world.crashed_home();
     let other =
@@ -370,7 +370,7 @@ fn queries_work_while_the_node_is_stopped() {
 }
 
 #[test]
-fn lost_files_and_missing_key_are_errors() {
+fn status_is_not_ready_when_files_are_missing() {
     let world = World::with_kuubu();
     let view = RuntimeStatus {
         lost_files: vec!["store.redb".to_owned()],

@@ -74,7 +74,7 @@ fn inbox(world: &World) -> Vec<InboxKind> {
 }
 
 #[test]
-fn adoptions_and_evaluations_move_to_successor_after_merger() {
+fn county_merger_transfers_usage_data_to_successor() {
     let (world, _) = merged();
     let shown = show(&world, "uelzen/kuubu");
     assert_eq!(shown.entry.reference, "luechow-dannenberg/portal");
@@ -106,7 +106,7 @@ fn adoptions_and_evaluations_move_to_successor_after_merger() {
 }
 
 #[test]
-fn inbox_includes_messages_about_both_successor_and_predecessor() {
+fn inbox_includes_notifications_about_successor_entries() {
     let (mut world, old) = merged();
     world.publish(
         LUECHOW,
@@ -124,7 +124,7 @@ fn inbox_includes_messages_about_both_successor_and_predecessor() {
 }
 
 #[test]
-fn predecessor_and_successor_must_declare_each_other() {
+fn county_merger_requires_confirmation_from_both_sides() {
     for (successors, predecessors) in [
         (&[][..], &[UELZEN][..]),
         (&[LUECHOW], &[]),
@@ -153,7 +153,7 @@ fn predecessor_and_successor_must_declare_each_other() {
 }
 
 #[test]
-fn former_member_has_no_successor() {
+fn references_to_former_members_are_not_redirected() {
     let (mut world, old) = adopted(&[]);
     world.publish(UELZEN, vec![lineage(UELZEN, &[], &[LUECHOW])]);
     world.publish(
@@ -168,7 +168,7 @@ fn former_member_has_no_successor() {
 }
 
 #[test]
-fn chains_are_followed_and_cycles_are_detected() {
+fn follows_successor_chains_without_looping() {
     let (mut world, old) = merged();
     let middle = world.entry_ref(LUECHOW, "portal");
     world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[CELLE])]);
@@ -215,7 +215,7 @@ fn reference_resolves_to_the_first_listed_successor() {
 }
 
 #[test]
-fn merged_counties_count_as_one() {
+fn merged_counties_are_not_counted_twice() {
     let (mut world, old) = merged();
     world.publish(UELZEN, vec![evaluation("eigenlob", &[&old], "interim")]);
     let shown = show(&world, "uelzen/kuubu");
@@ -256,7 +256,7 @@ fn references_resolve_to_the_new_identity_of_a_county() {
 }
 
 #[test]
-fn municipality_code_is_used_only_if_publisher_is_unknown() {
+fn unknown_publisher_is_resolved_by_municipality_code() {
     let (mut world, old) = adopted(&[UELZEN_RIVAL]);
     for ags in [UELZEN_RIVAL, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
@@ -274,7 +274,7 @@ fn municipality_code_is_used_only_if_publisher_is_unknown() {
 }
 
 #[test]
-fn references_are_not_redirected_to_a_disputed_county() {
+fn conflicting_successor_cannot_take_over_references() {
     let (mut world, old) = adopted(&[UELZEN, UELZEN_RIVAL]);
     world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));
@@ -296,7 +296,7 @@ fn references_are_not_redirected_to_a_disputed_county() {
 }
 
 #[test]
-fn vouching_is_not_suggested_for_a_replaced_identity() {
+fn does_not_suggest_endorsing_a_replaced_identity() {
     let members = [UELZEN_RIVAL, COESFELD];
     // In the last case, the local node is the new identity and not yet admitted.
     for (own, members, standing) in [

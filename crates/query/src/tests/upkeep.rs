@@ -91,7 +91,7 @@ fn is_listed_as_used(world: &World, day: u64) -> bool {
 }
 
 #[test]
-fn discontinuation_is_reported_even_if_the_version_is_unchanged() {
+fn notifies_users_when_software_is_discontinued() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     world.publish(
         UELZEN,
@@ -101,7 +101,7 @@ fn discontinuation_is_reported_even_if_the_version_is_unchanged() {
 }
 
 #[test]
-fn change_without_new_version_is_reported_as_a_revision() {
+fn inbox_reports_edits_that_keep_the_version_number() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     world.publish(
         UELZEN,
@@ -115,7 +115,7 @@ fn change_without_new_version_is_reported_as_a_revision() {
 }
 
 #[test]
-fn inbox_warns_before_and_after_maintenance_ends() {
+fn warns_about_end_of_software_maintenance() {
     let mut world = adopted(COESFELD, maintained_for_200_days());
     assert!(inbox(&world, 19).is_empty());
     assert_notice_everywhere(&world, 20, InboxKind::MaintenanceEnding, "ends on");
@@ -126,7 +126,7 @@ fn inbox_warns_before_and_after_maintenance_ends() {
 }
 
 #[test]
-fn silent_publisher_is_reported_only_while_others_are_active() {
+fn warns_about_inactive_publisher() {
     let mut world = adopted(COESFELD, kuubu("1.4.0"));
     assert!(inbox(&world, 31).is_empty());
     renew_heads(&mut world, &[LUECHOW], 28);
@@ -151,7 +151,7 @@ fn start_page_omits_entry_that_is_no_longer_maintained() {
 }
 
 #[test]
-fn confirmation_defers_reminder_for_one_year() {
+fn warns_about_entries_older_than_one_year() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
     assert!(failing_checks(&world, 365).is_empty());
     assert_eq!(failing_checks(&world, 366), ["entries_old"]);
@@ -164,7 +164,7 @@ fn confirmation_defers_reminder_for_one_year() {
 }
 
 #[test]
-fn reconfirming_an_adoption_does_not_create_an_inbox_message() {
+fn repeated_usage_report_creates_no_notification() {
     let mut world = adopted(UELZEN, kuubu("1.4.0"));
     let operation = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
     world.publish(COESFELD, vec![operation.clone()]);

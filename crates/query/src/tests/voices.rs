@@ -61,7 +61,7 @@ fn two_honest_users() -> World {
 }
 
 #[test]
-fn dishonest_cost_reports_do_not_distort_the_budget() {
+fn cost_estimate_is_robust_against_false_reports() {
     for lie in [0, 1_500, 4_000, 14_000, 990_000] {
         let mut world = two_honest_users();
         let check = |world: &World| {
@@ -83,7 +83,7 @@ fn dishonest_cost_reports_do_not_distort_the_budget() {
 }
 
 #[test]
-fn decision_paper_includes_median_cost_and_outliers() {
+fn decision_report_includes_median_cost_and_outliers() {
     let mut world = two_honest_users();
     report(&mut world, COESFELD, Some(990_000), Some(70_000));
     let text = text(&paper(&world, &["uelzen/kuubu"]));
@@ -99,7 +99,7 @@ fn decision_paper_includes_median_cost_and_outliers() {
 }
 
 #[test]
-fn five_year_total_is_computed_from_displayed_costs() {
+fn estimates_total_cost_over_five_years() {
     let total = |world: &World| {
         let total = shown(world).costs.five_years.unwrap();
         costs::with_reliability(Language::German, total).replace('\u{a0}', " ")
@@ -118,7 +118,7 @@ fn five_year_total_is_computed_from_displayed_costs() {
 }
 
 #[test]
-fn newer_cost_is_preferred_even_without_a_confidence_level() {
+fn most_recent_cost_figure_is_preferred() {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);
     let lines = json!([
@@ -133,7 +133,7 @@ fn newer_cost_is_preferred_even_without_a_confidence_level() {
 }
 
 #[test]
-fn decision_paper_does_not_repeat_source_citations() {
+fn generated_report_has_no_redundant_citations() {
     let mut world = two_honest_users();
     report(&mut world, COESFELD, Some(4_000), None);
     world.publish(UELZEN, vec![asset("a", "a", "1")]);
@@ -162,7 +162,7 @@ fn comparison_includes_cost_outliers() {
 }
 
 #[test]
-fn disputed_cost_is_left_out_of_the_budget() {
+fn inconsistent_costs_are_flagged_as_disputed() {
     let mut world = World::new(UELZEN, &MEMBERS);
     world.publish(UELZEN, vec![priced(kuubu("1"), Some(4_800), None)]);
     assert_eq!(shown(&world).costs.budget.year_cents, Some(480_000));
@@ -174,7 +174,7 @@ fn disputed_cost_is_left_out_of_the_budget() {
 }
 
 #[test]
-fn decision_paper_has_at_most_one_quote_per_county() {
+fn one_county_cannot_flood_a_report_with_quotes() {
     let mut world = two_honest_users();
     world.publish(UELZEN, ["a", "b"].map(|it| asset(it, it, "1")).into());
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -232,7 +232,7 @@ fn message_flood_does_not_hide_other_messages() {
 }
 
 #[test]
-fn much_smaller_county_is_not_described_as_similar_to_ours() {
+fn much_smaller_county_is_not_considered_similar() {
     let mut world = World::new(COESFELD, &MEMBERS);
     world.publish(UELZEN, vec![kuubu("1")]);
     report(&mut world, LUECHOW, Some(3_900), None);
@@ -247,7 +247,7 @@ fn much_smaller_county_is_not_described_as_similar_to_ours() {
 }
 
 #[test]
-fn free_document_is_labelled_free() {
+fn openly_licensed_dataset_is_shown_as_free() {
     let mut world = World::new(COESFELD, &MEMBERS);
     let closed = with_field(dataset("zu"), "licence", Tree::from("CC-BY-NC-4.0"));
     world.publish(UELZEN, vec![dataset("frei"), closed, kuubu("1")]);

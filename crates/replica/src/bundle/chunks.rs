@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn write_fails_without_reader() {
+    async fn writing_fails_after_the_receiver_is_dropped() {
         let (sender, chunks) = channel();
         drop(chunks);
         let mut writer = ChunkWriter::new(sender);

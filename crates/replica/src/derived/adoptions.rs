@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_latest_adoption_of_each_county_is_used() {
+    fn newest_usage_report_supersedes_older_ones() {
         let mut index = AdoptionIndex::default();
         index.insert(kuubu(), adoption("a", 3, "rollout"));
         index.insert(kuubu(), adoption("b", 5, "ended"));
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn latest_modified_adoption_wins_if_revisions_are_equal() {
+    fn most_recently_modified_record_wins_a_tie() {
         let mut index = AdoptionIndex::default();
         for (slug, day) in [("a", 1), ("b", 3), ("c", 2)] {
             let mut adoption = adoption(slug, 1, "rollout");
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn retargeted_adoption_is_removed_from_its_old_subject() {
+    fn changing_the_referenced_entry_updates_the_index() {
         let mut index = AdoptionIndex::default();
         let other = (UELZEN, "marktplatz".parse().unwrap());
         index.insert(kuubu(), adoption("a", 3, "rollout"));

@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_latest_feedback_for_each_audience_is_used() {
+    fn newer_feedback_supersedes_older_for_same_audience() {
         let mut judgements = Judgements::default();
         judgements.insert(feedback("a", 3, "volunteers"));
         judgements.insert(feedback("b", 5, "volunteers"));
@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn judgement_is_moved_when_its_subject_changes() {
+    fn feedback_is_reindexed_when_its_target_changes() {
         let mut judgements = Judgements::default();
         judgements.insert(feedback("a", 3, "volunteers"));
         let other: Subject = (UELZEN, "marktplatz".parse().unwrap());

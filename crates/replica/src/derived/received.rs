@@ -32,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn evicts_oldest_head() {
+    fn evicts_oldest_timestamp_when_full() {
         let mut received = ArrivalTimes::default();
         let at = |seq| Position { epoch: 1, seq };
         for seq in 1..=RECEIVED_MAX as u64 + 1 {

@@ -100,7 +100,7 @@ mod tests {
     use super::may_cover;
 
     #[test]
-    fn version_can_be_matched_in_many_notations() {
+    fn matches_common_version_range_notations() {
         let names = "2.1.0 V2.1.0 2.1 2 2.x 2.1.* 2.1* 2.1.0.0 2.0.0-2.1.3 v2.0–v2.1 2.0..2.2 <2.2 \
             <=2.1 ≤2.1.0 >2.0 2.0+ 2.1.0-1 2.1.0-rc1 alle * bis2.2 ^2.0 2.0;2.1";
         for name in names.split(' ') {

@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn awaited_entries_are_indexed_first() {
+    fn indexing_prioritises_entries_with_waiting_callers() {
         let backlog = Backlog::default();
         backlog.record_stored(900, [subject("radweg")]);
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
@@ -429,7 +429,7 @@ mod tests {
     }
 
     #[test]
-    fn new_index_is_filled_even_if_nobody_searches() {
+    fn initial_indexing_is_scheduled_automatically() {
         let (backlog, now) = (Backlog::default(), Instant::now());
         backlog.record_stored(9, []);
         backlog.set_visible(0, false);
@@ -459,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn delay_grows_with_the_commit_duration() {
+    fn indexing_delay_grows_with_commit_duration() {
         let (mut state, now) = (State::default(), Instant::now());
         assert_eq!(state.due_at(now, now), now + QUIET_PERIOD);
         state.commit_duration = Duration::from_secs(1);
@@ -477,7 +477,7 @@ mod tests {
     }
 
     #[test]
-    fn waiting_callers_are_woken_when_the_index_has_caught_up() {
+    fn waiters_are_released_after_backlog_is_processed() {
         let backlog = Backlog::default();
         backlog.record_stored(9, []);
         backlog.on_caught_up(Box::new(|| {}));
@@ -496,7 +496,7 @@ mod tests {
     }
 
     #[test]
-    fn paused_index_is_still_flushed_for_waiting_callers() {
+    fn waiting_caller_forces_a_flush_while_paused() {
         let backlog = Backlog::default();
         backlog.pause();
         backlog.record_stored(9, [subject("radweg")]);
@@ -510,7 +510,7 @@ mod tests {
     }
 
     #[test]
-    fn suspended_backlog_does_not_block_callers_or_lose_work() {
+    fn pending_work_is_resumed_after_suspension() {
         let backlog = Backlog::default();
         backlog.on_indexed([subject("kuubu")], Box::new(|| {}));
         let Work::Flush {
@@ -535,7 +535,7 @@ mod tests {
     }
 
     #[test]
-    fn failed_index_does_not_block_callers() {
+    fn callers_do_not_hang_after_indexing_fails() {
         let backlog = Backlog::default();
         backlog.fail(Failure::new(ErrorCode::DiskFull));
         let called = Arc::new(AtomicBool::new(false));

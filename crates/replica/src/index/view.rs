@@ -235,7 +235,7 @@ mod tests {
     use crate::index::backlog::Work;
 
     #[test]
-    fn view_waits_for_index_only_once() {
+    fn only_the_first_search_waits_for_indexing() {
         let (index, backlog) = (Index::in_memory().unwrap(), Backlog::default());
         let view = IndexView {
             backlog: Some(backlog.clone()),

@@ -103,7 +103,7 @@ impl Node {
 }
 
 #[tokio::test]
-async fn merges_fork_once_and_raises_alarm() {
+async fn merging_a_forked_local_catalog_is_idempotent() {
     let node = Node::start().await;
     let own = node.publish("rufbus").await.unwrap().head;
     let foreign = catalog(County::new(UELZEN), "kuubu");
@@ -132,7 +132,7 @@ async fn merges_fork_once_and_raises_alarm() {
 }
 
 #[tokio::test]
-async fn merges_own_catalog_from_bundle() {
+async fn bundle_import_merges_into_the_local_catalog() {
     let node = Node::start().await;
     node.publish("rufbus").await.unwrap();
     let own = catalog(County::new(UELZEN), "kuubu");
@@ -151,7 +151,7 @@ async fn merges_own_catalog_from_bundle() {
 }
 
 #[tokio::test]
-async fn foreign_head_raises_the_alarm_before_its_catalog_arrives() {
+async fn detects_own_key_being_used_by_another_node() {
     let node = Node::start().await;
     let foreign = catalog(County::new(UELZEN), "kuubu");
     let examined = node.storage.examine(Box::new(foreign.head)).await.unwrap();
@@ -175,7 +175,7 @@ async fn node_signs_nothing_after_its_key_is_replaced() {
 }
 
 #[tokio::test]
-async fn recovery_is_required_at_the_maximum_sequence_number() {
+async fn publishing_fails_when_sequence_numbers_are_exhausted() {
     let node = Node::start().await;
     let thief = County::new(UELZEN);
     let mut delta = catalog(thief.clone(), "kuubu");
@@ -194,7 +194,7 @@ async fn recovery_is_required_at_the_maximum_sequence_number() {
 }
 
 #[tokio::test]
-async fn future_head_timestamp_is_clamped_to_the_arrival_time() {
+async fn future_timestamp_is_clamped_to_arrival_time() {
     let node = Node::start().await;
     let coesfeld = County::new(COESFELD);
     let mut delta = catalog(coesfeld.clone(), "kuubu");
@@ -217,7 +217,7 @@ async fn future_head_timestamp_is_clamped_to_the_arrival_time() {
 }
 
 #[tokio::test]
-async fn fork_by_another_publisher_is_stored_without_an_alarm() {
+async fn records_conflict_when_another_publisher_forks() {
     let node = Node::start().await;
     let mut forks = ["kuubu", "mobil"].map(|slug| catalog(County::new(COESFELD), slug));
     forks.sort_by_key(|delta| delta.head.rank());
@@ -260,7 +260,7 @@ async fn fork_by_another_publisher_is_stored_without_an_alarm() {
 }
 
 #[tokio::test]
-async fn witness_statement_signed_with_an_old_key_is_ignored() {
+async fn ignores_attestation_signed_with_an_old_key() {
     let node = Node::start().await;
     let head = node.publish("rufbus").await.unwrap().head;
     let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {

@@ -18,7 +18,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pause_grows_with_the_work_duration_within_limits() {
+    fn pause_duration_scales_with_work_duration() {
         let min = Duration::from_secs(3);
         let pause = |millis: u64| pause_after(Duration::from_millis(millis), min).as_millis();
         assert_eq!(

@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn repeated_spelling_is_listed_once() {
+    fn repeated_words_are_cached_only_once() {
         let (mut cache, mut ids) = (WordCache::new(Language::German), Vec::new());
         cache.analyze(&"Müll Kraftfahrzeugzulassungsstellen ".repeat(2), &mut ids);
         assert_eq!(ids[..2], ids[2..]);

@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn capitalised_words_are_content_words_except_in_all_caps_text() {
+    fn capitalisation_distinguishes_keywords_from_stop_words() {
         let is_content_word =
             |text: &str, word: &str| Capitalization::from_text(text).marks_content_word(word);
         assert!(

@@ -401,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn accidental_substrings_are_not_treated_as_compound_parts() {
+    fn ignores_coincidental_substrings() {
         for (query, compound) in [
             ("Amt", "gesamt"),
             ("Eis", "Kreis"),

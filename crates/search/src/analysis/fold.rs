@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn folding_removes_e_only_where_it_spells_an_umlaut() {
+    fn normalises_german_spelling_variants() {
         for (word, folded) in [
             ("Müll", "mull"),
             ("Muell", "mull"),

@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_survive_write_and_read() {
+    fn varints_survive_round_trip() {
         let numbers = [0, 1, 127, 128, 16_383, 16_384, 1 << 28, u32::MAX];
         let mut bytes = Vec::new();
         for number in numbers {

@@ -212,12 +212,12 @@ fn search_slugs(searcher: &Searcher, text: &str) -> Vec<String> {
 }
 
 #[test]
-fn judged_queries_meet_recall_and_precision_targets() {
+fn search_meets_recall_and_precision_targets() {
     measure("first set", corpus::ROWS, JUDGMENTS);
 }
 
 #[test]
-fn held_out_queries_meet_the_recall_and_precision_targets() {
+fn meets_quality_targets_on_unseen_queries() {
     measure("second set", corpus::HELD_OUT, HELD_OUT);
 }
 
@@ -284,7 +284,7 @@ fn nonsense_queries_have_no_results() {
 }
 
 #[test]
-fn every_judged_slug_is_in_the_corpus() {
+fn all_expected_results_exist_in_the_corpus() {
     for slug in JUDGMENTS
         .iter()
         .chain(HELD_OUT)

@@ -48,7 +48,7 @@ fn documents() -> Vec<Document> {
 
 #[test]
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
-fn top_ten_hits_meet_recall_and_precision_targets() {
+fn search_quality_meets_targets() {
     let (documents, queries) = (documents(), read_tsv("queries.tsv"));
     assert!(
         documents.len() >= TITLES_MIN && queries.len() >= QUERIES_MIN,

@@ -62,7 +62,7 @@ fn reopening_keeps_only_committed_state() {
 }
 
 #[test]
-fn watermark_is_preserved_when_index_segments_are_merged() {
+fn merging_preserves_last_committed_sequence_number() {
     let dir = tempfile::tempdir().unwrap();
     let index = Index::open_or_create(dir.path()).unwrap();
     let mut writer = index.writer().unwrap();
@@ -392,7 +392,7 @@ fn excluded_entries_are_not_found_or_suggested() {
 }
 
 #[test]
-fn requested_purge_survives_a_restart() {
+fn pending_purge_is_remembered_after_restart() {
     let dir = tempfile::tempdir().unwrap();
     let uelzen = corpus::publisher("uelzen");
     let is_on_disk = |index: &Index| {

@@ -67,7 +67,7 @@ fn blank_query_matches_everything() {
 }
 
 #[test]
-fn facet_count_equals_the_number_of_hits_after_filtering() {
+fn facet_counts_match_filtered_results() {
     let searcher = build_index(corpus::documents()).searcher();
     for base in TEXTS {
         let unfiltered = run_query(&searcher, &text(base));
@@ -92,7 +92,7 @@ fn facet_count_equals_the_number_of_hits_after_filtering() {
 }
 
 #[test]
-fn a_facet_is_counted_without_its_own_filter() {
+fn facet_counts_match_filtered_result_totals() {
     let searcher = build_index(corpus::documents()).searcher();
     let narrowed = Query {
         filters: [
@@ -169,7 +169,7 @@ fn filters_do_not_change_how_words_are_interpreted() {
 }
 
 #[test]
-fn only_admitted_publishers_are_searched() {
+fn search_is_restricted_to_allowed_publishers() {
     let searcher = build_index(corpus::documents()).searcher();
     let allowed = Some([corpus::publisher("uelzen"), corpus::publisher("coesfeld")].into());
     let results = run_query(
@@ -207,7 +207,7 @@ fn only_admitted_publishers_are_searched() {
 }
 
 #[test]
-fn unused_entries_of_inactive_publishers_are_ranked_lower() {
+fn inactive_publishers_rank_lower_in_search() {
     let searcher = build_index(corpus::documents()).searcher();
     let before = run_query(&searcher, &text("Bus"));
     let first = &before.hits[0];
@@ -227,7 +227,7 @@ fn unused_entries_of_inactive_publishers_are_ranked_lower() {
 }
 
 #[test]
-fn updated_since_is_inclusive() {
+fn date_filter_includes_its_lower_bound() {
     let searcher = build_index(corpus::documents()).searcher();
     let last = (corpus::ROWS.len() as i64 - 1) * 1_000;
     let results = run_query(
@@ -241,7 +241,7 @@ fn updated_since_is_inclusive() {
 }
 
 #[test]
-fn hits_are_sorted_by_key_and_then_by_reference() {
+fn sorts_results_by_requested_field() {
     let searcher = build_index(corpus::documents()).searcher();
     let fresh = run_query(
         &searcher,
@@ -306,7 +306,7 @@ fn whole_word_in_the_title_is_ranked_highest() {
 }
 
 #[test]
-fn newer_of_two_equal_hits_ranks_higher() {
+fn ranking_prefers_recently_updated_entries() {
     let entry = |slug: &str, updated| Document {
         slug: slug.into(),
         reference: slug.into(),
@@ -351,7 +351,7 @@ fn document(county: &str, slug: &str, title: &str) -> Document {
 }
 
 #[test]
-fn hits_in_text_outrank_hits_in_labels() {
+fn text_matches_rank_higher_than_metadata_matches() {
     let documents = vec![
         document("Regen", "dorfladen", "Dorfladen"),
         document("Regen", "sprechstunde", "Digitale Sprechstunde"),
@@ -448,7 +448,7 @@ fn synonyms_do_not_match_inside_unrelated_compound_words() {
 }
 
 #[test]
-fn blank_query_returns_hits_in_boost_order() {
+fn ranking_boosts_apply_to_blank_queries() {
     let documents = vec![
         document("Lippe", "a", "Karte"),
         Document {
@@ -482,7 +482,7 @@ fn blank_query_returns_hits_in_boost_order() {
 }
 
 #[test]
-fn results_include_the_matched_substituted_and_unknown_words() {
+fn reports_how_query_words_were_interpreted() {
     let searcher = build_index(corpus::documents()).searcher();
     let reported = |words: &str| {
         let results = run_query(&searcher, &text(words));

@@ -64,7 +64,7 @@ fn one_publisher_cannot_flood_the_first_result_page() {
 }
 
 #[test]
-fn allied_publishers_count_as_one_publisher() {
+fn group_of_publishers_cannot_flood_search_results() {
     let documents = (1..5).flat_map(flood).chain([honest(5)]);
     let query = Query {
         allied_publishers: vec![(1..5).map(|publisher| [publisher; 32]).collect()],
@@ -119,7 +119,7 @@ fn paging_returns_every_hit_exactly_once() {
 }
 
 #[test]
-fn adoption_by_the_author_does_not_improve_ranking() {
+fn ranking_ignores_usage_by_the_author() {
     let own_use = Document {
         adopters_confirmed: 1,
         is_author_counted: true,

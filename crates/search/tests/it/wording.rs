@@ -81,7 +81,7 @@ fn unknown_words_are_reported_as_missing() {
 }
 
 #[test]
-fn search_for_e_akte_ignores_the_italian_word_e() {
+fn search_does_not_match_on_one_letter() {
     for text in ["E-Akte", "E Akte"] {
         let slugs: Vec<_> = search(text).into_iter().map(|hit| hit.slug).collect();
         assert_eq!(slugs, ["akte"], "{text}");

@@ -133,7 +133,7 @@ fn rejects_entry_with_wrong_digest() {
 }
 
 #[test]
-fn rejects_head_with_wrong_signer() {
+fn reports_corruption_if_catalog_has_wrong_signer() {
     let home = tempfile::tempdir().unwrap();
     let path = home.path().join("store.redb");
     let mut store = Store::create(&path, network()).unwrap();

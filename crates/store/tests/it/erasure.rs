@@ -109,7 +109,7 @@ impl Replica {
 }
 
 #[test]
-fn erased_entry_is_hidden_and_later_destroyed() {
+fn erased_data_is_purged_after_retention_period() {
     let (mut replica, second) = (Replica::new(), format!("{MARKER} 2"));
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
@@ -183,7 +183,7 @@ fn many_erasures_cause_a_bounded_number_of_snapshots() {
 }
 
 #[test]
-fn erasure_quarantine_restarts_if_its_start_time_is_implausible() {
+fn implausible_timestamp_restarts_retention_period() {
     for received in [Timestamp::from_seconds(DAY), START.plus(3650 * DAY)] {
         let mut replica = Replica::new();
         replica.store.set_time(received);
@@ -196,7 +196,7 @@ fn erasure_quarantine_restarts_if_its_start_time_is_implausible() {
 }
 
 #[test]
-fn losing_fork_does_not_contain_the_erased_entry() {
+fn erased_entry_is_also_removed_from_old_forks() {
     let base = put("kuubu", MARKER);
     let lost = store_with(&uelzen(), &[base.clone(), put("bus", "1")]);
     let mut owner = store_with(&uelzen(), &[base, put("rad", "1"), erase("kuubu")]);
@@ -216,7 +216,7 @@ fn losing_fork_does_not_contain_the_erased_entry() {
 }
 
 #[test]
-fn merge_never_saves_erased_entry_as_draft() {
+fn merge_does_not_restore_erased_entry() {
     let mut owner = store_with(&uelzen(), &[put("kuubu", "1"), erase("kuubu")]);
     let clone = store_with(&uelzen(), &[put("kuubu", "1"), put("kuubu", MARKER)]);
     let foreign = catalog(&clone, &uelzen());
@@ -262,7 +262,7 @@ fn blocked_entry_is_destroyed_permanently() {
 }
 
 #[test]
-fn blocking_an_entry_ends_its_quarantine() {
+fn blocked_entry_is_purged_without_retention_period() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.receive(vec![erase("kuubu")]);
@@ -272,7 +272,7 @@ fn blocking_an_entry_ends_its_quarantine() {
 }
 
 #[test]
-fn publishing_continues_after_entry_is_blocked() {
+fn blocked_entry_does_not_prevent_publishing_others() {
     let uelzen = uelzen();
     let mut owner = store_with(&uelzen, &[put("kuubu", "1")]);
     let blocked = BTreeSet::from([(uelzen.id(), slug("kuubu"))]);
@@ -295,7 +295,7 @@ fn publishing_continues_after_entry_is_blocked() {
 }
 
 #[test]
-fn reader_hides_blocked_data_before_it_is_deleted() {
+fn blocked_entries_are_hidden_from_readers() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.pin("kuubu", MARKER);

@@ -59,7 +59,7 @@ fn closed_store_can_be_reopened_read_only() {
 }
 
 #[test]
-fn reports_missing_and_existing_file() {
+fn open_and_create_check_whether_the_file_exists() {
     let home = Home::new();
     assert!(matches!(
         Store::open(&home.store()),
@@ -143,7 +143,7 @@ fn counts_entries_when_no_total_is_stored() {
 }
 
 #[test]
-fn rejects_newer_layout() {
+fn rejects_newer_database_format() {
     let home = Home::new();
     drop(home.create());
     let database = redb::Database::open(home.store()).unwrap();

@@ -48,7 +48,7 @@ fn describe(leaves: &[Leaf]) -> Vec<String> {
 }
 
 #[test]
-fn later_version_is_not_treated_as_fork() {
+fn sequential_updates_are_not_treated_as_a_fork() {
     let changes = [
         put("a", "1"),
         put("b", "1"),
@@ -63,7 +63,7 @@ fn later_version_is_not_treated_as_fork() {
 }
 
 #[test]
-fn recall_survives_restore_from_backup() {
+fn recall_notice_is_kept_after_restoring_a_backup() {
     let lost = store_with(&[withdraw("kuubu", "recall")]);
     let mut restored = store_with(&[put("radweg", "1"), put("kuubu", "2"), put("bus", "1")]);
     let mut peer = memory_store(&[&uelzen()]);
@@ -135,7 +135,7 @@ fn cloned_nodes_converge_on_one_catalog() {
 }
 
 #[test]
-fn receiving_own_older_catalog_raises_no_alarm() {
+fn older_version_of_own_catalog_causes_no_conflict() {
     let (earlier, mut store) = (catalog(&store_with(&[])), store_with(&[put("a", "1")]));
     assert!(
         !inspect_head(&mut store, &uelzen().signer, &earlier.head, START)
@@ -232,7 +232,7 @@ fn node_stops_signing_after_key_is_replaced() {
 }
 
 #[test]
-fn at_most_32_foreign_heads_are_listed() {
+fn list_of_conflicting_versions_is_bounded() {
     let mut store = store_with(&[]);
     for seq in 2..100 {
         let head = uelzen().sign(|head| (head.seq, head.prev) = (seq, Some(Digest::default())));
@@ -246,7 +246,7 @@ fn at_most_32_foreign_heads_are_listed() {
 }
 
 #[test]
-fn only_a_few_recent_losing_heads_are_kept() {
+fn old_superseded_forks_are_pruned() {
     let mut peer = memory_store(&[&uelzen()]);
     for seq in 1..10 {
         peer.put(&uelzen().full_update(&[], vec![put(&format!("dienst-{seq}"), "1")], seq, &[]))
@@ -275,7 +275,7 @@ fn only_a_few_recent_losing_heads_are_kept() {
 }
 
 #[test]
-fn store_keeps_only_the_latest_conflict_of_the_current_key() {
+fn keeps_only_the_latest_conflict() {
     let conflict = |epoch, seq| {
         let head = |text| {
             uelzen()
@@ -297,7 +297,7 @@ fn store_keeps_only_the_latest_conflict_of_the_current_key() {
 }
 
 #[test]
-fn replaying_an_old_catalog_does_not_reinstate_a_recall() {
+fn replayed_withdrawal_does_not_remove_newer_entry() {
     let recall = [withdraw("kuubu", "recall")];
     let fixed = store_with(&[recall[0].clone(), put("kuubu", "2")]);
     let mut restored = store_with(&[]);
@@ -317,7 +317,7 @@ fn replaying_an_old_catalog_does_not_reinstate_a_recall() {
 }
 
 #[test]
-fn alarm_includes_the_first_and_last_foreign_heads() {
+fn truncated_conflict_list_keeps_first_and_last() {
     let mut store = store_with(&[]);
     for seq in 2..50 {
         let head = uelzen()

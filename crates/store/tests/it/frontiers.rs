@@ -57,7 +57,7 @@ fn only_recent_version_vectors_are_kept() {
 }
 
 #[test]
-fn finds_newest_and_earliest_witness_statement() {
+fn finds_proof_that_a_catalog_version_was_seen() {
     let mut store = memory_store(&[]);
     for seen in [
         vec![item(1, 5)],
@@ -91,7 +91,7 @@ fn finds_newest_and_earliest_witness_statement() {
 }
 
 #[test]
-fn published_frontier_provides_a_witness_for_a_seen_head() {
+fn version_vector_proves_receipt_of_an_update() {
     let mut store = memory_store(&[]);
     store.put_identity(coesfeld().identity()).unwrap();
     let head = coesfeld().full_update(&[], vec![put("kuubu", "1")], 1, &[]);
@@ -145,7 +145,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(16))]
 
     #[test]
-    fn stored_version_vectors_match_their_signed_hash(
+    fn stores_recent_version_vectors_with_correct_hashes(
         steps in proptest::collection::vec(proptest::collection::btree_map(0_u8..12, 1_u64..4, 0..12), 1..90),
     ) {
         let mut store = memory_store(&[]);

@@ -107,7 +107,7 @@ fn full_catalog(county: &County, seq: u64) -> kreisnetz_catalog::VerifiedUpdate 
 }
 
 #[test]
-fn key_change_does_not_add_revisions_to_unchanged_entries() {
+fn unchanged_entries_are_not_revised_by_key_rotation() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let entries = |text| vec![put("kuubu", "Nachnutzung"), put("radweg", text)];

@@ -7,7 +7,7 @@ use kreisnetz_testkit::{DAY, START, entry, put, slug, withdraw};
 use crate::fixtures::{assert_consistent, memory_store, uelzen};
 
 #[test]
-fn signing_without_changes_keeps_merkle_root() {
+fn empty_update_leaves_merkle_root_unchanged() {
     let mut store = memory_store(&[]);
     let first = uelzen()
         .publish(&mut store, vec![put("kuubu", "1")])
@@ -50,7 +50,7 @@ fn rejected_change_does_not_consume_a_sequence_number() {
 }
 
 #[test]
-fn purges_ordinary_tombstones_after_180_days() {
+fn expired_tombstones_are_purged() {
     let (county, mut store) = (uelzen(), memory_store(&[]));
     let reasons = ["legal", "mistake", "personal-data", "recall"];
     county
@@ -77,7 +77,7 @@ fn purges_ordinary_tombstones_after_180_days() {
 }
 
 #[test]
-fn withdrawal_can_be_upgraded_to_a_recall_only_once() {
+fn withdrawn_entry_can_be_recalled_only_once() {
     let mut store = memory_store(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));

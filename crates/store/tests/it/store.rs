@@ -102,7 +102,7 @@ fn withdrawal_deletes_entry_and_keeps_tombstone() {
 }
 
 #[test]
-fn shared_entry_is_kept_until_every_publisher_withdraws_it() {
+fn deduplicated_entry_is_deleted_only_when_unreferenced() {
     let counties = [uelzen(), coesfeld()];
     let mut store = memory_store(&counties.each_ref());
     let firsts = counties
@@ -242,7 +242,7 @@ fn delta_contains_only_newer_entries() {
 }
 
 #[test]
-fn serves_entries_in_leaf_order() {
+fn serves_entries_sorted_by_slug() {
     let counties = [uelzen(), coesfeld()];
     let mut store = memory_store(&counties.each_ref());
     let expect = |store: &Store, expected: &BTreeMap<String, String>| {
@@ -299,7 +299,7 @@ fn serves_entries_in_leaf_order() {
 }
 
 #[test]
-fn delta_stream_ignores_changes_made_after_it_was_opened() {
+fn delta_stream_is_isolated_from_later_writes() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let first = uelzen.full_update(&[], vec![put("kuubu", "alt")], 1, &[]);
@@ -363,7 +363,7 @@ fn saving_peer_state_replaces_the_previous_value() {
 }
 
 #[test]
-fn leaf_cache_ignores_aborted_transaction() {
+fn aborted_transaction_does_not_affect_cache() {
     let uelzen = uelzen();
     let mut store = memory_store(&[&uelzen]);
     let all = |text| {

@@ -22,7 +22,7 @@ fn witness_by(by: &County, seq: u64, day: u64) -> VerifiedWitness {
 }
 
 #[test]
-fn keeps_the_earliest_witness_of_the_newest_catalog() {
+fn keeps_only_the_best_attestation_per_signer() {
     let coesfeld = coesfeld();
     let mut store = memory_store(&[&coesfeld]);
     let steps = [
@@ -47,7 +47,7 @@ fn keeps_the_earliest_witness_of_the_newest_catalog() {
 }
 
 #[test]
-fn rejects_witness_with_unknown_identity() {
+fn rejects_attestation_from_unknown_signer() {
     let mut store = memory_store(&[]);
     assert_eq!(
         store.put_witness(&witness_by(&coesfeld(), 1, 1)).unwrap(),
@@ -60,7 +60,7 @@ fn rejects_witness_with_unknown_identity() {
 }
 
 #[test]
-fn full_store_evicts_witness_statement_with_lowest_seq() {
+fn evicts_oldest_statement_when_full() {
     let mut store = memory_store(&[]);
     let counties: Vec<County> = (0..514)
         .map(|number| county(10, "03360", &format!("Kreis {number}")))

@@ -382,7 +382,7 @@ mod tests {
     const HOUR: Duration = Duration::from_secs(60 * 60);
 
     #[test]
-    fn audits_of_unwatched_assets_are_staggered_in_large_networks() {
+    fn background_audits_are_staggered_in_large_networks() {
         let start = Instant::now();
         let delay = |members, random| {
             let mut timer = UnwatchedTimer::default();
@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn audits_of_unwatched_assets_are_five_minutes_apart() {
+    fn replication_checks_run_every_five_minutes() {
         let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
         let audits = (0..12).filter(|at| timer.poll(start + *at * MINUTE, 7, 0));
         assert_eq!(Vec::from_iter(audits), [0, 5, 10]);
@@ -471,7 +471,7 @@ mod tests {
     }
 
     #[test]
-    fn confirmed_copies_are_not_checked_again() {
+    fn verified_replicas_are_not_checked_again() {
         let [good, lacking, _] = Auditor::with_assets(20).run(HOUR);
         assert_eq!(good, 20);
         assert!(lacking > 20);
@@ -489,7 +489,7 @@ mod tests {
     }
 
     #[test]
-    fn backoff_does_not_delay_checking_a_new_asset() {
+    fn new_asset_is_checked_immediately_despite_backoff() {
         let mut auditor = Auditor::with_assets(30);
         auditor.run(2 * HOUR);
         let key = auditor.publish();
@@ -531,7 +531,7 @@ mod tests {
     }
 
     #[test]
-    fn failing_replica_holders_are_replaced_after_grace_period() {
+    fn faulty_peers_are_excluded_after_grace_period() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         for (duration, expected) in [
@@ -549,7 +549,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_are_not_excluded_while_this_node_is_offline() {
+    fn local_outage_is_not_blamed_on_peers() {
         let mut auditor = Auditor::with_assets(0);
         let key = auditor.publish();
         auditor.schedule.set_connected(Members::new());

@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn text_resembling_an_address_is_not_masked() {
+    fn masks_only_real_peer_addresses() {
         for line in [
             "kreisnetz_net::add",
             "at 12:30:45.123",

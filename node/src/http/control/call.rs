@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn if_match_header_overrides_the_expect_field() {
+    fn precondition_header_overrides_request_body() {
         let call = with_if_match("\"7.2\"", r#"{"expect": 1}"#);
         assert_eq!(
             call.parse::<WithdrawRequest>().unwrap().expect,

@@ -209,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn status_is_503_when_too_many_large_responses_are_unread() {
+    fn limits_concurrent_large_responses() {
         let reply = |bytes| {
             bounded_reply(kreisnetz_web::Response {
                 status: 200,

@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn signed_heads_and_conflicts_pass_verification() {
+    fn messages_signed_by_the_attacker_pass_verification() {
         let (publisher, identity) = mallory();
         let head = publisher.head(1, None, Summary::empty());
         verify_head(parse_head(&head).unwrap(), &identity).unwrap();
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn forged_heads_fail_the_expected_signature_check() {
+    fn forged_catalog_updates_fail_signature_verification() {
         let (publisher, identity) = mallory();
         let error = |head: &[u8]| verify_head(parse_head(head).unwrap(), &identity).unwrap_err();
         let impostor = Publisher::impersonating(NETWORK, publisher.id, "impostor");
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn invented_heads_are_well_formed_and_distinct() {
+    fn generates_distinct_well_formed_catalog_heads() {
         let heads = [1, 2].map(|number| invented_head(&[7; 32], number));
         assert_ne!(heads[0], heads[1]);
         assert!(heads.iter().all(|head| parse_head(head).is_ok()));

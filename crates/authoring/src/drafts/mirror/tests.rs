@@ -102,7 +102,7 @@ fn rejects_oversized_header() {
 }
 
 #[test]
-fn rejects_oversized_member_before_unpacking() {
+fn rejects_oversized_file_in_archive() {
     let mut header = Header::new_gnu();
     header.set_size(2 << 30);
     header.set_cksum();

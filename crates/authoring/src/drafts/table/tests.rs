@@ -212,7 +212,7 @@ fn import_omits_private_data() {
 }
 
 #[test]
-fn table_import_strips_version_numbers_and_url_tokens() {
+fn importing_removes_version_numbers_and_url_secrets() {
     let importer = Importer::new();
     let data = importer.run(
         "Produkt;Hersteller;URL;Beschreibung\n\
@@ -235,7 +235,7 @@ fn table_import_strips_version_numbers_and_url_tokens() {
 }
 
 #[test]
-fn second_table_does_not_overwrite_an_existing_draft() {
+fn import_does_not_overwrite_drafts_from_other_sources() {
     let mut importer = Importer::new();
     importer.run("Produkt;Hersteller\nGimp;GNOME");
     importer.file = "bauamt.csv";
@@ -285,7 +285,7 @@ fn unknown_headings_can_be_mapped_to_fields() {
 }
 
 #[test]
-fn county_is_vendor_of_in_house_software() {
+fn county_is_default_vendor_for_in_house_software() {
     let importer = Importer::new();
     importer.run("Name;Hersteller;Eigenentwicklung\nUrlaub;;ja\nFuhrpark;Eigenentwicklung;\n");
     for name in ["urlaub", "fuhrpark"] {
@@ -297,7 +297,7 @@ fn county_is_vendor_of_in_house_software() {
 }
 
 #[test]
-fn keeps_overlong_text_in_full() {
+fn long_description_is_not_truncated() {
     let importer = Importer::new();
     let rest = format!(
         "{}aber nicht für Bürger*innen und Nutzer*innen.",
@@ -345,7 +345,7 @@ fn update_preserves_manual_edits() {
 }
 
 #[test]
-fn removed_rows_are_reported_per_table() {
+fn reimport_reports_rows_removed_from_the_file() {
     let mut importer = Importer::new();
     importer.run(TABLE);
     let data = importer.run(TABLE.split("Kitaplatz").next().unwrap());
@@ -359,7 +359,7 @@ fn removed_rows_are_reported_per_table() {
 }
 
 #[test]
-fn reimporting_an_unchanged_table_updates_only_confirmation_dates() {
+fn repeated_import_changes_only_dates() {
     let mut importer = Importer::new();
     importer.run(TABLE);
     let before = importer.text("rufbus");
@@ -375,7 +375,7 @@ fn reimporting_an_unchanged_table_updates_only_confirmation_dates() {
 }
 
 #[test]
-fn import_does_not_restore_a_withdrawn_adoption() {
+fn importer_does_not_recreate_withdrawn_entries() {
     let mut importer = Importer::new();
     importer.published.taken = ["nutzung-rufbus".to_owned()].into();
     importer.published.withdrawn = importer.published.taken.clone();

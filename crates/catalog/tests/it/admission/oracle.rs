@@ -144,13 +144,13 @@ fn statements() -> impl Strategy<Value = Statements> {
 
 proptest! {
     #[test]
-    fn members_match_the_oracle(statements in statements()) {
+    fn membership_matches_reference_implementation(statements in statements()) {
         let members: BTreeSet<_> = statements.register().admit().members().collect();
         prop_assert_eq!(members, statements.members());
     }
 
     #[test]
-    fn critical_vouchers_match_the_oracle(statements in statements(), name in select(&NAMES[..])) {
+    fn critical_endorsers_match_brute_force_result(statements in statements(), name in select(&NAMES[..])) {
         let (id, members) = (id_of(name), statements.members());
         let is_needed = |other: &PublisherId| {
             let mut without = statements.clone();

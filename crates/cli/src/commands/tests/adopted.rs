@@ -37,7 +37,7 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
 }
 
 #[test]
-fn version_in_use_is_marked_as_recalled() {
+fn marks_the_version_in_use_as_recalled() {
     let mut item = adoption("uelzen/kuubu", "recalled");
     (item.latest_version, item.newer) = (Some("2.2.0".into()), true);
     let data = wrap_response(AdoptionsData { items: vec![item] });
@@ -46,7 +46,7 @@ fn version_in_use_is_marked_as_recalled() {
 }
 
 #[test]
-fn marks_withdrawn_and_recalled_entries() {
+fn list_shows_status_of_withdrawn_entries() {
     let items = vec![
         adoption("uelzen/kuubu", "recalled"),
         adoption("uelzen/bus", "withdrawn"),

@@ -148,7 +148,7 @@ fn renders_search_in_both_languages() {
 }
 
 #[test]
-fn piped_hits_are_tab_separated() {
+fn search_results_are_tab_separated_when_piped() {
     let screen = Screen {
         is_terminal: false,
         ..screen(Language::German)
@@ -264,7 +264,7 @@ fn search_results_are_limited_to_the_terminal_height() {
 }
 
 #[test]
-fn reports_unmatched_words() {
+fn lists_search_terms_that_were_not_found() {
     let mut results = search_response();
     results.data.not_found = vec!["Quxolibrax".into()];
     assert!(
@@ -312,7 +312,7 @@ fn explains_empty_file_list() {
 }
 
 #[test]
-fn adopt_command_is_not_suggested_for_a_discontinued_entry() {
+fn does_not_suggest_reusing_a_discontinued_entry() {
     let mut kuubu = kuubu(Language::English);
     kuubu.data.entry.state = Some("discontinued".into());
     assert!(!show::render(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
@@ -367,7 +367,7 @@ fn strips_and_reports_control_characters() {
 }
 
 #[test]
-fn adopters_are_listed_in_both_languages() {
+fn renders_user_list_in_english_and_german() {
     let item = |publisher, stage: &str, since: Option<&str>, confirmed: Option<&str>| AdopterItem {
         publisher,
         stage: stage.into(),
@@ -431,7 +431,7 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
 }
 
 #[test]
-fn inbox_shows_recall_and_next_step() {
+fn renders_inbox_for_terminal_and_pipe() {
     let recall = InboxItem {
         reason: Some("recall".into()),
         ..message(InboxKind::Recall, "0a1b2c3d", "uelzen/kuubu")
@@ -506,7 +506,7 @@ fn comparison_table_matches_the_snapshot() {
 }
 
 #[test]
-fn piped_search_output_mentions_omitted_and_recalled_entries() {
+fn piped_search_results_include_status_and_pagination() {
     let pipe = Screen {
         is_terminal: false,
         ..screen(Language::English)

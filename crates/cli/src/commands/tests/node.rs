@@ -49,7 +49,7 @@ fn renders_status_in_both_languages() {
 }
 
 #[test]
-fn status_has_words_instead_of_symbols_in_accessible_mode() {
+fn accessible_mode_replaces_symbols_with_words() {
     let screen = Screen {
         accessible: true,
         color: true,
@@ -129,7 +129,7 @@ fn alarmed() -> ApiResponse<StatusData> {
 }
 
 #[test]
-fn foreign_heads_are_listed_with_their_changes() {
+fn status_shows_changes_signed_by_another_node() {
     let text = status::render(&alarmed(), &screen(Language::English));
     let expected = "\
 Heads signed elsewhere
@@ -153,7 +153,7 @@ fn status_warns_if_some_entries_were_not_saved() {
 }
 
 #[test]
-fn monitoring_output_includes_the_foreign_head_alarm() {
+fn nagios_output_warns_about_unexpected_catalog_changes() {
     let (line, code) = monitoring::line(
         Monitor::Nagios,
         "kreisnetz",

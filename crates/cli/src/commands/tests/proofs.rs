@@ -85,7 +85,7 @@ fn verified(file: VerifiedFile) -> VerifyData {
 }
 
 #[test]
-fn verify_output_includes_the_claim_witnesses_and_caveats() {
+fn renders_a_valid_proof() {
     let data = || {
         wrap_response(verified(file(
             ProofState::Valid,
@@ -102,7 +102,7 @@ fn verify_output_includes_the_claim_witnesses_and_caveats() {
 }
 
 #[test]
-fn highlights_contradicted_and_invalid_proofs() {
+fn output_explains_why_proof_verification_failed() {
     let contradicted = ProofContents {
         contradicted_by: vec![witness("Coesfeld", "05558", "2026-11-12T09:00:00Z")],
         ..proof_summary()
@@ -136,7 +136,7 @@ fn highlights_contradicted_and_invalid_proofs() {
 }
 
 #[test]
-fn proof_output_includes_the_file_and_the_verify_command() {
+fn output_suggests_the_verify_command() {
     let data = ProofData {
         dry_run: false,
         file: "kuubu.proof".into(),

@@ -55,14 +55,14 @@ fn forked() -> ApiResponse<PublisherData> {
 }
 
 #[test]
-fn renders_a_publisher_with_conflicting_heads() {
+fn displays_publisher_whose_catalog_has_forked() {
     let mut response = forked();
     response.data.publisher.admission = kreisnetz_api::Admission::Admitted;
     assert_snapshot!(publisher::render(&response, &screen(Language::English)));
 }
 
 #[test]
-fn head_list_is_tab_separated_when_piped() {
+fn catalog_history_is_tab_separated_when_piped() {
     let piped = Screen {
         is_terminal: false,
         ..screen(Language::German)

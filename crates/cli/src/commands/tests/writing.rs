@@ -102,13 +102,13 @@ fn adoption() -> ApiResponse<AdoptData> {
 }
 
 #[test]
-fn renders_publish_dry_run() {
+fn renders_dry_run_of_the_publish_command() {
     assert_snapshot!(publish::render(&plan(), &screen(Language::English)));
     assert_snapshot!(publish::render(&plan(), &screen(Language::German)));
 }
 
 #[test]
-fn publish_output_includes_holders_and_the_undo_command() {
+fn renders_the_result_of_publishing() {
     let mut done = plan();
     done.data.dry_run = false;
     done.data.changes.truncate(1);
@@ -149,7 +149,7 @@ fn warns_if_files_have_no_replicas() {
 }
 
 #[test]
-fn withdrawal_plan_includes_the_command_to_run() {
+fn withdrawal_preview_shows_the_command_to_run() {
     let mut plan = plan();
     plan.data.problems.clear();
     plan.data.changes.truncate(1);
@@ -168,13 +168,13 @@ fn withdrawal_plan_includes_the_command_to_run() {
 }
 
 #[test]
-fn renders_adoption_in_both_languages() {
+fn renders_adopt_command_output_in_both_languages() {
     assert_snapshot!(adopt::render(&adoption(), &screen(Language::English)));
     assert_snapshot!(adopt::render(&adoption(), &screen(Language::German)));
 }
 
 #[test]
-fn renders_the_dry_run_of_an_adoption() {
+fn renders_dry_run_of_the_adopt_command() {
     let mut plan = adoption();
     plan.data.head = None;
     plan.data.fetched_bytes = 120_000_000;
@@ -192,7 +192,7 @@ fn renders_the_dry_run_of_an_adoption() {
 }
 
 #[test]
-fn draft_output_and_dry_run_output_match_their_snapshots() {
+fn renders_a_new_draft() {
     let created = wrap_response(DraftData {
         slug: "kuubu".into(),
         kind: "asset".into(),

@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn clock_set_to_1970_is_detected_even_without_peers() {
+    fn detects_unset_clock_without_peers() {
         assert!(ClockComparison::new(Timestamp::from_seconds(5), None).is_skewed());
         assert!(!ClockComparison::new(NOON, None).is_skewed());
     }

@@ -70,7 +70,7 @@ fn submit(page: &Element, reference: &str) -> String {
 }
 
 #[test]
-fn comparison_selection_survives_a_new_search() {
+fn entries_stay_selected_across_searches() {
     let mut world = World::with_kuubu();
     world.publish(COESFELD, vec![asset("bus", "Rufbus", "1")]);
     let site = Site::new(&world, 0);

@@ -15,7 +15,7 @@ const PAIRS: [(&str, &str, f64); 4] = [
 ];
 
 #[test]
-fn contrast_meets_wcag_in_both_schemes() {
+fn light_and_dark_themes_meet_wcag_contrast() {
     let (light, dark) = SHEET.split_once("prefers-color-scheme: dark").unwrap();
     for (scheme, rules) in [("light", light), ("dark", dark)] {
         for (foregrounds, backgrounds, minimum) in PAIRS {

@@ -189,14 +189,14 @@ fn preview_shows_the_ids_of_rows() {
 }
 
 #[test]
-fn long_list_is_cut_before_parsing() {
+fn truncates_overlong_list_input() {
     let values = Values::from([("area".to_owned(), "qq\n".repeat(2_000))]);
     let draft = to_draft(Kind::Service, &values);
     assert!(draft["area"].as_array().unwrap().len() < 2_000);
 }
 
 #[test]
-fn removing_a_row_keeps_the_translations_of_the_others() {
+fn removing_a_form_row_preserves_other_rows() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     let mut draft = full_draft(Kind::Asset);
@@ -234,7 +234,7 @@ fn form_accepts_german_number_and_phone_formats() {
 }
 
 #[test]
-fn setting_a_start_date_removes_dates_that_contradict_it() {
+fn changing_a_date_removes_inconsistent_dates() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     let dates = json!({ "interest": "2020-01-01", "agreed": "2026-01-01" });

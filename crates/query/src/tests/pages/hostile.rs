@@ -200,7 +200,7 @@ fn escapes_markup_and_shows_link_hosts() {
 }
 
 #[test]
-fn renders_longest_words_and_largest_numbers() {
+fn renders_very_long_words_and_large_numbers() {
     let mut world = demo::world();
     let page = run_attack(&mut world, Attack::Overlong).page("/entries/loerrach/evil-asset", "en");
     assert!(page.text.contains(&"W".repeat(10_000)));

@@ -58,7 +58,7 @@ fn column(cells: impl IntoIterator<Item = Cell>) -> Vec<u8> {
 }
 
 #[test]
-fn docx_export_has_styles_table_header_and_page_numbers() {
+fn exported_docx_has_the_expected_formatting() {
     let site = Site::new(&World::with_kuubu(), 3);
     for address in ["/paper.docx?ref=uelzen/kuubu", "/record.docx?q=kuubu"] {
         let bytes = site.respond(address, "de").body;
@@ -106,7 +106,7 @@ fn markup_and_formulas_are_exported_as_text() {
 }
 
 #[test]
-fn day_before_1900_is_written_as_text() {
+fn dates_before_1900_are_exported_as_text() {
     let bytes = column([Cell::Day("1899-05-01".parse().unwrap())]);
     assert_eq!(sheets(&bytes)[0][1], ["1899-05-01"]);
 }

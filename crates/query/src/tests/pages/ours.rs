@@ -38,7 +38,7 @@ fn rows(site: &Site, list: &str) -> Vec<String> {
 }
 
 #[test]
-fn each_adopting_county_is_counted_once_in_the_report() {
+fn exported_report_includes_usage_statistics() {
     let world = world();
     for (days, confirmed, unconfirmed) in [(5, 1, 0), (400, 0, 1)] {
         let site = Site::new(&world, days);
@@ -64,7 +64,7 @@ fn each_adopting_county_is_counted_once_in_the_report() {
 }
 
 #[test]
-fn recalls_are_listed_before_unanswered_evaluations() {
+fn todo_list_starts_with_recall_notices() {
     let mut world = world();
     let bus = world.entry_ref(COESFELD, "bus");
     world.publish(COESFELD, vec![recall("r", &bus, "7.7.7")]);
@@ -79,7 +79,7 @@ fn recalls_are_listed_before_unanswered_evaluations() {
 }
 
 #[test]
-fn confirmation_links_are_shown_only_if_editing_is_enabled() {
+fn read_only_site_hides_confirmation_links() {
     let world = world();
     assert!(rows(&Site::new(&world, 5), "old").is_empty());
     let forms = |site: Site| {
@@ -139,7 +139,7 @@ fn damaged_proposal_does_not_hide_other_proposals() {
 }
 
 #[test]
-fn own_entries_page_is_not_served_publicly() {
+fn own_entries_page_is_not_public() {
     let view = PublicViews::default().of(world().view(5)).unwrap();
     let settings = Settings {
         public: Some(PublicSettings::default()),

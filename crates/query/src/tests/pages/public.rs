@@ -11,7 +11,7 @@ use crate::PublicViews;
 use crate::tests::demo;
 
 #[test]
-fn public_pages_escape_markup_and_avoid_first_person_wording() {
+fn public_pages_use_neutral_wording() {
     let mut world = demo::world();
     hostile::publish(&mut world, LOERRACH, Attack::Markup);
     let view = PublicViews::default().of(world.view(0)).unwrap();
@@ -59,7 +59,7 @@ fn public_pages_escape_markup_and_avoid_first_person_wording() {
 }
 
 #[test]
-fn public_view_does_not_reveal_unlisted_entry_kinds() {
+fn public_view_hides_internal_entry_kinds() {
     let world = demo::world();
     let view = PublicViews::default().of(world.view(0)).unwrap();
     let mut request = SearchRequest::default();

@@ -166,7 +166,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_shows_the_same_counties_as_its_table_and_workbook() {
+fn map_page_matches_its_spreadsheet_export() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();
@@ -213,7 +213,7 @@ fn map_shows_the_same_counties_as_its_table_and_workbook() {
 }
 
 #[test]
-fn pages_stay_small_with_all_counties() {
+fn pages_stay_small_in_a_nationwide_network() {
     let counties: Vec<&str> = county::all()
         .iter()
         .map(|county| &*county.ags().to_string().leak())

@@ -42,7 +42,7 @@ fn adopted() -> World {
 }
 
 #[test]
-fn starting_node_shows_sync_progress() {
+fn home_page_shows_initial_sync_progress() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     assert_no_dead_link(&Site::new(&world, 0), "/");
     world.publish(COESFELD, vec![kuubu("1")]);
@@ -75,7 +75,7 @@ fn warns_of_stale_data() {
 }
 
 #[test]
-fn silent_publishers_are_listed_and_marked() {
+fn entries_of_inactive_publishers_are_labelled() {
     let world = adopted();
     let site = Site::new(&world, 800);
     for address in ["/entries?q=kuubu", KUUBU] {
@@ -86,7 +86,7 @@ fn silent_publishers_are_listed_and_marked() {
 }
 
 #[test]
-fn empty_search_result_has_a_link_to_the_request_form() {
+fn search_without_results_suggests_asking_for_help() {
     let world = World::with_kuubu();
     let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
     assert_page_contains(
@@ -102,7 +102,7 @@ fn empty_search_result_has_a_link_to_the_request_form() {
 }
 
 #[test]
-fn page_of_recalled_entry_shows_warning_and_hides_adoption() {
+fn pages_warn_about_a_recalled_entry() {
     let mut world = adopted();
     world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     Site::new(&world, 1)
@@ -126,7 +126,7 @@ fn page_of_recalled_entry_shows_warning_and_hides_adoption() {
 }
 
 #[test]
-fn adopter_is_notified_of_a_newer_version() {
+fn notifies_users_of_a_newer_version() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let site = Site::new(&world, 1);
@@ -144,7 +144,7 @@ fn adopter_is_notified_of_a_newer_version() {
 }
 
 #[test]
-fn conflict_is_shown_only_on_the_publisher_page() {
+fn publisher_page_shows_conflicting_catalogs() {
     let mut world = World::with_kuubu();
     let conflict = world.fork(UELZEN);
     let site = Site::new(&world, 1);
@@ -167,7 +167,7 @@ fn conflict_is_shown_only_on_the_publisher_page() {
 }
 
 #[test]
-fn heads_signed_elsewhere_are_shown_on_the_status_page() {
+fn status_page_warns_if_our_key_was_used_elsewhere() {
     let mut world = adopted();
     world.receive_foreign_head(vec![asset("falle", "Falle", "1")], START);
     let site = Site::new(&world, 1);
@@ -180,7 +180,7 @@ fn heads_signed_elsewhere_are_shown_on_the_status_page() {
 }
 
 #[test]
-fn pages_are_rendered_despite_extreme_dates_in_heads() {
+fn extreme_timestamps_do_not_break_pages() {
     for seconds in [0, u64::MAX] {
         let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
         world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
@@ -232,7 +232,7 @@ fn error_pages_offer_search_and_suggestions() {
 }
 
 #[test]
-fn page_resolves_only_a_limited_number_of_references() {
+fn limits_reference_lookups_per_page() {
     let links_to_twin = |standards: usize| {
         let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
         let standards: Vec<_> = (0..standards)

@@ -67,7 +67,7 @@ fn distinguishes_not_found_from_bad_request() {
 }
 
 #[test]
-fn language_falls_back_to_header_then_german() {
+fn negotiates_language_with_german_as_default() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0);
     for (address, header, expected) in [

@@ -120,7 +120,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 3, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn descriptions_keep_every_word(texts in vec(text(30), 100)) {
+    fn descriptions_are_rendered_without_losing_words(texts in vec(text(30), 100)) {
         let texts: Vec<_> = texts.iter().map(|text| format!("{text} Ende").trim().to_owned()).collect();
         let world = world(&texts);
         let (site, catalogs) = (Site::new(&world, 3), world.view(3));
@@ -133,7 +133,7 @@ proptest! {
     }
 
     #[test]
-    fn paper_export_does_not_alter_arbitrary_text(texts in vec(text(12), 100)) {
+    fn exported_documents_preserve_arbitrary_text(texts in vec(text(12), 100)) {
         let request = PaperRequest { references: vec!["uelzen/kuubu".to_owned()], lang: None };
         let mut data = World::with_kuubu().view(3).paper(&request).unwrap().data;
         for text in texts {

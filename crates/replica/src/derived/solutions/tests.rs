@@ -120,7 +120,7 @@ fn order_of_rows_does_not_matter() {
 }
 
 #[test]
-fn one_county_cannot_change_how_products_are_clustered() {
+fn malicious_entries_do_not_affect_product_grouping() {
     let honest = [
         row(0, "Atlas", "https://geowerft.de/atlas", "Geowerft GmbH"),
         row(1, "Atlas 2", "", "Geowerft"),
@@ -150,7 +150,7 @@ fn one_county_cannot_change_how_products_are_clustered() {
 }
 
 #[test]
-fn false_entries_cannot_split_a_product_cluster() {
+fn malicious_entries_cannot_break_product_deduplication() {
     let mut forms = Vec::new();
     for url in ["", "ratsfix.de", "ratsfix.de/sitzfix", "somatec.de"] {
         forms.extend(["", "Somatec", "Ratsfix", "Moor"].map(|vendor| (url, vendor)));
@@ -174,7 +174,7 @@ fn false_entries_cannot_split_a_product_cluster() {
 }
 
 #[test]
-fn grouping_prefers_the_repository_over_name_and_vendor() {
+fn groups_products_by_repository_before_name() {
     let rows = [
         row(0, "Rufbusportal", "https://github.com/heide/rufbus", ""),
         row(1, "Nova", "", "Elbdata"),
@@ -185,7 +185,7 @@ fn grouping_prefers_the_repository_over_name_and_vendor() {
 }
 
 #[test]
-fn partial_product_name_is_grouped_only_if_unambiguous() {
+fn groups_products_by_unambiguous_partial_name() {
     let named = |names: &[&str]| {
         let rows = names.iter().enumerate();
         cluster(&Vec::from_iter(
@@ -198,7 +198,7 @@ fn partial_product_name_is_grouped_only_if_unambiguous() {
 }
 
 #[test]
-fn similar_products_stay_separate_if_two_counties_list_both() {
+fn distinguishes_similar_products_used_by_several_counties() {
     let mut rows = vec![
         row(0, "Nova", "", "Elbdata"),
         row(1, "Nova Archiv", "", "Elbdata"),
@@ -227,7 +227,7 @@ fn product_key_is_the_same_for_different_spellings() {
 }
 
 #[test]
-fn odd_text_does_not_panic() {
+fn unusual_product_names_do_not_cause_panics() {
     let texts = [
         "",
         "(",

@@ -98,7 +98,7 @@ impl Running {
 }
 
 #[tokio::test]
-async fn blocking_a_publisher_purges_its_data_and_can_be_undone() {
+async fn blocking_a_publisher_purges_its_data() {
     let county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let catalog = sign(&mut County::new(COESFELD), vec![marked()], NOW);
@@ -237,7 +237,7 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn erasure_applies_to_a_former_identity_until_it_is_readmitted() {
+async fn erases_entry_published_under_former_identity() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
     let (mut old, allowed) = earlier_identity(&node).await;
@@ -265,7 +265,7 @@ async fn erasure_applies_to_a_former_identity_until_it_is_readmitted() {
 }
 
 #[tokio::test]
-async fn entry_is_also_blocked_under_the_publishers_former_identity() {
+async fn blocklist_applies_to_former_identities_of_a_publisher() {
     let mut county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let (old, _) = earlier_identity(&node).await;

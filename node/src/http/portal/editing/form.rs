@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn form_may_arrive_byte_by_byte() {
+    fn parses_form_received_byte_by_byte() {
         let body = [part("name=\"a\"", "1\r\n-"), part("name=\"b\"", ""), END].concat();
         let (form, _) = read(MULTIPART, body.into_iter().map(|it| vec![it].into())).unwrap();
         assert_eq!(
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn endless_and_broken_forms_are_rejected() {
+    fn rejects_oversized_or_malformed_forms() {
         use Rejection::{Body, Size};
         let endless = |start: Bytes| once(start).chain(repeat(filling()));
         for (media_type, start, expected) in [

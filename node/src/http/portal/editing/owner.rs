@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn session_requires_both_the_secret_path_and_the_cookie() {
+    fn session_requires_secret_path_and_cookie() {
         use Admission::{Link, Refused, Session};
         let (secrets, local) = (Secrets::new().unwrap(), "127.0.0.1:4711");
         let page = format!("{}/edit/", secrets.base_path);

@@ -15,7 +15,7 @@ fn read_columns(data: &TableImportData) -> String {
 }
 
 #[test]
-fn column_headings_are_recognised_by_keywords_they_contain() {
+fn recognises_column_headings_by_keyword() {
     for (headings, expected) in [
         (
             "Verfahren;Aufgabengebiet;Verfahrenshersteller;Rechenzentrum;Pflegekosten jährlich",
@@ -43,7 +43,7 @@ fn column_headings_are_recognised_by_keywords_they_contain() {
 }
 
 #[test]
-fn recognises_websites_by_content() {
+fn detects_url_column_from_its_values() {
     let table = "Name;Login;Näheres\nEins;https://a.example/login;www.a.example\n";
     assert_eq!(fields(table), "name - url");
 }
@@ -117,7 +117,7 @@ fn only_unambiguous_cost_headings_are_accepted() {
 }
 
 #[test]
-fn workbook_import_applies_units_and_skips_hidden_columns() {
+fn parses_formatted_costs_in_xlsx_files() {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
     let headings = ["Name", "Firma", "Kosten pro Jahr", "Zweck", "Vertraulich"];
@@ -147,7 +147,7 @@ fn workbook_import_applies_units_and_skips_hidden_columns() {
 }
 
 #[test]
-fn ods_import_respects_units_and_skips_hidden_columns() {
+fn parses_formatted_amounts_in_ods_files() {
     let cell = |attributes: &str, text: &str| {
         format!("<table:table-cell {attributes}><text:p>{text}</text:p></table:table-cell>")
     };
@@ -171,7 +171,7 @@ fn ods_import_respects_units_and_skips_hidden_columns() {
 }
 
 #[test]
-fn rejects_workbook_bomb_made_of_repeated_links() {
+fn rejects_workbook_with_excessive_hyperlink_data() {
     let mut workbook = Workbook::new();
     let link = Url::new("https://a.example/PATH").set_text("hier");
     workbook.add_worksheet().write(0, 0, link).unwrap();
@@ -193,7 +193,7 @@ fn rejects_workbook_bomb_made_of_repeated_links() {
 }
 
 #[test]
-fn rows_and_empty_fields_count_against_the_memory_limit() {
+fn rejects_too_many_rows_or_fields() {
     for table in [";x\n".repeat(20_000), ";".repeat(600_000)] {
         assert!(super::super::formats::read(table.as_bytes(), |_| ()).is_err());
     }
