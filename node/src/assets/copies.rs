@@ -92,7 +92,8 @@ pub(super) async fn run(assets: Assets) {
         auditor.save(&assets.storage).await;
         if round.due.is_empty() && !auditor.has_substitutes {
             let latest = Instant::now() + ROUND_PAUSE_MAX;
-            let next = auditor.schedule.retry_at().unwrap_or(latest).min(latest);
+            let timers = [auditor.schedule.retry_at(), auditor.unwatched_timer.due()];
+            let next = timers.into_iter().flatten().fold(latest, Instant::min);
             tokio::select! {
                 changed = changes.changed() => if changed.is_err() { return },
                 () = tokio::time::sleep_until(next) => {}
@@ -114,11 +115,16 @@ impl Auditor {
         let live = self.known.values().flat_map(|(_, assets)| assets);
         let live: BTreeMap<AssetKey, &AssetFiles> = live.map(|it| (it.key(), it)).collect();
         let (mut watched, mut unwatched) = (Vec::new(), Vec::new());
+        let is_ranking_incomplete = assets.is_ranking_incomplete();
         for (key, asset) in &live {
             let audit = self.audits.get(&key.0).and_then(|all| all.get(&key.1));
             let age = audit.map_or(u64::MAX, |audit| audit.age(now));
             let kept = kept.get(&key.1);
-            if key.0 == own || kept.is_some() || assets.stewardship().is_shortlisted(asset, own) {
+            let is_stored_or_own = key.0 == own || kept.is_some();
+            if is_ranking_incomplete && !is_stored_or_own {
+                continue;
+            }
+            if is_stored_or_own || assets.stewardship().is_shortlisted(asset, own) {
                 let is_held = kept.is_some_and(|kept| {
                     kept.valid == Some(true) || kept.reasons.contains(&RetentionReason::Own)
                 });
@@ -140,7 +146,9 @@ impl Auditor {
         }
         let members = assets.store_view.membership().admission.members().count();
         let random = RandomState::new().hash_one(own);
-        if !unwatched.is_empty() && (self.unwatched_timer).poll(Instant::now(), members, random) {
+        if unwatched.is_empty() {
+            self.unwatched_timer.cancel();
+        } else if self.unwatched_timer.poll(Instant::now(), members, random) {
             unwatched.sort_by_key(|(order, ..)| *order);
             let chosen = unwatched.into_iter().take(ROUND_ASSETS_MAX);
             due.extend(chosen.map(|(_, asset, audit)| DueAudit {

@@ -7,7 +7,6 @@ use kreisnetz_catalog::{Candidate, shortlist, stewards};
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_protocol::limits::CATCH_UP_AFTER;
 use libp2p::PeerId;
 use libp2p::multiaddr::Protocol;
 
@@ -108,6 +107,13 @@ impl Assets {
         live.map(|adoption| adoption.adopter).collect()
     }
 
+    /// Whether too few members are known to rank the stewards. The node would then take itself for
+    /// a steward of most assets, so it postpones new duties. It keeps the copies that it has.
+    pub(super) fn is_ranking_incomplete(&self) -> bool {
+        self.started.elapsed() < WARM_UP
+            && self.store_view.membership().register.lacks_many_founders()
+    }
+
     pub(super) fn update_candidates(&self) {
         let candidates = self.candidates();
         self.stewardship().set_candidates(candidates);
@@ -120,12 +126,6 @@ impl Assets {
         // A new node has the catalogs of only a few members. If only those members counted, the
         // node would become a steward of every asset.
         let is_warming_up = self.started.elapsed() < WARM_UP;
-        // A member without a known identity cannot be ranked, so wait until few are left.
-        let unidentified = (membership.admission.members())
-            .filter(|member| membership.register.identity(member).is_none());
-        if is_warming_up && unidentified.count() > CATCH_UP_AFTER {
-            return Vec::new();
-        }
         let candidate = |publisher: PublisherId| {
             let known = derived.publisher(&publisher);
             let profile = membership.register.identity(&publisher)?;

@@ -223,14 +223,18 @@ impl Assets {
         let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
         let own = membership.own;
         self.update_candidates();
+        let accepts_new_duties = !self.is_ranking_incomplete();
         let mut spare = Vec::new();
         let mut wanted: BTreeMap<Digest, BTreeSet<RetentionReason>> = BTreeMap::new();
         let mut missing = Vec::new();
         for asset in known.values().flat_map(|(_, assets)| assets) {
             let digest = asset.summary.digest;
+            let was_steward = (kept.get(&digest))
+                .is_some_and(|kept| kept.reasons.contains(&RetentionReason::Stewarded));
             let reason = if asset.subject.0 != own {
                 let mut stewardship = self.stewardship();
                 let is_chosen = is_steward
+                    && (was_steward || accepts_new_duties)
                     && stewardship.is_shortlisted(asset, own)
                     && stewardship.stewards(asset).contains(&own);
                 is_chosen.then_some(RetentionReason::Stewarded)
@@ -245,9 +249,7 @@ impl Assets {
             };
             wanted.entry(digest).or_default().extend(reason);
             missing.extend(reason.map(|reason| (asset.clone(), reason)));
-            let was_steward =
-                |kept: &RetainedAsset| kept.reasons.contains(&RetentionReason::Stewarded);
-            if reason.is_none() && kept.get(&digest).is_some_and(was_steward) {
+            if reason.is_none() && was_steward {
                 let known = derived.publisher(&asset.subject.0);
                 let is_silent = known.is_some_and(|known| known.is_silent(self.clock.now()));
                 spare.push((is_silent, digest));

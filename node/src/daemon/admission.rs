@@ -122,7 +122,7 @@ async fn request_identities(
     net.want_identities(
         lookup_ids
             .into_iter()
-            .chain(membership.register.referenced_publishers())
+            .chain(membership.register.wanted_identities())
             .collect(),
     )
     .await

@@ -293,7 +293,7 @@ impl Node {
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
         let (contacts, owners) = read.map_err(Failure::internal)?;
         let mut wanted = Vec::from_iter(self.lookups.0.borrow().iter().copied());
-        wanted.extend(membership.register.referenced_publishers());
+        wanted.extend(membership.register.wanted_identities());
         let trustees = AddressBook::charter_contacts(&membership.charter);
         let admission = Arc::new(membership.admission.clone());
         let forwarded = async {

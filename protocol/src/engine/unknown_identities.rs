@@ -3,30 +3,22 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Membership, Rank};
+use kreisnetz_catalog::Rank;
 use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
 
 use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::backoff::exponential;
-use crate::limits::{
-    CATCH_UP_AFTER, SELF_ANNOUNCE_MS_MAX, SELF_ANNOUNCE_MS_MIN, STRANGERS_WANTED_MAX,
-};
+use crate::limits::{SELF_ANNOUNCE_MS_MAX, SELF_ANNOUNCE_MS_MIN, STRANGERS_WANTED_MAX};
 use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Sets the publishers whose identities are needed, and fetches the missing ones.
-    ///
-    /// If many founding members are missing, their identities are not requested one by one. They
-    /// arrive in batches with the catalogs.
     pub(super) fn want_identities(&mut self, publishers: Vec<PublisherId>) {
-        let (founders, mut unknown): (Vec<_>, Vec<_>) = (publishers.iter().copied())
+        let unknown: Vec<_> = (publishers.iter().copied())
             .filter(|publisher| self.lacks_identity(publisher))
-            .partition(|publisher| self.admission.membership(publisher) == Membership::Founding);
-        if founders.len() <= CATCH_UP_AFTER {
-            unknown.extend(founders);
-        }
+            .collect();
         for alone in self.newcomers.set_pinned(publishers.into_iter().collect()) {
             if self.identity(&alone).is_some() {
                 self.newcomer_arrived(alone, 0);

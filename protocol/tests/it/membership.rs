@@ -86,23 +86,3 @@ fn fetches_announced_catalog_after_its_publisher_joins() {
     let is_pull = |(_, request): &(usize, Request)| !matches!(request, Request::Hello(_));
     assert!(sent.iter().any(is_pull), "{sent:?}");
 }
-
-/// Counts the identity requests of an engine that knows only three of its network's `founders`.
-fn identity_requests(founders: usize) -> usize {
-    let mut engine = engine_of(&County::new(UELZEN));
-    let admission = Arc::new(admission(0..founders));
-    let publishers = admission.members().collect();
-    outputs(&mut engine, Input::AdmissionChanged { admission });
-    connect(&mut engine, COESFELD);
-    requests(&outputs(
-        &mut engine,
-        Input::IdentitiesWanted { publishers },
-    ))
-    .len()
-}
-
-#[test]
-fn does_not_request_large_numbers_of_identities() {
-    assert_eq!(identity_requests(4), 1);
-    assert_eq!(identity_requests(50), 0);
-}

@@ -111,7 +111,7 @@ impl Trust {
             .entry((self.charter, self.inputs))
             .or_insert_with(|| Outcome {
                 admission: Arc::new(self.register.admit()),
-                needed_identities: self.register.referenced_publishers().into_iter().collect(),
+                needed_identities: self.register.wanted_identities().into_iter().collect(),
             });
         std::mem::replace(&mut self.outcome, outcome.clone())
     }

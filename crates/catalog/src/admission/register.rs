@@ -13,6 +13,9 @@ use super::profile::Profile;
 use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::Terms;
 
+/// Maximum number of founding members whose identities are requested individually.
+const MISSING_FOUNDERS_MAX: usize = 32;
+
 /// Whether a member's vouch counts towards admitting a publisher, and if not, why.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
@@ -129,6 +132,26 @@ impl Register {
             .map(|(vouch, _)| vouch.publisher());
         let starting_points = self.starting_points.iter().copied();
         (vouched.chain(starting_points).chain(self.policy.listed())).collect()
+    }
+
+    /// Whether more than 32 founding members have no known identity, as when a large network starts.
+    #[must_use]
+    pub fn lacks_many_founders(&self) -> bool {
+        let missing = (self.starting_points.iter()).filter(|id| self.identity(id).is_none());
+        missing.count() > MISSING_FOUNDERS_MAX
+    }
+
+    /// Returns the referenced publishers whose identities should be requested from peers.
+    ///
+    /// Omits the founding members if [many are missing](Self::lacks_many_founders). Their
+    /// identities then arrive in batches, with their catalogs.
+    #[must_use]
+    pub fn wanted_identities(&self) -> BTreeSet<PublisherId> {
+        let mut wanted = self.referenced_publishers();
+        if self.lacks_many_founders() {
+            wanted.retain(|id| !self.starting_points.contains(id) || self.identity(id).is_some());
+        }
+        wanted
     }
 
     /// Computes the members, in O((P + V) log P) for P publishers and V vouches.

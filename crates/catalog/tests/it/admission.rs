@@ -192,3 +192,12 @@ fn counties_have_priority_at_the_member_limit() {
     assert!((counties.iter()).all(|name| admission.membership(&id_of(name)).is_member()));
     assert_eq!(net.unmet("12959275"), [UnmetRequirement::Capacity]);
 }
+
+#[test]
+fn does_not_request_large_numbers_of_identities() {
+    let wanted = |founders: u8| {
+        let founders = (0..founders).map(|number| PublisherId::from_bytes([number; 32]));
+        Register::starting_from(founders).wanted_identities().len()
+    };
+    assert_eq!((wanted(32), wanted(33)), (32, 0));
+}

@@ -72,7 +72,8 @@ pub(super) struct DueAudit {
 /// Timer that delays audits of assets for which this node is not responsible.
 ///
 /// Without a delay, all nodes would dial the holders of a new asset at once. The delay is random,
-/// up to about one second per member.
+/// up to about one second per member. It never exceeds [`UNWATCHED_INTERVAL`], so it does not reduce
+/// the number of audits per day.
 #[derive(Debug, Default)]
 pub(super) struct UnwatchedTimer {
     last_audit: Option<Instant>,
@@ -85,6 +86,7 @@ impl UnwatchedTimer {
     pub(super) fn poll(&mut self, now: Instant, members: usize, random: u64) -> bool {
         let due = *self.due.get_or_insert_with(|| {
             let spread = members.saturating_sub(UNWATCHED_BURST) as u64;
+            let spread = spread.min(UNWATCHED_INTERVAL.as_secs());
             let delay = Duration::from_secs(random % (spread + 1));
             let earliest = self.last_audit.map_or(now, |at| at + UNWATCHED_INTERVAL);
             earliest.max(now + delay)
@@ -93,6 +95,16 @@ impl UnwatchedTimer {
             (self.last_audit, self.due) = (Some(now), None);
         }
         due <= now
+    }
+
+    /// Returns the expiry time, if the timer is running.
+    pub(super) const fn due(&self) -> Option<Instant> {
+        self.due
+    }
+
+    /// Stops the timer, so that the next asset gets a new random delay.
+    pub(super) const fn cancel(&mut self) {
+        self.due = None;
     }
 }
 
@@ -390,7 +402,7 @@ mod tests {
         };
         assert!((0..400).all(|random| delay(7, random) == Some(0)));
         let delays = BTreeSet::from_iter((0..400).map(|random| delay(400, random)));
-        assert!(delays.len() > 300 && delays.last() < Some(&Some(400)));
+        assert!(delays.len() > 250 && delays.last() <= Some(&Some(300)));
     }
 
     #[test]
@@ -398,6 +410,16 @@ mod tests {
         let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
         let audits = (0..12).filter(|at| timer.poll(start + *at * MINUTE, 7, 0));
         assert_eq!(Vec::from_iter(audits), [0, 5, 10]);
+    }
+
+    #[test]
+    fn audit_rate_does_not_depend_on_network_size() {
+        let audits = |members| {
+            let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
+            let is_due = |at: &u32| timer.poll(start + *at * MINUTE, members, 7_000);
+            (0..600).filter(is_due).count()
+        };
+        assert_eq!(audits(11_000), audits(7));
     }
 
     /// Runs a `Schedule` in simulated time with three members.
