@@ -166,7 +166,7 @@ impl Assets {
     }
 
     /// Schedules the deletion of an unreferenced manifest, or deletes it if its grace period is
-    /// over. Returns whether it was deleted.
+    /// over. Returns whether garbage collection should run.
     fn retire(&self, digest: &Digest, record: &RetainedAsset) -> Result<bool, WriteError> {
         let now = self.clock.now().as_seconds();
         let is_expired = |record: &RetainedAsset| {
@@ -184,10 +184,15 @@ impl Assets {
             .reasons
             .iter()
             .any(|reason| *reason != RetentionReason::Wanted);
-        if record.valid != Some(false) && !self.store.retire(digest, now)? && was_needed {
+        if record.valid == Some(false) {
+            return Ok(false);
+        }
+        let is_retired = self.store.retire(digest, now)?;
+        if !is_retired && was_needed {
             tracing::warn!(event = "files_not_retired", manifest = %digest, publisher = %record.publisher, "the files of a removed entry exceed the quota and are deleted now");
         }
-        Ok(false)
+        // Starting a grace period may have displaced other manifests.
+        Ok(is_retired && record.retired.is_none())
     }
 
     /// Whether a former member's stored catalog still references the manifest.

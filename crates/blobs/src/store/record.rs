@@ -38,6 +38,8 @@ pub enum RetentionReason {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RetainedAsset {
     pub publisher: PublisherId,
+    /// Order of arrival: higher than that of every asset that was already stored.
+    pub seq: u64,
     /// The reasons for keeping the asset. There is always at least one.
     pub reasons: BTreeSet<RetentionReason>,
     /// Number of bytes that the asset counts towards the storage quota.
@@ -69,6 +71,8 @@ impl RetainedAsset {
 #[serde(deny_unknown_fields)]
 pub(super) struct Record {
     pub(super) v: u64,
+    #[serde(default)]
+    pub(super) seq: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) slug: Option<Slug>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -122,6 +126,7 @@ pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>,
             digest,
             RetainedAsset {
                 publisher: record.publisher,
+                seq: record.seq,
                 reasons: record.reasons,
                 bytes,
                 valid: record.valid,

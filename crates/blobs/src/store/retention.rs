@@ -90,6 +90,7 @@ impl BlobStore {
             Some(existing) => existing.clone(),
             None => RetainedAsset {
                 publisher,
+                seq: retained.values().map(|other| other.seq).max().unwrap_or(0) + 1,
                 reasons: BTreeSet::new(),
                 bytes: super::record::charged_bytes(manifest),
                 valid: None,
@@ -336,6 +337,7 @@ impl BlobStore {
     ) -> Result<(), WriteError> {
         let record = Record {
             v: 1,
+            seq: retained.seq,
             valid: retained.valid,
             slug: retained.slug.clone(),
             erased: retained.is_erased,

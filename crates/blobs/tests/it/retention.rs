@@ -252,3 +252,21 @@ fn keeps_old_versions_only_within_quota() {
     let kept = store.store.retained();
     assert_eq!((kept.len(), kept[&first].retired), (1, Some(100)));
 }
+
+#[test]
+fn newer_files_cannot_displace_older_ones() {
+    let fixture = TestStore::empty();
+    let [genuine, junk] = [1, 2].map(|seed| manifest(&[("a", &content(seed, 4_000_000))]));
+    let more_junk = manifest(&[("a", &content(3, 4_000_000))]);
+    let reason = RetentionReason::Stewarded;
+    fixture.store.retain(UELZEN, &genuine, reason).unwrap();
+    for asset in [&junk, &more_junk] {
+        fixture.store.retain(UELZEN, asset, reason).unwrap();
+        assert!(fixture.store.retire(&asset.digest(), 100).unwrap());
+    }
+    let fixture = fixture.reopened();
+    assert!(fixture.store.retire(&genuine.digest(), 200).unwrap());
+    let kept = fixture.store.retained();
+    let is_kept = [genuine, junk, more_junk].map(|asset| kept.contains_key(&asset.digest()));
+    assert_eq!(is_kept, [true, true, false]);
+}
