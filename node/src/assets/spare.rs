@@ -45,12 +45,17 @@ impl SpareCopies {
         }
     }
 
-    /// Deletes spare replicas until there is room for `bytes` bytes.
+    /// Deletes spare replicas until there is room for `bytes` bytes. If that is impossible, deletes
+    /// them only to restore the disk reserve.
     pub(super) fn make_space(&self, store: &BlobStore, bytes: u64) -> Result<(), WriteError> {
         loop {
             match store.require_free_space(bytes) {
                 Err(WriteError::DiskFull) => {
                     let victims = self.evictable(store, None);
+                    if store.require_free_space(0).is_ok() {
+                        let evictable = victims.iter().map(|(_, bytes)| bytes).sum();
+                        store.require_free_space(bytes.saturating_sub(evictable))?;
+                    }
                     evict(store, &victims.first().ok_or(WriteError::DiskFull)?.0)?;
                 }
                 result => return result,
@@ -124,6 +129,8 @@ mod tests {
         assert_eq!(held(), [true, true]);
         keep(4, 25_000).unwrap_err();
         assert_eq!(held(), [true, true], "evicting would not have been enough");
+        spare.make_space(&store, u64::MAX / 2).unwrap_err();
+        assert_eq!(held(), [true, true], "the disk is too small anyway");
         keep(5, 10_000).unwrap();
         assert_eq!(held(), [true, false]);
     }
