@@ -492,6 +492,12 @@ impl Assets {
                             Err(error) => Err(error.to_string()),
                         }
                     }
+                    // The entry may return, and its files are then a spare copy again.
+                    (false, true)
+                        if reason == RetentionReason::Stewarded && kept.retired.is_some() =>
+                    {
+                        Ok(())
+                    }
                     (false, true) => {
                         is_released = true;
                         self.store
