@@ -79,7 +79,7 @@ impl Assets {
     /// the store.
     ///
     /// Without the mark, the erasure would go unnoticed once a new entry reuses the slug.
-    fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
+    pub(super) fn record_erasure(&self, digest: &Digest, record: &RetainedAsset) -> bool {
         if record.is_erased {
             return true;
         }
@@ -213,7 +213,7 @@ impl Assets {
     }
 }
 
-fn entry_of(record: &RetainedAsset) -> Option<Subject> {
+pub(super) fn entry_of(record: &RetainedAsset) -> Option<Subject> {
     Some((record.publisher, record.slug.clone()?))
 }
 

@@ -29,10 +29,11 @@ use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::Assets;
+use super::erasure::entry_of;
 use super::fetch::{FileSelection, collect_garbage};
 use super::withheld::Withheld;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Derived, MembershipView};
+use kreisnetz_replica::derived::{Derived, MembershipView, Subject};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::files::sightings::{Sighting, record, unconfirmed};
 use kreisnetz_replica::storage::throttle;
@@ -270,7 +271,21 @@ impl Assets {
         let live: BTreeSet<Digest> = wanted.keys().copied().collect();
         let mut offered = live.clone();
         let mut adopted = Vec::new();
-        for (asset, is_public) in self.adopted_assets() {
+        let (readable, unreadable) = self.adopted_assets();
+        // A restore or a lapsed publisher can remove the adopted version from the store. Its files
+        // may be the last copy of what the county runs.
+        for (digest, kept) in &kept {
+            if kept.reasons.contains(&RetentionReason::Adopted)
+                && entry_of(kept).is_some_and(|entry| unreadable.contains(&entry))
+                && !self.record_erasure(digest, kept)
+            {
+                wanted
+                    .entry(*digest)
+                    .or_default()
+                    .insert(RetentionReason::Adopted);
+            }
+        }
+        for (asset, is_public) in readable {
             let digest = asset.summary.digest;
             wanted
                 .entry(digest)
@@ -453,21 +468,26 @@ impl Assets {
         Some(assets.collect())
     }
 
-    /// Returns the assets that we have adopted. Each is paired with `true` if our adoption publicly
-    /// pins its version.
-    fn adopted_assets(&self) -> Vec<(AssetFiles, bool)> {
+    /// Returns the assets that we have adopted, each with `true` if our adoption publicly pins its
+    /// version. Also returns the adopted entries whose version is not stored.
+    fn adopted_assets(&self) -> (Vec<(AssetFiles, bool)>, BTreeSet<Subject>) {
         let (derived, own) = (self.store_view.derived(), self.store_view.membership().own);
         let live = derived
             .adoptions
             .by_adopter(own)
             .filter(|(_, adoption)| adoption.stage != "ended");
-        let files = live.filter_map(|(_, adoption)| {
-            let digest = derived.versions.digest(adoption)?;
-            let entry = Entry::parse(&self.store_view.reader.entry(&digest).ok()??).ok()?;
-            let files = AssetFiles::from_entry(adoption.target.0, &entry)?;
-            Some((files, adoption.pin.is_some()))
-        });
-        files.collect()
+        let read =
+            |digest: Digest| Entry::parse(&self.store_view.reader.entry(&digest).ok()??).ok();
+        let (mut readable, mut unreadable) = (Vec::new(), BTreeSet::new());
+        for (_, adoption) in live {
+            if let Some(entry) = derived.versions.digest(adoption).and_then(read) {
+                let files = AssetFiles::from_entry(adoption.target.0, &entry);
+                readable.extend(files.map(|files| (files, adoption.pin.is_some())));
+            } else {
+                unreadable.insert(adoption.target.clone());
+            }
+        }
+        (readable, unreadable)
     }
 
     /// Updates each manifest's retention reasons to match `wanted`, leaving user-requested reasons
