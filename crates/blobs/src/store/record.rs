@@ -71,7 +71,8 @@ impl RetainedAsset {
 #[serde(deny_unknown_fields)]
 pub(super) struct Record {
     pub(super) v: u64,
-    #[serde(default)]
+    /// Zero in older records. It must stay omitted, because decoding checks the re-encoded bytes.
+    #[serde(default, skip_serializing_if = "is_zero")]
     pub(super) seq: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) slug: Option<Slug>,
@@ -84,6 +85,10 @@ pub(super) struct Record {
     pub(super) retired: Option<u64>,
     pub(super) manifest: ByteBuf,
     pub(super) publisher: PublisherId,
+}
+
+const fn is_zero(number: &u64) -> bool {
+    *number == 0
 }
 
 /// Reads a manifest from the store in `folder` without opening the store. Returns `None` if the

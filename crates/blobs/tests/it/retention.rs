@@ -270,3 +270,17 @@ fn newer_files_cannot_displace_older_ones() {
     let is_kept = [genuine, junk, more_junk].map(|asset| kept.contains_key(&asset.digest()));
     assert_eq!(is_kept, [true, true, false]);
 }
+
+#[test]
+fn reads_records_without_seq() {
+    let (fixture, asset) = (TestStore::empty(), manifest(&[("a", &content(1, 10))]));
+    let (digest, reason) = (asset.digest(), RetentionReason::Stewarded);
+    fixture.store.retain(UELZEN, &asset, reason).unwrap();
+    let path = fixture.folder.path().join("kept").join(digest.to_string());
+    let mut record = std::fs::read(&path).unwrap();
+    // The field follows the CBOR map header and `v`. The header contains the number of fields.
+    assert_eq!(Vec::from_iter(record.drain(4..9)), b"\x63seq\x01");
+    record[0] -= 1;
+    std::fs::write(&path, record).unwrap();
+    assert_eq!(fixture.reopened().store.retained()[&digest].seq, 0);
+}
