@@ -110,7 +110,11 @@ impl Assets {
         }
         let membership = self.store_view.membership();
         let mut is_discarded = false;
-        for (digest, record) in kept {
+        // Reinstate first, so that retiring a manifest cannot displace one that is in use again.
+        let (used, unused): (Vec<_>, Vec<_>) = kept
+            .iter()
+            .partition(|(digest, _)| entries.contains_key(*digest) || needed.contains_key(*digest));
+        for (digest, record) in used.into_iter().chain(unused) {
             let result = match entries.get(digest) {
                 Some(entries) => self
                     .keep_referenced(digest, record, entries)
