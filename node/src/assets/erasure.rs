@@ -84,8 +84,13 @@ impl Assets {
             return true;
         }
         // Read errors are ignored here; other users of the store report them.
-        let is_erased = entry_of(record)
-            .is_some_and(|entry| is_erased(&self.store_view.reader, &entry).unwrap_or(false));
+        let is_erased = entry_of(record).is_some_and(|(publisher, slug)| {
+            // A former identity inherits erasures in the store only while its catalog is stored.
+            let replacement = self.store_view.membership().replacement(&publisher);
+            let mut identities = std::iter::once(publisher).chain(replacement);
+            identities
+                .any(|id| is_erased(&self.store_view.reader, &(id, slug.clone())).unwrap_or(false))
+        });
         if is_erased && let Err(error) = self.store.mark_erased(digest) {
             tracing::warn!(manifest = %digest, %error, "an erasure could not be recorded");
         }
