@@ -146,7 +146,10 @@ impl Assets {
         let same = entries
             .iter()
             .find(|entry| Some(**entry) == recorded.as_ref());
-        if let Some((publisher, slug)) = same.or(entries.first()) {
+        // Skip an unchanged entry, so that an erasure recorded during this round stays marked.
+        if (same.is_none() || record.is_erased)
+            && let Some((publisher, slug)) = same.or(entries.first())
+        {
             self.store.set_entry(digest, *publisher, slug)?;
         }
         self.store.reinstate(digest)
