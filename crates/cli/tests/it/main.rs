@@ -61,6 +61,7 @@ mod reconnecting;
 mod recovery;
 mod release;
 mod replication;
+mod retention;
 mod settings;
 mod sheets;
 mod signing;

@@ -11,7 +11,7 @@ const FORGED: &str = "uelzen/loot";
 const HONEST: &str = "uelzen/honest";
 
 /// Publishes an asset with a single file that contains `version`.
-fn publish_asset(node: &Node, slug: &str, version: &str) {
+pub(crate) fn publish_asset(node: &Node, slug: &str, version: &str) {
     let folder = node.home.join("drafts").join(slug);
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("data.txt"), version).unwrap();
@@ -22,7 +22,7 @@ fn publish_asset(node: &Node, slug: &str, version: &str) {
     node.publish();
 }
 
-fn wait_version(node: &Node, reference: &str, version: &str) {
+pub(crate) fn wait_version(node: &Node, reference: &str, version: &str) {
     wait_for(&format!("{reference} {version} at {}", node.slug), || {
         let shown = node.run(&["show", reference, "--json"]);
         shown.code == 0 && shown.stdout.contains(&format!("\"{version}\""))
@@ -162,7 +162,7 @@ fn files_published_with_stolen_key_are_quarantined() {
 }
 
 /// Returns the digests of the manifests that the node retains for `reason`.
-fn retained_for(node: &Node, reason: RetentionReason) -> Vec<String> {
+pub(crate) fn retained_for(node: &Node, reason: RetentionReason) -> Vec<String> {
     let store = BlobStore::open(&node.home.join("blobs"), Limits::default()).unwrap();
     let kept = store.retained().into_iter();
     kept.filter(|(_, kept)| kept.reasons.contains(&reason))
