@@ -306,6 +306,7 @@ edit-pages = Der Vorschlag ist auf { $pages } Seiten verteilt; dies ist Seite { 
 edit-changed-while-paging = Der Vorschlag hat sich geändert, während Sie geblättert haben. Bitte prüfen Sie ihn von vorn.
 edit-lapsing = Damit endet die Mitgliedschaft von { $value }.
 edit-affected = Betroffen
+edit-profile-contact = Öffentlicher Kontakt (aus unserem Profil)
 edit-version-in-use = Intern vermerkte Version (wird nicht veröffentlicht)
 edit-change-add = Neu: { $title } ({ $kind })
 edit-change-change = Änderung: { $title } ({ $kind })

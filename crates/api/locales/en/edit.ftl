@@ -306,6 +306,7 @@ edit-pages = The proposal is spread over { $pages } pages; this is page { $page 
 edit-changed-while-paging = The proposal changed while you were turning the pages. Please review it from the start.
 edit-lapsing = These members lose their membership as a result: { $value }.
 edit-affected = Affected
+edit-profile-contact = Public contact (from our profile)
 edit-version-in-use = Version noted internally (not published)
 edit-change-add = New: { $title } ({ $kind })
 edit-change-change = Change: { $title } ({ $kind })

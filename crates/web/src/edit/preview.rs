@@ -11,9 +11,9 @@ use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
-use super::layout::Layout;
+use super::layout::{Layout, writable};
 use super::paging::{Items, Position};
-use super::values::draft_fields;
+use super::values::{draft_fields, is_within};
 use super::wording::{self, Wording};
 use super::{form, input, references};
 use crate::desk::{Action, EntryChange, Preview, Proposal, State, Submission, Values};
@@ -285,6 +285,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
             [version.clone()],
         ));
     }
+    facts.extend(profile_contact(ui, preview));
     facts.extend(
         preview
             .table
@@ -292,6 +293,27 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
             .flat_map(|table| table_facts(ui, table)),
     );
     facts
+}
+
+/// Returns the contact in our profile, if other nodes will show it with one of the changed entries.
+fn profile_contact(ui: &Ui<'_>, preview: &Preview) -> Option<Detail> {
+    let inherits_contact = |change: &EntryChange| {
+        let has = |field: &str| {
+            change
+                .values_after
+                .keys()
+                .any(|name| is_within(name, field))
+        };
+        change.op != Operation::Withdraw
+            && writable(&change.kind).is_some()
+            && !has("contact")
+            && !has("mirror")
+    };
+    if !preview.changes.iter().any(inherits_contact) {
+        return None;
+    }
+    let contact = ui.profile(ui.overview.own.as_ref()?)?.contact?;
+    Some(Detail::contact(ui.say("edit-profile-contact"), &contact))
 }
 
 /// Summarises the import of a software inventory.

@@ -11,7 +11,8 @@ use super::desk::{FakeDesk, ID};
 use super::html::Element;
 use super::invariants;
 use super::site::{LANGUAGES, Site};
-use crate::tests::world::World;
+use crate::tests::entries::county;
+use crate::tests::world::{COESFELD, World};
 
 const CHANGE: &str = "/edit/entries/entry";
 
@@ -186,6 +187,25 @@ fn preview_shows_the_ids_of_rows() {
     site.desk = Some(FakeDesk::new("strategy", values_of(Kind::Strategy, draft)));
     let page = site.page(&format!("/edit/proposals/{ID}"), "de");
     assert!(page.one("main").text.contains("signed-text"));
+}
+
+#[test]
+fn preview_shows_the_inherited_contact() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![county(COESFELD, 220_000, "very-rural-weak")]);
+    let mut site = Site::new(&world, 0);
+    let without_contact = json!({ "title": { "de": "Rufbus" } });
+    let with_contact = json!({ "contact": { "email": "bus@kreis.example" } });
+    for (draft, is_inherited) in [(without_contact, true), (with_contact, false)] {
+        site.desk = Some(FakeDesk::new("asset", values_of(Kind::Asset, draft)));
+        let page = site.page(&format!("/edit/proposals/{ID}"), "de");
+        let text = &page.one("main").text;
+        assert_eq!(
+            text.contains("digital@kreis.example"),
+            is_inherited,
+            "{text}"
+        );
+    }
 }
 
 #[test]
