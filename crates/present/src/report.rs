@@ -62,10 +62,17 @@ impl<'a> Report<'a> {
         all.flat_map(|own| own.judgements.iter().map(move |item| (&own.entry, item)))
     }
 
-    /// Returns the title of an entry, marked if it is recalled.
+    /// Returns the title of an entry, marked if the entry or its current version is recalled.
     #[must_use]
     pub fn title(&self, entry: &Entry) -> String {
-        recalls::marked(self.language, line(&entry.title), entry.recalled)
+        let name = line(&entry.title);
+        match &entry.version {
+            Some(version) if self.entries.partly_recalled.contains(&entry.reference) => {
+                let values = args!["name" => name, "version" => version];
+                self.language.text("office-recalled-version", &values)
+            }
+            _ => recalls::marked(self.language, name, entry.recalled),
+        }
     }
 
     /// Returns the kind, version and state of an entry.

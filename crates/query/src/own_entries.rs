@@ -51,6 +51,10 @@ impl QueryView {
                 adopters: Vec::new(),
                 judgements: self.judgements(&subject, lang)?,
             };
+            let mut recalls = self.derived.recalls_of(&subject, &self.membership);
+            if item.entry.recalled && !recalls.any(|it| !it.is_cleared && it.versions.is_empty()) {
+                all.partly_recalled.insert(item.entry.reference.clone());
+            }
             item.judgements.retain(|it| is_other(&it.publisher));
             item.entry.adopters = count_classes(counted.iter().map(|(.., class)| *class));
             if !schema.is_some_and(|it| it.adoptable) {

@@ -4,6 +4,7 @@ office-page = Seite
 office-page-of = von
 office-style-note = Anmerkung
 office-recalled = { $name } (zurückgerufen)
+office-recalled-version = { $name } (Version { $version } zurückgerufen)
 office-recall = Rückruf
 office-recall-affected = Version zurückgerufen
 office-recall-possible = möglicherweise vom Rückruf betroffen

@@ -4,6 +4,7 @@ office-page = Page
 office-page-of = of
 office-style-note = Small print
 office-recalled = { $name } (recalled)
+office-recalled-version = { $name } (version { $version } recalled)
 office-recall = Recall
 office-recall-affected = version recalled
 office-recall-possible = possibly affected by the recall

@@ -1,5 +1,7 @@
 //! This county's entries and their reception, for the page "Our entries" and its report.
 
+use std::collections::BTreeSet;
+
 use crate::{
     AdopterItem, AdoptionCounts, AdoptionItem, Entry, JudgementInfo, ProposalItem, UntrustedText,
 };
@@ -13,6 +15,8 @@ pub struct OwnEntries {
     pub uses: Vec<OwnUse>,
     /// This county's other entries, sorted by title.
     pub others: Vec<OwnEntry>,
+    /// References of the recalled entries whose recalls are limited to certain versions.
+    pub partly_recalled: BTreeSet<String>,
     /// Number of entries copied from public directories.
     pub mirrors: u64,
     /// Number of other counties that adopted any of this county's entries, by adoption stage. Each

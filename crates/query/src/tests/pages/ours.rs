@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_web::{PublicSettings, Request, Settings};
+use serde_json::json;
 
 use super::office::{docx_text, xlsx_text};
 use super::site::{Site, local_links};
 use crate::PublicViews;
-use crate::tests::entries::{adoption, asset, evaluation, feedback, kuubu, reply};
+use crate::tests::entries::{adoption, asset, evaluation, feedback, kuubu, put, reply, with_field};
 use crate::tests::recalls::recall;
 use crate::tests::status::{status, warnings};
 use crate::tests::world::{BEVENSEN, COESFELD, DUELMEN, LUECHOW, UELZEN, World};
@@ -76,6 +77,25 @@ fn todo_list_starts_with_recall_notices() {
     let answer = reply("antwort", &study, "Danke für die gründliche Untersuchung.");
     world.publish(UELZEN, vec![answer]);
     assert_eq!(rows(&Site::new(&world, 5), "waiting"), waiting[..1]);
+}
+
+#[test]
+fn recall_of_one_version_marks_only_that_version() {
+    let mut world = world();
+    let about = world.entry_ref(UELZEN, "kuubu");
+    let offers = |world: &World| rows(&Site::new(world, 5), "offers").concat();
+    world.publish(UELZEN, vec![recall("old", &about, "1.0")]);
+    assert!(!offers(&world).contains("recalled"));
+
+    world.publish(UELZEN, vec![recall("current", &about, "2.1.0")]);
+    let text = offers(&world);
+    assert!(text.contains("(version 2.1.0 recalled)"), "{text}");
+
+    let all = json!({ "kind": "recall", "body": { "reason": { "de": "Unsicher." } } });
+    let all = with_field(put("all", &all), "about", about.with_pin(None).to_tree());
+    world.publish(UELZEN, vec![all]);
+    let text = offers(&world);
+    assert!(text.contains("(recalled)"), "{text}");
 }
 
 #[test]
