@@ -91,6 +91,13 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
         session
             .output
             .note(&language.text("note-not-compared", &why));
+        // Skip the default hints, since working offline is not an error.
+        if failure.context().contains_key("hint") {
+            for hint in failure.hints(language) {
+                let text = args!["text" => hint];
+                session.output.note(&language.text("failure-hint", &text));
+            }
+        }
     }
 }
 

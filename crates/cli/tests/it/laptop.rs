@@ -90,9 +90,11 @@ fn municipality_publishes_files_without_a_server() {
     fs::create_dir_all(laptop.home.join("drafts/karte/daten")).unwrap();
     fs::write(laptop.home.join("drafts/karte/daten/a.txt"), "Karte").unwrap();
     laptop.write_draft("karte", DRAFT);
-    let mut offline = laptop.command(&["publish", "--yes", "--json"]);
+    let mut offline = laptop.command(&["publish", "--yes", "--json", PATIENT]);
     offline.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[]");
-    let published = offline.output().unwrap().into();
+    let published = CommandOutput::from(offline.output().unwrap());
+    let notes = &published.stderr;
+    assert!(notes.contains("network.private_ranges"), "{notes}");
     assert_eq!(warnings(published), ["not_handed_over"]);
     let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
     assert!(synced.contains("karte are held by: uelzen"), "{synced}");
