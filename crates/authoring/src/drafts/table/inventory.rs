@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{KnownRequest, TableColumn, TableSheet};
 use kreisnetz_entries::county;
 use kreisnetz_entries::draft::Context;
-use kreisnetz_entries::text::{clean_line, slugify};
+use kreisnetz_entries::text::{clean_line, shorten, slugify};
 use kreisnetz_query::same_product::{is_same, name_key};
 
 use super::columns::{Column, Headings, Mapping};
@@ -20,6 +20,8 @@ use super::{formats, values};
 pub const BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Maximum number of products in an inventory.
 const ROWS_MAX: usize = 2_000;
+/// Maximum length of a reported sheet name in characters. Every row and warning contains a copy.
+const SHEET_NAME_CHARS_MAX: usize = 60;
 /// Words in a sheet's name that mark the sheet as irrelevant, such as "archive".
 const OTHER_SHEETS: &str = "alt alte altverfahren archiv abgeloest abgeloeste abgeschaltet ehemalige \
     historie old archive retired hardware server kontakte ansprechpartner contacts intern \
@@ -65,12 +67,14 @@ impl Inventory {
                 heading: column.heading.as_str().into(),
                 field: column.field.map(|field| field.name().to_owned()),
             });
+            // `select` needs the full name, which may end in `(intern)`.
+            let name = shorten(&sheet.name, SHEET_NAME_CHARS_MAX);
             inventory.sheets.push(TableSheet {
-                name: sheet.name.as_str().into(),
+                name: name.as_str().into(),
                 columns: columns.collect(),
             });
             if is_read {
-                let prefix = (selected.len() > 1).then(|| format!("{}!", sheet.name));
+                let prefix = (selected.len() > 1).then(|| format!("{name}!"));
                 let prefix = prefix.unwrap_or_default();
                 let rows = read_rows(sheet, headings, &prefix, context);
                 inventory.rows.extend(rows.take(ROWS_MAX + 1));

@@ -44,7 +44,8 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
     let path = find(&relationships(&mut parts, "")?, "", "/officeDocument");
     let path = path.ok_or(ReadError::Format)?;
     let related = relationships(&mut parts, &path)?;
-    let (mut workbook, mut listed) = (Workbook::default(), Vec::new());
+    let mut workbook = Workbook::default();
+    let mut listed: Vec<(Sheet, &Relationship)> = Vec::new();
     visit(parts.remove(&path), |_, element| {
         let get = |name| attribute(element, name);
         match element.local_name().as_ref() {
@@ -58,7 +59,7 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
                     is_hidden: get("state").is_some_and(|state| state != "visible"),
                     ..Sheet::default()
                 };
-                listed.extend(part.map(|part| (sheet, resolve(&path, &part.target))));
+                listed.extend(part.map(|part| (sheet, part)));
             }
             _ => {}
         }
@@ -68,8 +69,10 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
     workbook.read_strings(take("/sharedStrings"))?;
     workbook.read_styles(take("/styles"))?;
     let mut budget = Budget::default();
-    for (sheet, path) in listed.iter_mut().filter(|(sheet, _)| !sheet.is_hidden) {
-        let links = relationships(&mut parts, path)?;
+    for (sheet, part) in listed.iter_mut().filter(|(sheet, _)| !sheet.is_hidden) {
+        // Resolved one at a time, because all sheets may refer to the same huge target.
+        let path = resolve(&path, &part.target);
+        let links = relationships(&mut parts, &path)?;
         let xml = parts.remove(path.as_str()).ok_or(ReadError::Format)?;
         workbook.read_sheet(xml, &links, sheet, &mut budget)?;
     }

@@ -193,6 +193,28 @@ fn rejects_workbook_with_excessive_hyperlink_data() {
 }
 
 #[test]
+fn shortens_long_sheet_names() {
+    let cell = |text: &str| format!("<table:table-cell><text:p>{text}</text:p></table:table-cell>");
+    let sheet = |name: &str, product: &str| {
+        let rows = [["Name", "Firma"], [product, "Nord AG"]].map(|row| row.map(cell).concat());
+        let rows = rows.map(|cells| format!("<table:table-row>{cells}</table:table-row>"));
+        let rows = rows.concat();
+        format!(r#"<table:table table:name="{name}">{rows}</table:table>"#)
+    };
+    let long = "a".repeat(100_000);
+    let sheets = [
+        sheet(&long, "Eins"),
+        sheet("Amt 10", "Zwei"),
+        sheet(&format!("{long} (intern)"), "Drei"),
+    ];
+    let data = Importer::new().run(archive("content.xml", sheets.concat().as_bytes()));
+    let short = format!("{}…", &long[..59]);
+    assert_eq!(data.sheets[0].name.as_untrusted(), short);
+    let cells = Vec::from_iter(data.items.iter().map(|item| &item.cell));
+    assert_eq!(json!(cells), json!([format!("{short}!A2"), "Amt 10!A2"]));
+}
+
+#[test]
 fn rejects_too_many_rows_or_fields() {
     for table in [";x\n".repeat(20_000), ";".repeat(600_000)] {
         assert!(super::super::formats::read(table.as_bytes(), |_| ()).is_err());
