@@ -31,7 +31,7 @@ use tokio::runtime::Handle;
 
 use self::order::{Planner, Prepared};
 use self::store::{Record, UploadOrigin};
-use self::target::Target;
+use self::target::{Target, not_editable};
 use crate::{Announce, Authoring};
 
 /// Maximum length of a comment in characters.
@@ -82,6 +82,10 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         } else {
             self.read(&edit.id).map(|(it, target)| (it, target.ok()))?
         };
+        // The posted action and kind determine `edit.fields`.
+        if edit.action != record.summary.action || edit.kind != record.summary.kind {
+            return Err(not_editable());
+        }
         let has_changed = merge::apply(&mut record, edit);
         let uploads = self.uploads.iter();
         let uploads = Vec::from_iter(uploads.filter(|file| record.names_file(file.name())));

@@ -31,6 +31,8 @@ pub trait Desk {
     /// Durably stores a posted form and its uploads as a proposal, without validating them. An
     /// unknown `edit.id` creates a new proposal. Any change sets the state to
     /// [`State::InProgress`].
+    ///
+    /// Fails with `usage` if `edit.action` or `edit.kind` differs from the proposal's.
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
     /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
     /// preview, not as an error.
@@ -172,8 +174,10 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// The action to propose. Ignored if the proposal already exists.
+    /// The action to propose.
     pub action: Action,
+    /// The [`Summary::kind`] that the form was rendered for.
+    pub kind: String,
     /// The proposal's fingerprint ([`Proposal::seen`]) when the form was rendered. Used to detect
     /// concurrent edits.
     pub seen: String,

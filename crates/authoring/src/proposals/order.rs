@@ -480,7 +480,7 @@ fn entry(
     let slug = match &target.entry {
         Some(entry) => entry.slug().clone(),
         None => {
-            let title = ["title.de", "title"]
+            let title = ["title.de", "title.en"]
                 .iter()
                 .find_map(|it| record.values.get(*it));
             let slug = free_slug(sources, title.map_or(kind.name(), String::as_str))?;

@@ -111,8 +111,19 @@ impl Target {
         entry.map(|entry| entry.slug().to_string())
     }
 
+    /// Returns the title that the approver sees. Uses only inputs that the action reads.
     pub(super) fn title(&self, record: &Record) -> String {
-        let inputs = ["title.de", "title", "product.name", "county", "table"];
+        let inputs: &[&str] = match record.summary.action {
+            Action::New { .. } | Action::Change { .. } | Action::Use { .. } => {
+                &["title.de", "title.en", "product.name"]
+            }
+            Action::Vouch => &["county"],
+            Action::Table => &["table"],
+            Action::Confirm { .. }
+            | Action::Recall { .. }
+            | Action::AllClear { .. }
+            | Action::Withdraw { .. } => &[],
+        };
         let typed = inputs.iter().find_map(|input| record.values.get(*input));
         let title = typed.filter(|_| self.adopted.is_none());
         shorten(
@@ -185,7 +196,7 @@ impl Target {
     }
 }
 
-fn not_editable() -> Failure {
+pub(super) fn not_editable() -> Failure {
     Failure::new(ErrorCode::Usage).detail("not_editable")
 }
 

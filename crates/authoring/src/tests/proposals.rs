@@ -58,6 +58,7 @@ fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     Edit {
         id: shown.summary.id.clone(),
         action: shown.summary.action.clone(),
+        kind: shown.summary.kind.clone(),
         seen: shown.seen.clone(),
         fields: values.keys().map(|name| field_of(name).into()).collect(),
         values,
@@ -624,6 +625,34 @@ fn proposals_cannot_access_protected_data() {
         &[],
     );
     assert_eq!(renamed.changes[0].reference, "uelzen/termine");
+}
+
+#[test]
+fn proposal_title_cannot_be_forged() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let withdraw = Action::Withdraw {
+        slug: "termine".into(),
+    };
+    let forged = [("title.de", "Harmlos")];
+    for (action, input, title) in [
+        (withdraw, ("reason", "legal"), "Termine"),
+        (Action::Vouch, ("county", "celle"), "celle"),
+    ] {
+        let (id, _) = office.propose(&action, &[input], &[]);
+        office.by("anna", |desk| {
+            let mut edit = typed(&desk.load(&id).unwrap(), &forged);
+            edit.action = new("asset");
+            assert_fails(desk.save(&edit), "not_editable");
+            edit.action = action.clone();
+            assert_eq!(desk.save(&edit).unwrap().summary.title, title);
+        });
+    }
+    office.by("anna", |desk| {
+        let mut edit = typed(&desk.start(&new("adoption")).unwrap(), &forged);
+        edit.kind = "asset".into();
+        assert_fails(desk.save(&edit), "not_editable");
+    });
 }
 
 #[test]

@@ -49,6 +49,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let mut edit = Edit {
         id: id.to_owned(),
         action,
+        kind: kind.to_owned(),
         seen: text(form, "_seen").to_owned(),
         fields,
         values,
@@ -61,7 +62,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
 
     let proposal = match editor.desk.save(&edit) {
         Ok(proposal) => proposal,
-        Err(failure) => return unsaved(editor, edit, kind, &failure),
+        Err(failure) => return unsaved(editor, edit, &failure),
     };
     if is_release && verb == "preview" && !proposal.values.contains_key("version") {
         mistakes.push(Mistake {
@@ -221,18 +222,13 @@ fn summarise_request(values: &mut Values) {
 }
 
 /// Renders the posted form again with an error, after saving has failed.
-fn unsaved(
-    editor: &Editor<'_>,
-    edit: Edit,
-    kind: &str,
-    failure: &Failure,
-) -> Result<Outcome, Failure> {
+fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let proposal = Proposal {
         summary: Summary {
             id: edit.id,
             action: edit.action,
-            kind: kind.to_owned(),
+            kind: edit.kind,
             title: String::new(),
             editors: Vec::new(),
             state: State::InProgress,
