@@ -68,8 +68,9 @@ impl LocalState {
         state.epoch = signer.as_ref().map(|signer| signer.epoch());
         state.has_key = match (&state.catalog, signer) {
             (Some(catalog), Some(signer)) => catalog.head.has_delegation(signer.delegation()),
-            // Only the service can read a credential, so assume that it contains the key.
-            (_, None) => home.uses_credential(),
+            // Only the service can read a credential, and a key file is refused if other users can
+            // read it. Assume that either contains the key.
+            (_, None) => home.uses_credential() || home.signing_key().exists(),
             (None, Some(_)) => false,
         };
         Ok(state)

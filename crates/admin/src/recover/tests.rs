@@ -1,6 +1,7 @@
 #![allow(clippy::unwrap_used)]
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
 
 use kreisnetz_api::LeafChange;
 use kreisnetz_catalog::{Change, LeafTree, Revision};
@@ -443,6 +444,21 @@ fn prefers_local_catalog_unless_private_key_is_lost() {
             .code(),
         ErrorCode::Timeout
     );
+}
+
+#[test]
+fn exposed_key_keeps_local_catalog() {
+    let county = County::new();
+    let fetched = Fetched {
+        queried: 1,
+        responded: 1,
+        catalog: Some(county.forged_catalog()),
+        ..Fetched::default()
+    };
+    fs::set_permissions(county.home.signing_key(), fs::Permissions::from_mode(0o644)).unwrap();
+    let local_state = county.local_state();
+    let (source, _) = choose_base(&local_state, None, &fetched, false).unwrap();
+    assert_eq!(source, CatalogSource::Home);
 }
 
 #[test]
