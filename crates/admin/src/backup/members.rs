@@ -42,12 +42,12 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
         Path::new(charter_file::FILE_NAME),
         &node.policy_file,
     ] {
-        match archive_name(path) {
+        match archive_name(home, path) {
             Some(name) => add(home.join(path), name, &mut members)?,
             None => members.outside.push(path.display().to_string()),
         }
     }
-    match archive_name(&node.drafts) {
+    match archive_name(home, &node.drafts) {
         Some(name) => add_folder(&home.join(&node.drafts), &name, &mut members)?,
         None => members.outside.push(node.drafts.display().to_string()),
     }
@@ -58,7 +58,12 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
 }
 
 /// Returns the name of `path` in the archive, or `None` if the path could escape the home.
-pub(super) fn archive_name(path: &Path) -> Option<String> {
+///
+/// The name is normalised as in a tar header, so that it matches the checksum list.
+pub(super) fn archive_name(home: &Path, path: &Path) -> Option<String> {
+    let full = home.join(path);
+    let parts = full.strip_prefix(home).ok()?.components();
+    let path: PathBuf = parts.filter(|part| *part != Component::CurDir).collect();
     let is_inside = path
         .components()
         .all(|part| matches!(part, Component::Normal(_)));

@@ -45,7 +45,8 @@ pub(super) fn rehearse(
 fn open(loaded: &LoadedConfig, folder: &Path) -> Result<(), Failure> {
     let config = loaded.config_for_home(folder)?;
     // Files outside the home are not backed up, so read them from their real location.
-    let home_of = |path| Home::new(archive_name(path).map_or(loaded.home(), |_| folder));
+    let real = loaded.home();
+    let home_of = |path| Home::new(archive_name(real, path).map_or(real, |_| folder));
     let charter = charter_file::load(&Home::new(folder))?;
     policy::read(&policy::path(&home_of(&config.node.policy_file), &config))?;
     let reader = store::open_reader(&Home::new(folder))?;

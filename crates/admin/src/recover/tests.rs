@@ -506,6 +506,25 @@ fn recovery_ignores_settings_from_an_unsigned_backup() {
 }
 
 #[test]
+fn backup_normalises_drafts_path() {
+    let county = County::new();
+    let members = || {
+        crate::backup::verify(&county.backup())
+            .unwrap()
+            .data
+            .members
+    };
+    let (expected, absolute) = (members(), county.home.drafts());
+    for path in ["./drafts", "drafts/", absolute.to_str().unwrap()] {
+        county
+            .loaded()
+            .set("node.drafts", path, false, false)
+            .unwrap();
+        assert_eq!(members(), expected, "{path}");
+    }
+}
+
+#[test]
 fn error_for_private_address_suggests_config_option() {
     let county = County::new();
     fs::remove_dir_all(county.home.root()).unwrap();
