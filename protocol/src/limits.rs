@@ -168,7 +168,7 @@ pub const OFFER_DIALS_MAX: u32 = 2;
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between reconciliation rounds.
 pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
-/// Maximum number of concurrent reconciliations.
+/// Maximum number of concurrent reconciliations. Those with guests never delay one with a member.
 pub const COMPARISONS_MAX: usize = 8;
 /// Number of random peers per reconciliation round.
 pub const RECONCILE_PEERS: usize = 3;

@@ -73,11 +73,13 @@ impl<P: Ord + Clone> Reconciles<P> {
     /// Dequeues the reconciliations that can start now.
     ///
     /// At most [`COMPARISONS_MAX`] run at once, but priority peers may exceed this limit.
+    /// Guests do not count against the limit for members, or slow guests could hold every slot.
     pub(crate) fn take_due<'a>(
         &mut self,
         active: impl Iterator<Item = &'a P>,
         is_ready: impl Fn(&P) -> bool,
         has_priority: impl Fn(&P) -> bool,
+        is_member: impl Fn(&P) -> bool,
     ) -> Vec<(P, ReconcileStep)>
     where
         P: 'a,
@@ -87,10 +89,14 @@ impl<P: Ord + Clone> Reconciles<P> {
         }
         let active: Vec<&P> = active.collect();
         let mut slots = COMPARISONS_MAX.saturating_sub(active.len());
+        let members = active.iter().filter(|peer| is_member(peer)).count();
+        let mut member_slots = COMPARISONS_MAX.saturating_sub(members);
         let can_start = |peer: &P, _: &mut ReconcileStep| {
+            let free = if is_member(peer) { member_slots } else { slots };
             let can_start =
-                is_ready(peer) && !active.contains(&peer) && (slots > 0 || has_priority(peer));
+                is_ready(peer) && !active.contains(&peer) && (free > 0 || has_priority(peer));
             slots = slots.saturating_sub(usize::from(can_start));
+            member_slots = member_slots.saturating_sub(usize::from(can_start && is_member(peer)));
             can_start
         };
         self.due.extract_if(.., can_start).collect()

@@ -20,6 +20,10 @@ impl<P: Clone + Ord> Engine<P> {
             active.map(|pending| &pending.sent.peer),
             |peer| self.sessions.is_connected(peer) && self.backoff.until(peer) <= now,
             |peer| self.followed.has_node(peer),
+            |peer| {
+                let mut owners = self.owners.of(peer);
+                owners.any(|owner| self.admission.membership(owner).is_member())
+            },
         );
         for (peer, step) in ready {
             // A pending greeting overrides the planned step: only a greeting makes the peer

@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Head, Leaf};
 use kreisnetz_identity::Verified;
-use kreisnetz_protocol::limits::{GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX};
+use kreisnetz_protocol::limits::{
+    COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
+};
 use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
 use kreisnetz_testkit::{County, network, put};
 
@@ -141,4 +143,16 @@ fn abandons_download_from_slow_peer() {
     assert!(dripped.is_empty());
     let later = outputs_at(&mut engine, IDLE_MS_MAX + 1_000, Input::DeadlineReached);
     assert_eq!(pull(&later).unwrap().0, OTHER_MEMBER);
+}
+
+#[test]
+fn slow_guests_do_not_block_comparisons() {
+    let (mut engine, _) = engine(true);
+    for peer in 0..=COMPARISONS_MAX {
+        connect(&mut engine, peer);
+        let all = outputs(&mut engine, Input::ReconcileNow { peer });
+        assert_eq!(requests(&all).len(), usize::from(peer < COMPARISONS_MAX));
+    }
+    let all = outputs(&mut engine, Input::ReconcileNow { peer: MEMBER });
+    assert_eq!(requests(&all), [(MEMBER, Request::Frontier)]);
 }
