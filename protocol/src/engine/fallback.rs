@@ -32,9 +32,13 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Moves a catalog download from a non-member to `peer`, if `peer` is a member.
     pub(super) fn prefer_member(&mut self, publisher: PublisherId, peer: &P) {
+        if !self.is_members_node(peer) {
+            return;
+        }
+        let is_guest = |other: &P| self.is_deprioritised(other);
         let active_source = self.fetches.active_source(&publisher);
-        if active_source.is_some_and(|other| self.is_deprioritised(other))
-            && self.is_members_node(peer)
+        // If all sources are guests, they have filled the list and `peer` was not added.
+        if active_source.is_some_and(is_guest) || self.fetches.sources_of(&publisher).all(is_guest)
         {
             self.reassign(publisher, std::slice::from_ref(peer), false);
         }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Head, Leaf};
+use kreisnetz_catalog::{FrontierItem, Head, Leaf, Ranked};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{
     COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
@@ -68,6 +68,22 @@ fn answer(
 ) -> Vec<Output<usize>> {
     let frame = frame.encode();
     outputs_at(engine, millis, Input::Received { request, frame })
+}
+
+/// Completes a comparison in which `peer` lists `head`.
+fn offer(engine: &mut Engine<usize>, peer: usize, head: &Verified<Head>) -> Vec<Output<usize>> {
+    let all = outputs(engine, Input::ReconcileNow { peer });
+    let request = all.iter().find_map(|output| match output {
+        Output::Request { request, .. } => Some(*request),
+        _ => None,
+    });
+    let item = FrontierItem {
+        publisher: head.publisher,
+        rank: head.rank(),
+        conflict: None,
+    };
+    answer(engine, 0, request.unwrap(), &Response::Frontier(vec![item]));
+    answer(engine, 0, request.unwrap(), &Response::End)
 }
 
 #[test]
@@ -155,4 +171,16 @@ fn slow_guests_do_not_block_comparisons() {
     }
     let all = outputs(&mut engine, Input::ReconcileNow { peer: MEMBER });
     assert_eq!(requests(&all), [(MEMBER, Request::Frontier)]);
+}
+
+#[test]
+fn guests_cannot_crowd_out_member() {
+    let (mut engine, head) = engine(true);
+    let (_, request) = pull(&offer(&mut engine, GUEST, &head)).unwrap();
+    for guest in 1..SOURCES_MAX {
+        connect(&mut engine, guest);
+        offer(&mut engine, guest, &head);
+    }
+    answer(&mut engine, 0, request, &Response::Absent);
+    assert_eq!(pull(&offer(&mut engine, MEMBER, &head)).unwrap().0, MEMBER);
 }
