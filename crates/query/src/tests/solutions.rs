@@ -233,6 +233,18 @@ fn impostor_cannot_hide_genuine_entry_from_search() {
     }
 }
 
+#[test]
+fn oversized_titles_and_urls_are_not_parsed() {
+    let mut world = world();
+    world.publish(CELLE, vec![software("bus", "Rufbus")]);
+    let words = "a-".repeat(300);
+    let url = Tree::from(format!("{REPOSITORY}/{words}").as_str());
+    let long_url = with_field(asset("adresse", "Lang", "1"), "repository", url);
+    world.publish(UELZEN, vec![software("titel", &words), long_url]);
+    let (view, honest) = (world.view(1), (world.id(CELLE), "bus".parse().unwrap()));
+    assert_eq!(view.derived.solutions.entries(&honest), [&honest]);
+}
+
 /// Creates a network with a bait-and-switch attack. The attacker waits until its entry is adopted,
 /// then changes it to imitate another county's software.
 fn with_switched_bait(stage: &str) -> World {

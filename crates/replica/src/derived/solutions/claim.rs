@@ -14,6 +14,9 @@ use crate::derived::links::{self, AnchorRole};
 const ADDRESSES_MAX: usize = 2;
 /// Maximum number of hashes used to identify an entry's product.
 const KEYS_MAX: usize = 12;
+/// Maximum length of an asset's title, URL or version. Valid ones never exceed it, but assets are
+/// not validated here, and parsing a name takes quadratic time.
+const TEXT_BYTES_MAX: usize = 400;
 
 fn hash(parts: &[&str]) -> u64 {
     let digest = Digest::of(parts.join("\n").as_bytes());
@@ -260,6 +263,7 @@ pub(super) struct Wording {
 impl Claim {
     /// Extracts the product description from `entry`, if it has one.
     pub(in crate::derived) fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
+        let fits = |text: &str| text.len() <= TEXT_BYTES_MAX;
         let linked = |rel: &'static str| {
             let links = entry.links().filter(move |link| link.rel() == Some(rel));
             links.filter_map(|link| link.url())
@@ -274,7 +278,8 @@ impl Claim {
                     Some(_) => SolutionRole::Mirror,
                     None => SolutionRole::Asset,
                 };
-                (role, entry.title()?.best("de")?.1, asset.repository(), None)
+                let (_, title) = entry.title()?.best("de").filter(|(_, it)| fits(it))?;
+                (role, title, asset.repository(), None)
             }
             None => {
                 let product = entry.adoption()?.product()?;
@@ -285,7 +290,8 @@ impl Claim {
         let is_use = role == SolutionRole::Use;
         let urls = (url.map(|url| (url, !is_use)).into_iter())
             .chain(linked("repository").take(1).map(|url| (url, true)))
-            .chain(linked("homepage").take(1).map(|url| (url, false)));
+            .chain(linked("homepage").take(1).map(|url| (url, false)))
+            .filter(|(url, _)| fits(url));
         let addresses = urls.filter_map(|(url, is_repository)| Address::parse(url, is_repository));
         let addresses: Vec<Address> = addresses.take(ADDRESSES_MAX).collect();
         // The title of an asset often continues with a description.
@@ -303,7 +309,7 @@ impl Claim {
             role,
             is_over: entry.state() == Some("ended")
                 || entry.mirror().is_some_and(|mirror| mirror.is_delisted()),
-            version: entry.content_version().map(Box::from),
+            version: entry.content_version().filter(|it| fits(it)).map(Box::from),
             topics: topics.map(|(position, _)| 1 << position).sum(),
             anchor: links::anchor(AnchorRole::Entry, publisher, entry.slug()),
             wording: Wording {
