@@ -199,6 +199,23 @@ fn follows_successor_chains_without_looping() {
 }
 
 #[test]
+fn successor_chains_are_limited() {
+    let (mut world, old) = adopted(&[UELZEN]);
+    let turns = [(LUECHOW, UELZEN), (UELZEN, LUECHOW)];
+    for (ags, other) in turns {
+        world.publish(ags, vec![lineage(ags, &[other], &[other])]);
+    }
+    let mut last = old.clone();
+    for step in 0..18 {
+        let (ags, slug) = (turns[step % 2].0, format!("kopie-{}", step + 1));
+        let copy = continuing(asset(&slug, "Portal", "1"), &last);
+        world.publish(ags, vec![copy]);
+        last = world.entry_ref(ags, &slug);
+    }
+    assert_eq!(world.view(20).derived.resolve(&old).1.as_str(), "kopie-16");
+}
+
+#[test]
 fn reference_resolves_to_the_first_listed_successor() {
     let (mut world, old) = merged();
     world.publish(

@@ -19,6 +19,10 @@ use kreisnetz_identity::{Ags, PublisherId};
 
 use super::{KnownPublisher, MembershipView, Subject};
 
+/// Maximum number of successors that one reference is followed through. Two counties that name each
+/// other could otherwise chain all their entries, and stall every catalog update.
+const STEPS_MAX: usize = 16;
+
 /// Predecessors and successors declared in one `county` entry.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Lineage {
@@ -42,8 +46,8 @@ pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
     /// Maps each entry to the entry that it names as its predecessor.
     continues: BTreeMap<Subject, EntryRef>,
-    /// Reverse index of `continues`, keyed by the slug of the original entry.
-    by_target_slug: BTreeMap<Slug, BTreeSet<Subject>>,
+    /// Reverse index of `continues`, keyed by the continuing publisher and the original's slug.
+    by_target_slug: BTreeMap<(PublisherId, Slug), BTreeSet<Subject>>,
     /// The current membership. `None` at startup. No references are redirected until it is set.
     membership: Option<Arc<MembershipView>>,
 }
@@ -75,15 +79,16 @@ impl Succession {
 
     pub(super) fn set_continues(&mut self, entry: &Subject, target: Option<EntryRef>) {
         if let Some(before) = self.continues.remove(entry)
-            && let Some(entries) = self.by_target_slug.get_mut(before.slug())
+            && let key = (entry.0, before.slug().clone())
+            && let Some(entries) = self.by_target_slug.get_mut(&key)
         {
             entries.remove(entry);
             if entries.is_empty() {
-                self.by_target_slug.remove(before.slug());
+                self.by_target_slug.remove(&key);
             }
         }
         if let Some(target) = target {
-            let entries = self.by_target_slug.entry(target.slug().clone());
+            let entries = self.by_target_slug.entry((entry.0, target.slug().clone()));
             entries.or_default().insert(entry.clone());
             self.continues.insert(entry.clone(), target);
         }
@@ -133,7 +138,7 @@ impl<'a> Resolver<'a> {
         let mut visited = Vec::new();
         while let Some(next) = self
             .continuation(current)
-            .filter(|_| !visited.contains(&current))
+            .filter(|_| visited.len() < STEPS_MAX && !visited.contains(&current))
         {
             visited.push(current);
             current = next;
@@ -178,8 +183,8 @@ impl<'a> Resolver<'a> {
     /// any.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
-            let entries = self.succession.by_target_slug.get(current.1)?.iter();
-            let mut entries = entries.filter(|(publisher, _)| *publisher == successor);
+            let key = (successor, current.1.clone());
+            let mut entries = self.succession.by_target_slug.get(&key)?.iter();
             let (_, slug) = entries.find(|entry| {
                 self.succession
                     .continuation_target(entry)
