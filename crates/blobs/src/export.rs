@@ -15,9 +15,8 @@ use rustix::fs::{
     AtFlags, FileType, Mode, OFlags, fsync, mkdirat, openat, renameat, statat, syncfs, unlinkat,
 };
 use rustix::io::Errno;
-use sha2::{Digest, Sha256};
 
-use crate::hash;
+use crate::hash::{self, Sha256};
 
 /// Name of the checksum file, which is in `sha256sum` format.
 pub const CHECKSUM_FILE: &str = "SHA256SUMS";
@@ -319,7 +318,7 @@ fn copy_and_hash(source: impl Read, mut target: File, size: u64) -> io::Result<[
     let mut sha256 = Sha256::new();
     loop {
         match source.read(&mut buffer) {
-            Ok(0) => return Ok(sha256.finalize().into()),
+            Ok(0) => return Ok(sha256.finish()),
             Ok(read) => {
                 sha256.update(&buffer[..read]);
                 target.write_all(&buffer[..read])?;

@@ -2,9 +2,29 @@
 
 use std::io::{self, Read};
 
-use sha2::{Digest, Sha256};
+use aws_lc_rs::digest::{Context, SHA256};
 
 const BUFFER_BYTES: usize = 256 * 1024;
+
+/// SHA-256 from aws-lc. On processors without SHA instructions, its assembly is several times as
+/// fast as the `sha2` crate, which would take longer than the download.
+pub(crate) struct Sha256(Context);
+
+impl Sha256 {
+    pub(crate) fn new() -> Self {
+        Self(Context::new(&SHA256))
+    }
+
+    pub(crate) fn update(&mut self, bytes: &[u8]) {
+        self.0.update(bytes);
+    }
+
+    pub(crate) fn finish(self) -> [u8; 32] {
+        let mut digest = [0; 32];
+        digest.copy_from_slice(self.0.finish().as_ref());
+        digest
+    }
+}
 
 /// Size and digests of a file.
 pub(crate) struct FileDigests {
@@ -38,7 +58,7 @@ pub(crate) fn hash(
     }
     Ok(FileDigests {
         bytes,
-        sha256: sha256.finalize().into(),
+        sha256: sha256.finish(),
         blake3: blake3.finalize().into(),
     })
 }
