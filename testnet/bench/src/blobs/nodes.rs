@@ -89,10 +89,8 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
         let inception = fs::read(node.home.join("identity.cbor"))?;
         terms.add_trustee(Trustee {
             identity: Identity::verify(&inception, unfounded.network())?.into(),
-            addresses: vec![
-                format!("/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}"),
-                format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"),
-            ],
+            // TCP only. If one node dialled before the other listened, they would fall back to QUIC.
+            addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}")],
         });
         anyhow::Ok(node)
     };
@@ -101,8 +99,7 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     for node in &nodes {
         fs::write(node.home.join("charter.cbor"), charter.encode())?;
         let port = node.port;
-        let listen =
-            format!("[\"/ip4/127.0.0.1/udp/{port}/quic-v1\", \"/ip4/127.0.0.1/tcp/{port}\"]");
+        let listen = format!("[\"/ip4/127.0.0.1/tcp/{port}\"]");
         for (key, value) in [
             ("network.listen", listen.as_str()),
             ("network.private_ranges", "[\"127.0.0.0/8\"]"),
