@@ -196,6 +196,8 @@ pub const BACKOFF_MS_MAX: u64 = 600_000;
 pub const BROKEN_MS: u64 = 2_000;
 /// Upper bound on the delay that a peer can request with BUSY.
 pub const BUSY_MS_MAX: u64 = 300_000;
+/// Minimum wait after a `Busy` response, so that a peer cannot make us retry in a tight loop.
+pub const BUSY_MS_MIN: u64 = 100;
 /// Maximum size of a request on a file stream. Current requests need 512 bytes. The rest is
 /// reserved for later versions.
 pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;

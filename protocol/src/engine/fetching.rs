@@ -6,7 +6,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::fetch::{FetchKind, Start};
-use crate::limits::{BUSY_MS_MAX, TRANSFER_RATE_MIN};
+use crate::limits::{BUSY_MS_MAX, BUSY_MS_MIN, TRANSFER_RATE_MIN};
 use crate::pull::{Progress, Pull};
 use crate::requests::{DeltaPull, Purpose, Sent};
 use crate::sources::Reservation;
@@ -112,7 +112,7 @@ impl<P: Clone + Ord> Engine<P> {
             Response::Absent => self.fetches.failed(&publisher, now),
             Response::Busy(millis) => {
                 self.fetches.failed(&publisher, now);
-                let until = now + BUSY_MS_MAX.min(*millis);
+                let until = now + (*millis).clamp(BUSY_MS_MIN, BUSY_MS_MAX);
                 self.fetches.defer(&publisher, peer, until);
             }
             _ => return Err(Reason::UnexpectedResponse),

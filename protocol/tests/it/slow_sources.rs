@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{FrontierItem, Head, Leaf, Ranked};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{
-    COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
+    BUSY_MS_MIN, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
 };
 use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
 use kreisnetz_testkit::{County, network, put};
@@ -183,4 +183,18 @@ fn guests_cannot_crowd_out_member() {
     }
     answer(&mut engine, 0, request, &Response::Absent);
     assert_eq!(pull(&offer(&mut engine, MEMBER, &head)).unwrap().0, MEMBER);
+}
+
+#[test]
+fn busy_peer_is_not_retried_immediately() {
+    let (mut engine, _) = engine(true);
+    let all = outputs(&mut engine, Input::ReconcileNow { peer: GUEST });
+    let request = all.iter().find_map(|output| match output {
+        Output::Request { request, .. } => Some(*request),
+        _ => None,
+    });
+    let all = answer(&mut engine, 0, request.unwrap(), &Response::Busy(0));
+    assert_eq!(requests(&all), []);
+    let later = outputs_at(&mut engine, BUSY_MS_MIN, Input::DeadlineReached);
+    assert_eq!(requests(&later).len(), 1);
 }
