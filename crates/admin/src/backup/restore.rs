@@ -49,6 +49,8 @@ pub(super) fn restore(
     }
     let (catalog, charter) = backup.read()?;
     let (_lock, replaced) = clear_home::clear(&home, &conflicting, now)?;
+    // The journal of an interrupted `init` would make the next `init` delete the restored files.
+    crate::init::Journal::commit(&home)?;
     unpack_missing(&home, backup)?;
     write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
     let mut store = store::create(&home, &backup.identity)?;

@@ -289,7 +289,11 @@ fn error_for_damaged_store_suggests_restoring() {
         }
     }
     let file = created["data"]["file"].as_str().unwrap();
+    // An interrupted `init` must not affect the restored home.
+    let journal = kreisnetz_home::Home::new(&node.home).init_journal();
+    fs::write(&journal, "").unwrap();
     node.run(&["backup", "restore", "--replace", file, "--yes"])
         .ok();
+    assert!(!journal.exists());
     node.run(&["show", "uelzen/landraeume"]).ok();
 }
