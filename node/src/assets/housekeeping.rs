@@ -273,7 +273,7 @@ impl Assets {
         let mut adopted = Vec::new();
         let (readable, unreadable) = self.adopted_assets();
         // A restore or a lapsed publisher can remove the adopted version from the store. Its files
-        // may be the last copy of what the county runs.
+        // may be the last copy of that version.
         for (digest, kept) in &kept {
             if kept.reasons.contains(&RetentionReason::Adopted)
                 && entry_of(kept).is_some_and(|entry| unreadable.contains(&entry))
