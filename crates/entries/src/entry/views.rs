@@ -8,6 +8,7 @@ use kreisnetz_identity::{Ags, Digest, Signature};
 use super::EntryRef;
 use crate::language::LangMap;
 use crate::scalar;
+use crate::schema::node::NODES_MAX;
 use crate::tree::{Tree, TreeMap};
 
 /// Generates a getter for each listed entry field.
@@ -217,10 +218,13 @@ impl<'a> NodeView<'a> {
         export_url: text;
     }
 
+    /// Returns the listed nodes. Those beyond the schema's limit are ignored, because each costs
+    /// every member a signature check and connection attempts.
     pub fn nodes(&self) -> impl Iterator<Item = PeerView<'a>> + use<'a> {
         self.0
             .items("nodes")
             .iter()
+            .take(NODES_MAX)
             .filter_map(|item| item.as_map().map(PeerView))
     }
 }

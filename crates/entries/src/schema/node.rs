@@ -3,6 +3,9 @@
 use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Presence, Schema, Shape, slug};
 
+/// Maximum number of nodes per publisher.
+pub(crate) const NODES_MAX: usize = 4;
+
 /// Maximum number of addresses per node.
 pub(crate) const ADDRESSES_MAX: usize = 8;
 
@@ -25,7 +28,7 @@ pub(super) const NODE: Schema = Schema {
             "öffentliche Adresse der Exporte",
             "public URL of the exports",
         ),
-        Field::required("nodes", Shape::list(&PEER, 4), "Knoten", "nodes"),
+        Field::required("nodes", Shape::list(&PEER, NODES_MAX), "Knoten", "nodes"),
     ],
     rules,
     ..Schema::DEFAULT

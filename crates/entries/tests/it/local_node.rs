@@ -2,6 +2,7 @@
 
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::Signature;
 
 use crate::examples::NODE;
@@ -116,4 +117,17 @@ fn updating_a_node_entry_preserves_title_and_export_url() {
         !again.is_changed(),
         "republishing the draft keeps the update"
     );
+}
+
+#[test]
+fn ignores_nodes_beyond_the_limit() {
+    let published = coesfeld(&moved_node()).publish("node", NODE);
+    let mut root = published.entry().root().clone();
+    let Some(Tree::Map(body)) = root.get_mut("body") else {
+        panic!("the entry has no body");
+    };
+    let node = body.items("nodes")[0].clone();
+    body.insert("nodes", Tree::List(vec![node; 20]));
+    let entry = Entry::parse(&Tree::Map(root).encode()).unwrap();
+    assert_eq!(nodes(&entry).len(), 4);
 }
