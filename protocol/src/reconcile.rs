@@ -8,7 +8,7 @@ use kreisnetz_identity::PublisherId;
 
 use crate::frontier::bucket_of;
 use crate::limits::{BUCKETS, COMPARISONS_MAX, PUBLISHERS_MAX};
-use crate::{Buckets, Frontier, Reason};
+use crate::{Buckets, Frontier, Reason, Request};
 
 /// Scheduled reconciliations.
 #[derive(Debug)]
@@ -35,6 +35,10 @@ pub(crate) enum ReconcileStep {
 pub(crate) struct Reconciliation {
     /// The requested buckets, or `None` if the whole version vector was requested.
     pub(crate) buckets: Option<Buckets>,
+    /// Whether the request was a `Hello`.
+    is_greeting: bool,
+    /// Whether the request was `Fingerprints`.
+    is_fingerprint_request: bool,
     pub(crate) is_greeted: bool,
     pub(crate) items: Vec<FrontierItem>,
     /// The buckets whose hashes differ from ours. `None` until the peer's hashes arrive.
@@ -123,9 +127,14 @@ impl<P: Ord + Clone> Reconciles<P> {
 }
 
 impl Reconciliation {
-    pub(crate) const fn new(buckets: Option<Buckets>) -> Self {
+    pub(crate) const fn new(request: &Request) -> Self {
         Self {
-            buckets,
+            buckets: match request {
+                Request::Lists(buckets) => Some(*buckets),
+                _ => None,
+            },
+            is_greeting: matches!(request, Request::Hello(_)),
+            is_fingerprint_request: matches!(request, Request::Fingerprints),
             is_greeted: false,
             items: Vec::new(),
             differing: None,
@@ -147,12 +156,16 @@ impl Reconciliation {
     }
 
     /// Records which of the peer's bucket hashes differ from ours.
+    ///
+    /// Fails unless the hashes were requested or follow the peer's response to our greeting. They
+    /// trigger another request, so a peer could otherwise keep us in a loop.
     pub(crate) fn set_fingerprints(
         &mut self,
         ours: &[Fingerprint],
         theirs: &[Fingerprint],
     ) -> Result<(), Reason> {
-        if self.differing.is_some() || !self.items.is_empty() || self.buckets.is_some() {
+        let is_expected = self.is_fingerprint_request || (self.is_greeting && self.is_greeted);
+        if !is_expected || self.differing.is_some() || !self.items.is_empty() {
             return Err(Reason::UnexpectedResponse);
         }
         let differing = (0..=u8::MAX)

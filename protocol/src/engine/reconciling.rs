@@ -34,13 +34,13 @@ impl<P: Clone + Ord> Engine<P> {
             } else {
                 step
             };
-            let (request, buckets) = match step {
-                ReconcileStep::Greet => (Request::Hello(self.hello()), None),
-                ReconcileStep::List if self.is_long() => (Request::Fingerprints, None),
-                ReconcileStep::List | ReconcileStep::FullList => (Request::Frontier, None),
-                ReconcileStep::Lists(buckets) => (Request::Lists(buckets), Some(buckets)),
+            let request = match step {
+                ReconcileStep::Greet => Request::Hello(self.hello()),
+                ReconcileStep::List if self.is_long() => Request::Fingerprints,
+                ReconcileStep::List | ReconcileStep::FullList => Request::Frontier,
+                ReconcileStep::Lists(buckets) => Request::Lists(buckets),
             };
-            let purpose = Purpose::Reconcile(Reconciliation::new(buckets));
+            let purpose = Purpose::Reconcile(Reconciliation::new(&request));
             self.send(&peer, &request, purpose);
         }
     }

@@ -2,12 +2,14 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{FrontierItem, Head, Leaf, Ranked};
+use kreisnetz_catalog::{FrontierItem, Head, Leaf, Ranked, combine_fingerprints, fingerprint};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{
-    BUSY_MS_MIN, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
+    BUCKETS, BUSY_MS_MIN, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
 };
-use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
+use kreisnetz_protocol::{
+    Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response,
+};
 use kreisnetz_testkit::{County, network, put};
 
 use crate::behaviour::{admission, connect, moment, outputs, outputs_at, requests};
@@ -60,6 +62,15 @@ fn pull(all: &[Output<usize>]) -> Option<(usize, RequestId)> {
     })
 }
 
+/// Returns the ID of the first request among the outputs.
+fn first_request(all: &[Output<usize>]) -> RequestId {
+    let request = all.iter().find_map(|output| match output {
+        Output::Request { request, .. } => Some(*request),
+        _ => None,
+    });
+    request.unwrap()
+}
+
 fn answer(
     engine: &mut Engine<usize>,
     millis: u64,
@@ -72,18 +83,14 @@ fn answer(
 
 /// Completes a comparison in which `peer` lists `head`.
 fn offer(engine: &mut Engine<usize>, peer: usize, head: &Verified<Head>) -> Vec<Output<usize>> {
-    let all = outputs(engine, Input::ReconcileNow { peer });
-    let request = all.iter().find_map(|output| match output {
-        Output::Request { request, .. } => Some(*request),
-        _ => None,
-    });
+    let request = first_request(&outputs(engine, Input::ReconcileNow { peer }));
     let item = FrontierItem {
         publisher: head.publisher,
         rank: head.rank(),
         conflict: None,
     };
-    answer(engine, 0, request.unwrap(), &Response::Frontier(vec![item]));
-    answer(engine, 0, request.unwrap(), &Response::End)
+    answer(engine, 0, request, &Response::Frontier(vec![item]));
+    answer(engine, 0, request, &Response::End)
 }
 
 #[test]
@@ -189,12 +196,33 @@ fn guests_cannot_crowd_out_member() {
 fn busy_peer_is_not_retried_immediately() {
     let (mut engine, _) = engine(true);
     let all = outputs(&mut engine, Input::ReconcileNow { peer: GUEST });
-    let request = all.iter().find_map(|output| match output {
-        Output::Request { request, .. } => Some(*request),
-        _ => None,
-    });
-    let all = answer(&mut engine, 0, request.unwrap(), &Response::Busy(0));
+    let all = answer(&mut engine, 0, first_request(&all), &Response::Busy(0));
     assert_eq!(requests(&all), []);
     let later = outputs_at(&mut engine, BUSY_MS_MIN, Input::DeadlineReached);
     assert_eq!(requests(&later).len(), 1);
+}
+
+#[test]
+fn rejects_unrequested_fingerprints() {
+    let (peer, outbound) = (GUEST + 1, true);
+    // The first input requests the whole frontier. The second sends a greeting, whose response must
+    // start with a greeting.
+    for input in [
+        Input::ReconcileNow { peer: GUEST },
+        Input::Connected { peer, outbound },
+    ] {
+        let (mut engine, _) = engine(true);
+        let request = first_request(&outputs(&mut engine, input));
+        let differing = vec![combine_fingerprints(&[fingerprint(&[])]); BUCKETS];
+        let all = answer(&mut engine, 0, request, &Response::Fingerprints(differing));
+        let reason = all.iter().find_map(|output| match output {
+            Output::Offence { offence, .. } => Some(offence.reason),
+            _ => None,
+        });
+        assert_eq!(reason, Some(Reason::UnexpectedResponse));
+        assert_eq!(
+            requests(&answer(&mut engine, 0, request, &Response::End)),
+            []
+        );
+    }
 }
