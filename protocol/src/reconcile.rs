@@ -1,7 +1,7 @@
 //! Frontier reconciliation: a greeting, followed by either the full list or only the differing
 //! buckets.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kreisnetz_catalog::{Fingerprint, FrontierItem, Rank};
 use kreisnetz_identity::PublisherId;
@@ -13,7 +13,8 @@ use crate::{Buckets, Frontier, Reason, Request};
 /// Scheduled reconciliations.
 #[derive(Debug)]
 pub(crate) struct Reconciles<P> {
-    due: BTreeMap<P, ReconcileStep>,
+    /// Waiting peers in order of arrival, each at most once.
+    due: Vec<(P, ReconcileStep)>,
     next_round: u64,
 }
 
@@ -59,22 +60,24 @@ pub(crate) struct Difference {
 impl<P: Ord + Clone> Reconciles<P> {
     pub(crate) const fn new(first_round: u64) -> Self {
         Self {
-            due: BTreeMap::new(),
+            due: Vec::new(),
             next_round: first_round,
         }
     }
 
     /// Schedules a reconciliation step with a peer. Each peer has at most one scheduled step.
     pub(crate) fn plan(&mut self, peer: &P, step: ReconcileStep) {
-        let planned = self.due.entry(peer.clone()).or_insert(step);
-        *planned = (*planned).min(step);
+        match self.due.iter_mut().find(|(waiting, _)| waiting == peer) {
+            Some((_, planned)) => *planned = (*planned).min(step),
+            None => self.due.push((peer.clone(), step)),
+        }
     }
 
     pub(crate) fn forget(&mut self, peer: &P) {
-        self.due.remove(peer);
+        self.due.retain(|(waiting, _)| waiting != peer);
     }
 
-    /// Dequeues the reconciliations that can start now.
+    /// Dequeues the reconciliations that can start now, in order of arrival.
     ///
     /// At most [`COMPARISONS_MAX`] run at once, but priority peers may exceed this limit.
     /// Guests do not count against the limit for members, or slow guests could hold every slot.
@@ -95,7 +98,8 @@ impl<P: Ord + Clone> Reconciles<P> {
         let mut slots = COMPARISONS_MAX.saturating_sub(active.len());
         let members = active.iter().filter(|peer| is_member(peer)).count();
         let mut member_slots = COMPARISONS_MAX.saturating_sub(members);
-        let can_start = |peer: &P, _: &mut ReconcileStep| {
+        let can_start = |(peer, _): &mut (P, ReconcileStep)| {
+            let peer = &*peer;
             let free = if is_member(peer) { member_slots } else { slots };
             let can_start =
                 is_ready(peer) && !active.contains(&peer) && (free > 0 || has_priority(peer));

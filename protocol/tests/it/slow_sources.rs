@@ -181,6 +181,24 @@ fn slow_guests_do_not_block_comparisons() {
 }
 
 #[test]
+fn waiting_comparisons_start_in_order_of_arrival() {
+    let (mut engine, _) = engine(true);
+    let mut request = first_request(&outputs(&mut engine, Input::ReconcileNow { peer: GUEST }));
+    let waiting = [COMPARISONS_MAX + 1, COMPARISONS_MAX];
+    for peer in (1..COMPARISONS_MAX).chain(waiting) {
+        connect(&mut engine, peer);
+        outputs(&mut engine, Input::ReconcileNow { peer });
+    }
+    for peer in waiting {
+        // The guest with the lowest key queues again, but must not overtake the others.
+        outputs(&mut engine, Input::ReconcileNow { peer: GUEST });
+        let all = answer(&mut engine, 0, request, &Response::End);
+        assert_eq!(requests(&all), [(peer, Request::Frontier)]);
+        request = first_request(&all);
+    }
+}
+
+#[test]
 fn guests_cannot_crowd_out_member() {
     let (mut engine, head) = engine(true);
     let (_, request) = pull(&offer(&mut engine, GUEST, &head)).unwrap();
