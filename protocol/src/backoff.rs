@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
+use crate::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN, BUSY_MS_MAX, BUSY_MS_MIN};
 
 /// Back-off state of a peer, persisted across restarts.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -115,6 +115,11 @@ pub(crate) fn exponential(base: u64, doublings: u32, max: u64) -> u64 {
         .min(max)
 }
 
+/// Returns the earliest retry time after a `Busy` response that requests a delay of `millis`.
+pub(crate) fn busy_until(now: u64, millis: u64) -> u64 {
+    now + millis.clamp(BUSY_MS_MIN, BUSY_MS_MAX)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -131,6 +136,13 @@ mod tests {
             exponential(BACKOFF_MS_MIN, 64, BACKOFF_MS_MAX),
             BACKOFF_MS_MAX
         );
+    }
+
+    #[test]
+    fn clamps_busy_delay() {
+        assert_eq!(busy_until(7, 0), 7 + BUSY_MS_MIN);
+        assert_eq!(busy_until(7, 1_000), 1_007);
+        assert_eq!(busy_until(7, u64::MAX), 7 + BUSY_MS_MAX);
     }
 
     #[test]

@@ -8,10 +8,10 @@ use rand_core::Rng;
 
 use super::Engine;
 use super::responses::{Flow, Handled};
+use crate::backoff::busy_until;
 use crate::fetch::Start;
 use crate::limits::{
-    BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, BUSY_MS_MAX, BUSY_MS_MIN, CATCH_UP_AFTER,
-    ENTRY_BYTES_PER_FRAME,
+    BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, CATCH_UP_AFTER, ENTRY_BYTES_PER_FRAME,
 };
 use crate::reconcile::ReconcileStep;
 use crate::requests::{Pool, Purpose, Sent};
@@ -89,11 +89,8 @@ impl<P: Clone + Ord> Engine<P> {
             Response::Busy(millis) => {
                 self.fetches.batch_failed(sent, batch, now);
                 for publisher in batch {
-                    self.fetches.defer(
-                        publisher,
-                        &sent.peer,
-                        now + millis.clamp(BUSY_MS_MIN, BUSY_MS_MAX),
-                    );
+                    self.fetches
+                        .defer(publisher, &sent.peer, busy_until(now, millis));
                 }
             }
             _ => return Err(Reason::UnexpectedResponse),

@@ -5,8 +5,9 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use super::Engine;
 use super::responses::{Flow, Handled};
+use crate::backoff::busy_until;
 use crate::fetch::{FetchKind, Start};
-use crate::limits::{BUSY_MS_MAX, BUSY_MS_MIN, TRANSFER_RATE_MIN};
+use crate::limits::TRANSFER_RATE_MIN;
 use crate::pull::{Progress, Pull};
 use crate::requests::{DeltaPull, Purpose, Sent};
 use crate::sources::Reservation;
@@ -112,7 +113,7 @@ impl<P: Clone + Ord> Engine<P> {
             Response::Absent => self.fetches.failed(&publisher, now),
             Response::Busy(millis) => {
                 self.fetches.failed(&publisher, now);
-                let until = now + (*millis).clamp(BUSY_MS_MIN, BUSY_MS_MAX);
+                let until = busy_until(now, *millis);
                 self.fetches.defer(&publisher, peer, until);
             }
             _ => return Err(Reason::UnexpectedResponse),

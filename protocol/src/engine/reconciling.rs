@@ -5,9 +5,10 @@ use rand_core::Rng;
 
 use super::Engine;
 use super::responses::{Flow, Handled};
+use crate::backoff::busy_until;
 use crate::frontier::bucket_of;
 use crate::inquiries::InquiryKind;
-use crate::limits::{BACKOFF_MS_MAX, BUSY_MS_MAX, BUSY_MS_MIN, IDLE_MS_MAX};
+use crate::limits::{BACKOFF_MS_MAX, IDLE_MS_MAX};
 use crate::reconcile::{Difference, ReconcileStep, Reconciliation};
 use crate::requests::{Pool, Purpose};
 use crate::{Buckets, Hello, Notice, Output, Reason, Request, Response};
@@ -66,8 +67,7 @@ impl<P: Clone + Ord> Engine<P> {
                 return Ok(Flow::Ended);
             }
             Response::Busy(millis) => {
-                self.backoff
-                    .defer(peer, now + millis.clamp(BUSY_MS_MIN, BUSY_MS_MAX));
+                self.backoff.defer(peer, busy_until(now, millis));
                 self.reconciles.plan(peer, ReconcileStep::Greet);
                 return Ok(Flow::Ended);
             }
