@@ -6,6 +6,7 @@
 pub mod chunks;
 mod export;
 mod import;
+mod spool;
 mod summary;
 
 pub use crate::bundle::export::start_export;

@@ -61,6 +61,10 @@ impl Node {
                 (!request.check).then_some(&mut store_batch),
             );
             let data = importer.run(bundle)?;
+            if !request.check {
+                // Imported vouches must take effect before the caller's next query.
+                runtime.block_on(storage.readmit())?;
+            }
             runtime.block_on(storage.wait_indexed())?;
             drop(permit);
             Ok::<_, Failure>((data, has_new_charter))

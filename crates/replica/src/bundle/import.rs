@@ -4,8 +4,11 @@
 //! Catalogs that are already stored are skipped without reading their bodies, so repeating an
 //! interrupted import resumes it. Check mode reads every body and rejects a catalog with missing
 //! entries, even if this node has them.
+//!
+//! A bundle is sorted by publisher, so a catalog may precede the vouches that admit its publisher.
+//! Such catalogs wait in a temporary file, and reach the store only after those vouches.
 
-use std::io::Read;
+use std::io::{self, Read};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -13,10 +16,15 @@ use kreisnetz_api::{BundleIntegrity, ImportData};
 use kreisnetz_bundle::{
     Body, CatalogHeader, Integrity, OpenError, Part, ReadError, Reader, Refusal,
 };
-use kreisnetz_catalog::{CatalogError, Chain, Head, Leaf, Ranked};
+use kreisnetz_catalog::admission::{Profile, Register};
+use kreisnetz_catalog::{CatalogError, Chain, Head, Leaf, LeafTree, Ranked, VerifiedUpdate};
+use kreisnetz_entries::Vouch;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_store::Reader as StoreReader;
 
+use crate::bundle::spool::Spool;
 use crate::bundle::{chunks, summary};
 use crate::derived::{Derived, MembershipView};
 use crate::storage::{ImportOutcome, ImportPart};
@@ -36,6 +44,7 @@ pub(crate) type StoreBatch<'a> =
 struct Pending {
     identity: Arc<Identity>,
     entries: u64,
+    vouches: Vec<Vouch>,
     /// The outcome that a dry run reports.
     expected: ImportOutcome,
 }
@@ -44,7 +53,12 @@ struct Pending {
 pub struct Importer<'a> {
     store: &'a StoreReader,
     derived: &'a Derived,
-    membership: &'a MembershipView,
+    membership: MembershipView,
+    /// The inputs of the membership, including the identities and vouches imported so far.
+    register: Register,
+    /// Publishers that are not admitted yet, each with the offset of its catalog in `spool`.
+    deferred: Vec<(Arc<Identity>, u64)>,
+    spool: Spool,
     store_batch: Option<&'a mut StoreBatch<'a>>,
     /// The imported charter. Only set in a dry run, which does not install it.
     charter: Option<Chain>,
@@ -67,7 +81,10 @@ impl<'a> Importer<'a> {
         Self {
             store,
             derived,
-            membership,
+            membership: membership.clone(),
+            register: membership.current_register(derived),
+            deferred: Vec::new(),
+            spool: Spool::default(),
             store_batch,
             charter: None,
             batch: Vec::new(),
@@ -109,6 +126,7 @@ impl<'a> Importer<'a> {
         }
         let read = self.read(&mut reader);
         self.flush()?;
+        self.import_deferred()?;
         self.data.end = match read? {
             Integrity::Intact => BundleIntegrity::Whole,
             Integrity::Truncated => BundleIntegrity::CutOff,
@@ -144,10 +162,10 @@ impl<'a> Importer<'a> {
             }
         };
         let is_own = opening.publisher == self.membership.own;
-        let membership = self.membership.admission.membership(&opening.publisher);
-        if !is_own && !membership.is_member() {
-            self.reject(publisher, Some(&identity), Refusal::NotAdmitted.code());
-            return Ok(());
+        self.register
+            .set_identity(opening.publisher, Profile::from_identity(&identity));
+        if !self.membership.is_member_or_own(&opening.publisher) {
+            return self.defer(reader, identity, head);
         }
         let known = self.derived.publisher(&opening.publisher);
         let held = known.and_then(|known| known.head.as_ref());
@@ -158,8 +176,12 @@ impl<'a> Importer<'a> {
             // the current epoch, it may be a fork that needs merging.
             if !(is_own && is_lower && held.epoch == head.epoch) {
                 if is_lower {
-                    let old =
-                        summary::old(&identity, self.membership, head.position(), held.position());
+                    let old = summary::old(
+                        &identity,
+                        &self.membership,
+                        head.position(),
+                        held.position(),
+                    );
                     self.data.old.push(old);
                 }
                 if !self.data.check {
@@ -170,6 +192,87 @@ impl<'a> Importer<'a> {
             expected = ImportOutcome::AlreadyStored;
         }
         self.import_body(reader, identity, head, expected)
+    }
+
+    /// Verifies and spools the catalog of a publisher that later vouches may admit.
+    fn defer<R: Read>(
+        &mut self,
+        reader: &mut Reader<R>,
+        identity: Arc<Identity>,
+        head: Verified<Head>,
+    ) -> Result<(), Failure> {
+        let publisher = identity.publisher();
+        if self.membership.is_blocked(&publisher) || self.spool.is_full() {
+            self.reject(
+                Some(publisher),
+                Some(&identity),
+                Refusal::NotAdmitted.code(),
+            );
+            return Ok(());
+        }
+        let verified = match reader.read_body(head).map_err(source_failure)? {
+            Body::Complete(delta) => {
+                // `import_body` decides whether an entry may be absent.
+                let absent = delta.absent_slugs();
+                let update = delta.verify_excluding(&LeafTree::default(), &absent, |_| None);
+                update.map_err(Refusal::Catalog)
+            }
+            Body::Refused(refusal) => Err(refusal),
+        };
+        match verified {
+            Ok(update) => {
+                let offset = self.spool.push(self.store.network(), &identity, &update);
+                self.deferred
+                    .push((identity, offset.map_err(spool_failure)?));
+            }
+            Err(refusal) => self.reject(Some(publisher), Some(&identity), refusal.code()),
+        }
+        Ok(())
+    }
+
+    /// Imports spooled catalogs until no more publishers are admitted, and rejects the rest.
+    fn import_deferred(&mut self) -> Result<(), Failure> {
+        let mut waiting = std::mem::take(&mut self.deferred);
+        while !waiting.is_empty() {
+            self.membership = MembershipView::new(
+                self.membership.own,
+                Arc::clone(&self.membership.charter),
+                Arc::new(self.register.clone()),
+            );
+            let (admitted, rest): (Vec<_>, Vec<_>) = waiting
+                .into_iter()
+                .partition(|(identity, _)| self.membership.is_member_or_own(&identity.publisher()));
+            waiting = rest;
+            if admitted.is_empty() {
+                break;
+            }
+            for (_, offset) in admitted {
+                let mut reader = self.spool.open(offset).map_err(spool_failure)?;
+                let Part::Catalog(header) = reader.next_part().map_err(source_failure)? else {
+                    return Err(Failure::internal("a spooled catalog is damaged"));
+                };
+                self.import_catalog(&mut reader, &header)?;
+            }
+            self.flush()?;
+        }
+        for (identity, _) in waiting {
+            let publisher = Some(identity.publisher());
+            self.reject(publisher, Some(&identity), Refusal::NotAdmitted.code());
+        }
+        Ok(())
+    }
+
+    /// Returns the vouches in a catalog, sorted by slug.
+    fn vouches(&self, update: &VerifiedUpdate) -> Vec<Vouch> {
+        let parse = |leaf: &Leaf| {
+            let (digest, _) = leaf.entry()?;
+            let received = update.entries().get(&digest).cloned();
+            let bytes = received.or_else(|| self.store.entry(&digest).ok().flatten())?;
+            Vouch::from_entry(&Entry::parse(&bytes).ok()?)
+        };
+        let leaves = update.leaves().iter();
+        let vouches = leaves.filter(|leaf| leaf.kind() == Kind::Vouch.name());
+        vouches.filter_map(parse).collect()
     }
 
     fn import_body<R: Read>(
@@ -214,6 +317,7 @@ impl<'a> Importer<'a> {
         let pending = Pending {
             identity: Arc::clone(&identity),
             entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
+            vouches: self.vouches(&update),
             expected,
         };
         let part = own.map_or(ImportPart::Catalog { identity, update }, ImportPart::Own);
@@ -238,9 +342,13 @@ impl<'a> Importer<'a> {
         for (part, outcome) in pending.into_iter().zip(outcomes) {
             match outcome {
                 ImportOutcome::Stored(head) => {
+                    // A merge of our own catalog may have dropped some of the offered vouches.
+                    if part.expected.head().map(Ranked::rank) == Some(head.rank()) {
+                        self.register.set_vouches(head.publisher, part.vouches);
+                    }
                     self.data.catalogs.stored += 1;
                     self.data.entries += part.entries;
-                    let stored = summary::stored(&part.identity, self.membership, &head);
+                    let stored = summary::stored(&part.identity, &self.membership, &head);
                     self.data.stored.push(stored);
                 }
                 ImportOutcome::AlreadyStored => self.data.catalogs.held += 1,
@@ -260,7 +368,7 @@ impl<'a> Importer<'a> {
             "rejected a catalog from a bundle"
         );
         self.data.catalogs.refused += 1;
-        let refused = summary::refused(id, identity, self.membership, reason);
+        let refused = summary::refused(id, identity, &self.membership, reason);
         self.data.refused.push(refused);
     }
 }
@@ -271,6 +379,10 @@ fn open_failure(error: OpenError) -> Failure {
         OpenError::NewerVersion => Failure::new(ErrorCode::ImportInvalid).detail("bundle_newer"),
         OpenError::Source(error) => chunks::into_failure(error, "reading the bundle"),
     }
+}
+
+fn spool_failure(error: io::Error) -> Failure {
+    chunks::into_failure(error, "using a temporary file for the bundle")
 }
 
 fn source_failure(error: ReadError) -> Failure {

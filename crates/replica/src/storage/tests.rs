@@ -21,6 +21,7 @@ use super::{
 };
 use kreisnetz_home::system::clock::Clock;
 
+mod bundles;
 mod erasure;
 
 const NOW: Timestamp = Timestamp::from_seconds(1_800_000_000);
