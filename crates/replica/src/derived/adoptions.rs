@@ -121,8 +121,10 @@ impl Adoption {
 /// All live adoptions, indexed by adopted entry.
 #[derive(Clone, Debug, Default)]
 pub struct AdoptionIndex {
-    by_subject: BTreeMap<Subject, Vec<Adoption>>,
-    by_entry: BTreeMap<Subject, Subject>,
+    /// The keys of the adoptions of each adopted entry.
+    by_subject: BTreeMap<Subject, BTreeSet<Subject>>,
+    /// Each adoption by its own key, with the key of the adopted entry.
+    by_entry: BTreeMap<Subject, (Subject, Adoption)>,
 }
 
 impl AdoptionIndex {
@@ -134,8 +136,8 @@ impl AdoptionIndex {
         self.by_subject
             .entry(subject.clone())
             .or_default()
-            .push(adoption);
-        self.by_entry.insert(entry, subject.clone());
+            .insert(entry.clone());
+        self.by_entry.insert(entry, (subject.clone(), adoption));
         if !changed.contains(&subject) {
             changed.push(subject);
         }
@@ -144,9 +146,9 @@ impl AdoptionIndex {
 
     /// Removes an adoption and returns the key of the adopted entry.
     pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
-        let subject = self.by_entry.remove(entry)?;
+        let (subject, _) = self.by_entry.remove(entry)?;
         if let Some(adoptions) = self.by_subject.get_mut(&subject) {
-            adoptions.retain(|adoption| (adoption.adopter, &adoption.slug) != (entry.0, &entry.1));
+            adoptions.remove(entry);
             if adoptions.is_empty() {
                 self.by_subject.remove(&subject);
             }
@@ -156,16 +158,17 @@ impl AdoptionIndex {
 
     /// Returns all adoptions, each with the key of the adopted entry.
     pub(super) fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        self.by_subject.iter().flat_map(|(subject, adoptions)| {
-            adoptions.iter().map(move |adoption| (subject, adoption))
-        })
+        self.by_entry
+            .values()
+            .map(|(subject, adoption)| (subject, adoption))
     }
 
     /// Returns each publisher's latest adoption of `subject`.
     #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
-        for adoption in self.by_subject.get(subject).into_iter().flatten() {
+        let entries = self.by_subject.get(subject).into_iter().flatten();
+        for (_, adoption) in entries.filter_map(|entry| self.by_entry.get(entry)) {
             let known = newest.entry(adoption.adopter).or_insert(adoption);
             if (adoption.rev, adoption.modified, &known.slug)
                 > (known.rev, known.modified, &adoption.slug)
@@ -179,7 +182,7 @@ impl AdoptionIndex {
     /// Returns the publisher and slug of the adopted entry for the given adoption.
     #[must_use]
     pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
-        self.by_entry.get(adoption)
+        self.by_entry.get(adoption).map(|(subject, _)| subject)
     }
 
     /// Whether `entry` is the key of a known adoption.
@@ -201,17 +204,8 @@ impl AdoptionIndex {
 
     /// Returns a publisher's adoptions, each with the key of the adopted entry.
     pub fn by_adopter(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        self.by_entry
-            .iter()
-            .filter(move |((author, _), _)| *author == adopter)
-            .filter_map(|((author, slug), subject)| {
-                let adoption = self
-                    .by_subject
-                    .get(subject)?
-                    .iter()
-                    .find(|adoption| adoption.adopter == *author && adoption.slug == *slug)?;
-                Some((subject, adoption))
-            })
+        self.all()
+            .filter(move |(_, adoption)| adoption.adopter == adopter)
     }
 }
 
@@ -289,6 +283,17 @@ mod tests {
                 .collect::<Vec<_>>(),
             [other]
         );
+    }
+
+    #[test]
+    fn adoptions_are_ordered_by_key() {
+        let mut index = AdoptionIndex::default();
+        for slug in ["c", "a", "b"] {
+            index.insert(kuubu(), adoption(slug, 1, "rollout"));
+        }
+        index.remove(&(COESFELD, "b".parse().unwrap()));
+        let slugs = Vec::from_iter(index.all().map(|(_, adoption)| adoption.slug.as_str()));
+        assert_eq!(slugs, ["a", "c"]);
     }
 
     #[test]

@@ -153,6 +153,7 @@ impl Derived {
 
     /// Re-resolves the targets of all adoptions and reviews. Returns the entries to reindex.
     pub(crate) fn relink(&mut self) -> Vec<Subject> {
+        self.succession.index_continuations(&self.publishers);
         let continued = self
             .continuation_targets()
             .filter(|entry| self.resolve_subject(entry) != *entry);

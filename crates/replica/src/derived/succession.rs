@@ -23,6 +23,9 @@ use super::{KnownPublisher, MembershipView, Subject};
 /// other could otherwise chain all their entries, and stall every catalog update.
 const STEPS_MAX: usize = 16;
 
+/// Maps a successor and an original entry to the slug of the successor's entry that continues it.
+type Continuations = BTreeMap<(PublisherId, Subject), Slug>;
+
 /// Predecessors and successors declared in one `county` entry.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub(super) struct Lineage {
@@ -46,8 +49,8 @@ pub struct Succession {
     lineages: BTreeMap<PublisherId, Lineage>,
     /// Maps each entry to the entry that it names as its predecessor.
     continues: BTreeMap<Subject, EntryRef>,
-    /// Reverse index of `continues`, keyed by the continuing publisher and the original's slug.
-    by_target_slug: BTreeMap<(PublisherId, Slug), BTreeSet<Subject>>,
+    /// Reverse index of `continues`. Rebuilt whenever references are resolved again.
+    continuations: Continuations,
     /// The current membership. `None` at startup. No references are redirected until it is set.
     membership: Option<Arc<MembershipView>>,
 }
@@ -78,20 +81,30 @@ impl Succession {
     }
 
     pub(super) fn set_continues(&mut self, entry: &Subject, target: Option<EntryRef>) {
-        if let Some(before) = self.continues.remove(entry)
-            && let key = (entry.0, before.slug().clone())
-            && let Some(entries) = self.by_target_slug.get_mut(&key)
-        {
-            entries.remove(entry);
-            if entries.is_empty() {
-                self.by_target_slug.remove(&key);
-            }
-        }
         if let Some(target) = target {
-            let entries = self.by_target_slug.entry((entry.0, target.slug().clone()));
-            entries.or_default().insert(entry.clone());
             self.continues.insert(entry.clone(), target);
+        } else {
+            self.continues.remove(entry);
         }
+    }
+
+    /// Rebuilds the lookup table for continuations. If several entries of a publisher continue the
+    /// same entry, the first slug wins.
+    pub(super) fn index_continuations(
+        &mut self,
+        publishers: &BTreeMap<PublisherId, KnownPublisher>,
+    ) {
+        let resolver = Resolver {
+            succession: self,
+            publishers,
+        };
+        let mut continuations = Continuations::new();
+        for ((successor, slug), named) in &resolver.succession.continues {
+            let publisher = resolver.current_identity(named.publisher(), named.ags());
+            let key = (*successor, (publisher, named.slug().clone()));
+            continuations.entry(key).or_insert_with(|| slug.clone());
+        }
+        self.continuations = continuations;
     }
 
     pub fn predecessors(&self, publisher: &PublisherId) -> impl Iterator<Item = Ags> {
@@ -183,16 +196,8 @@ impl<'a> Resolver<'a> {
     /// any.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
         self.successors(current.0).find_map(|successor| {
-            let key = (successor, current.1.clone());
-            let mut entries = self.succession.by_target_slug.get(&key)?.iter();
-            let (_, slug) = entries.find(|entry| {
-                self.succession
-                    .continuation_target(entry)
-                    .is_some_and(|named| {
-                        self.current_identity(named.publisher(), named.ags()) == current.0
-                    })
-            })?;
-            Some((successor, slug))
+            let key = (successor, (current.0, current.1.clone()));
+            Some((successor, self.succession.continuations.get(&key)?))
         })
     }
 
@@ -201,5 +206,49 @@ impl<'a> Resolver<'a> {
             [only] => Some(*only),
             _ => None,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_catalog::admission::Policy;
+    use kreisnetz_identity::Digest;
+    use kreisnetz_testkit::{County, charter, slug};
+
+    use super::*;
+    use crate::derived::{Derived, NOBODY};
+
+    #[test]
+    fn competing_continuations_share_one_table_row() {
+        let identities = [1, 2].map(|number| Arc::clone(County::new(number).identity()));
+        let [old, new] = identities.each_ref().map(|identity| identity.publisher());
+        let mut derived = Derived::default();
+        for identity in &identities {
+            let known = KnownPublisher::new(Arc::clone(identity));
+            derived.publishers.insert(identity.publisher(), known);
+            let lineage = Lineage {
+                predecessors: identities[0].ags().into_iter().collect(),
+                successors: identities[1].ags().into_iter().collect(),
+            };
+            derived
+                .succession
+                .set_lineage(identity.publisher(), lineage);
+        }
+        let original = EntryRef::new(old, slug("kuubu"), 1, Digest::default());
+        for name in ["first", "second", "third"] {
+            let target = Some(original.clone());
+            derived.succession.set_continues(&(new, slug(name)), target);
+        }
+        let charter = Arc::new(charter("testnet", &identities, 1));
+        let register = Arc::new(derived.register(&charter, Policy::default()));
+        derived.redirect(&MembershipView::new(NOBODY, charter, register));
+        assert_eq!(derived.succession.continuations.len(), 1);
+        assert_eq!(derived.resolve(&original), (new, slug("first")));
+
+        derived
+            .succession
+            .set_continues(&(new, slug("first")), None);
+        derived.relink();
+        assert_eq!(derived.resolve(&original), (new, slug("second")));
     }
 }
