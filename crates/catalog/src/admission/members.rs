@@ -153,6 +153,21 @@ impl Admission {
             .collect()
     }
 
+    /// Whether both have the same members, municipality codes of members, and blocked publishers.
+    /// Ignores vouchers and pending publishers.
+    #[must_use]
+    pub fn has_same_outcome(&self, other: &Self) -> bool {
+        self.members_by_ags == other.members_by_ags
+            && self.members().eq(other.members())
+            && self.blocked().eq(other.blocked())
+    }
+
+    fn blocked(&self) -> impl Iterator<Item = PublisherId> + '_ {
+        self.all()
+            .filter(|(_, reason)| matches!(reason, MembershipReason::Blocked { .. }))
+            .map(|(id, _)| id)
+    }
+
     fn row(&self, publisher: &PublisherId) -> Option<&Row> {
         let index = self.rows.binary_search_by_key(publisher, |row| row.id);
         index.ok().map(|index| &self.rows[index])

@@ -329,6 +329,8 @@ impl Storage {
         self.membership.send_replace(Arc::clone(&after));
         if before.admission != after.admission {
             admission::log_changes(&before.admission, &after.admission);
+        }
+        if !before.admission.has_same_outcome(&after.admission) {
             self.backlog.request_recount();
         }
         if self.apply_blocks()? {

@@ -19,6 +19,7 @@ use tempfile::TempDir;
 use super::{
     ImportPart, PublishCommand, PublishedHead, StorageHandle, StoreView, WitnessResult, open,
 };
+use crate::index::backlog::Work;
 use kreisnetz_home::system::clock::Clock;
 
 mod bundles;
@@ -101,6 +102,29 @@ impl Node {
     fn alarm(&self) -> u64 {
         self.view.reader.foreign_heads().unwrap().count
     }
+}
+
+#[test]
+fn pending_publisher_causes_no_recount() {
+    let folder = TempDir::new().unwrap();
+    let own = County::new(UELZEN).signer;
+    let home = crate::test_home::test_home(folder.path(), "uelzen", None);
+    std::fs::remove_file(home.store()).unwrap();
+    drop(create_store(&home.store(), &own));
+    home.write_signer(&own).unwrap();
+    let charter = first_charter();
+    let (mut storage, _view) = open(&home, charter, Policy::default(), Clock::Fixed(NOW)).unwrap();
+    let mut recounts_after_adding = |number| {
+        let identity = Arc::clone(County::new(number).identity());
+        storage.apply_stored([identity], []).unwrap();
+        storage.readmit().unwrap();
+        storage.backlog.on_indexed([], Box::new(|| {}));
+        matches!(storage.backlog.next(0), Work::Flush { recount: true, .. })
+    };
+    // The first change after startup always causes a recount.
+    assert!(recounts_after_adding(UELZEN));
+    assert!(recounts_after_adding(COESFELD));
+    assert!(!recounts_after_adding(9));
 }
 
 #[tokio::test]
