@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use futures::{StreamExt, TryFutureExt};
 use http_body_util::{BodyExt, Full, Limited};
@@ -126,7 +126,7 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
         };
         tokio::select! {
             () = shared.arrivals.closed() => return,
-            _ = sweep.tick() => shared.sessions.sweep(),
+            _ = sweep.tick() => shared.sessions.sweep(Instant::now()),
             (permit, accepted) = accepted => match accepted {
                 Ok((stream, from)) => {
                     let shared = Arc::clone(&shared);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::pin::Pin;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
@@ -100,6 +100,8 @@ pub(super) struct Session {
     established_at: Instant,
     /// A token that is cancelled when libp2p drops the connection.
     closed: CancellationToken,
+    /// Time of the first sweep after the connection closed.
+    closed_at: OnceLock<Instant>,
 }
 
 /// The upload or download half of a session. Each half serves one request at a time, so a new
@@ -167,6 +169,7 @@ impl Session {
             seen: Mutex::new(Instant::now()),
             established_at: Instant::now() + ESTABLISHED_AFTER,
             closed: CancellationToken::new(),
+            closed_at: OnceLock::new(),
         };
         let stream = SessionStream {
             pipe: connection,
@@ -253,6 +256,11 @@ impl Session {
         *self.seen.lock().unwrap_or_else(PoisonError::into_inner) = Instant::now();
     }
 
+    /// Returns whether the connection has been closed for longer than [`LINGERS`].
+    fn is_expired(&self, now: Instant) -> bool {
+        self.closed.is_cancelled() && now > *self.closed_at.get_or_init(|| now) + LINGERS
+    }
+
     /// Returns whether an idle session has timed out or finished. Call this only while no request
     /// is in flight.
     fn is_over(&self) -> bool {
@@ -308,10 +316,11 @@ impl Sessions {
         self.lock().remove(&number);
     }
 
-    /// Removes expired sessions, except those with a request in flight.
-    pub(super) fn sweep(&self) {
-        self.lock()
-            .retain(|_, session| Arc::strong_count(session) > 1 || !session.is_over());
+    /// Removes finished sessions. Requests keep a session alive only until it expires.
+    pub(super) fn sweep(&self, now: Instant) {
+        self.lock().retain(|_, session| {
+            !session.is_expired(now) && (Arc::strong_count(session) > 1 || !session.is_over())
+        });
     }
 
     fn lock(&self) -> MutexGuard<'_, BTreeMap<u128, Arc<Session>>> {
@@ -324,12 +333,13 @@ impl Sessions {
 mod tests {
     use std::io;
     use std::sync::Arc;
+    use std::time::Instant;
 
     use bytes::Bytes;
     use futures::stream;
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-    use super::{Refused, Session, Sessions};
+    use super::{LINGERS, Refused, Session, Sessions};
 
     async fn receive(session: &Session, at: u64, body: &[&'static str]) -> Result<(), Refused> {
         let chunks = body.iter().map(|text| match *text {
@@ -396,11 +406,22 @@ mod tests {
     async fn sweep_removes_closed_session() {
         let sessions = Sessions::default();
         let connection = sessions.get(7, 0).unwrap().1.unwrap();
-        sessions.sweep();
+        sessions.sweep(Instant::now());
         assert!(sessions.get(7, 100).is_ok(), "its connection is open");
         drop(connection);
-        sessions.sweep();
+        sessions.sweep(Instant::now());
         assert_eq!(sessions.get(7, 100).err(), Some(Refused::Ended));
+    }
+
+    #[test]
+    fn closed_session_expires_despite_requests() {
+        let (sessions, now) = (Sessions::default(), Instant::now());
+        let (_in_flight, connection) = sessions.get(7, 0).unwrap();
+        drop(connection);
+        sessions.sweep(now);
+        assert!(sessions.find(7).is_some());
+        sessions.sweep(now + 2 * LINGERS);
+        assert!(sessions.find(7).is_none());
     }
 
     #[tokio::test]
