@@ -16,10 +16,13 @@ use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
-use tokio::io::{AsyncWriteExt, DuplexStream, ReadHalf, WriteHalf, duplex, split};
+use tokio::io::{
+    AsyncRead, AsyncWrite, AsyncWriteExt, DuplexStream, ReadHalf, WriteHalf, duplex, split,
+};
 use tokio::net::TcpStream;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
+use tokio_util::task::AbortOnDropHandle;
 
 use super::certificate::{Untrusted, issuer_of, tls_config};
 use super::{HELD, HTTP_BUFFER_BYTES, PATH, PIPE_BYTES, gather};
@@ -102,7 +105,35 @@ pub(crate) struct Web {
     tls: Arc<OnceLock<Result<Arc<ClientConfig>, rustls::Error>>>,
 }
 
-pub(super) type Requests = SendRequest<Full<Bytes>>;
+/// An HTTP connection. Dropping it closes the socket, so it must outlive any response body.
+pub(super) struct Requests {
+    sender: SendRequest<Full<Bytes>>,
+    /// The connection task. A graceful shutdown would never end if the server stops reading.
+    _task: AbortOnDropHandle<hyper::Result<()>>,
+}
+
+impl Requests {
+    async fn handshake(
+        stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
+    ) -> io::Result<Self> {
+        let (sender, connection) = http1::Builder::new()
+            .max_buf_size(HTTP_BUFFER_BYTES)
+            .handshake(TokioIo::new(stream))
+            .await
+            .map_err(io::Error::other)?;
+        Ok(Self {
+            sender,
+            _task: AbortOnDropHandle::new(tokio::spawn(connection)),
+        })
+    }
+
+    pub(super) async fn send_request(
+        &mut self,
+        request: Request<Full<Bytes>>,
+    ) -> hyper::Result<Response<Incoming>> {
+        self.sender.send_request(request).await
+    }
+}
 
 impl Web {
     pub(crate) fn new(rules: DialRules) -> Self {
@@ -181,12 +212,7 @@ impl Web {
             .map_err(|error| named(error, name))?;
         let certificates = tls.get_ref().1.peer_certificates();
         let issuer = certificates.and_then(<[_]>::first).map(issuer_of);
-        let (requests, connection) = http1::Builder::new()
-            .max_buf_size(HTTP_BUFFER_BYTES)
-            .handshake(TokioIo::new(tls.compat()))
-            .await
-            .map_err(io::Error::other)?;
-        tokio::spawn(connection);
+        let requests = Requests::handshake(Box::new(tls.compat())).await?;
         Ok((requests, issuer.unwrap_or_default()))
     }
 
@@ -410,10 +436,10 @@ impl Link {
         bytes: Option<&Bytes>,
     ) -> io::Result<Response<Incoming>> {
         let mut requests = match self.requests.take() {
-            Some(requests) if !requests.is_closed() => requests,
+            Some(requests) if !requests.sender.is_closed() => requests,
             _ => self.web.connect(&self.address).await?,
         };
-        requests.ready().await.map_err(io::Error::other)?;
+        requests.sender.ready().await.map_err(io::Error::other)?;
         // Use a new boundary for each attempt, so that a retry may avoid a firewall's false
         // positive.
         let boundary = format!("{:016x}", getrandom::u64().unwrap_or_default());
@@ -429,7 +455,9 @@ impl Link {
 
 #[cfg(test)]
 mod tests {
-    use super::{Web, form, looks_like_boundary};
+    use tokio::io::AsyncReadExt;
+
+    use super::{Requests, Web, form, looks_like_boundary};
     use crate::dial_rules::DialRules;
     use crate::proxy::Proxy;
     use crate::web_address::WebAddress;
@@ -451,6 +479,24 @@ mod tests {
             error.unwrap().unwrap_err().kind(),
             std::io::ErrorKind::AddrNotAvailable
         );
+    }
+
+    #[tokio::test]
+    async fn drop_ends_connection_to_stalled_server() {
+        let (near, mut far) = tokio::io::duplex(1);
+        let mut requests = Requests::handshake(near).await.unwrap();
+        tokio::select! {
+            _ = requests.send_request(hyper::Request::default()) => panic!("the request ended"),
+            byte = far.read_u8() => assert_eq!(byte.unwrap(), b'G'),
+        }
+        drop(requests);
+        let metrics = tokio::runtime::Handle::current().metrics();
+        let ended = tokio::time::timeout(super::REQUEST_TIMEOUT, async {
+            while metrics.num_alive_tasks() > 0 {
+                tokio::task::yield_now().await;
+            }
+        });
+        ended.await.unwrap();
     }
 
     #[test]

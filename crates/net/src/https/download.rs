@@ -47,12 +47,11 @@ pub async fn download(
     let response = timeout(SILENCE_MAX, async {
         let mut requests = web.connect(&address).await?;
         let request = request(Method::GET, &address, path, None);
-        requests
-            .send_request(request)
-            .await
-            .map_err(io::Error::other)
+        let response = requests.send_request(request).await;
+        io::Result::Ok((response.map_err(io::Error::other)?, requests))
     });
-    let response = response.await??;
+    // Keep the connection open while reading the body.
+    let (response, _requests) = response.await??;
     if response.status() != StatusCode::OK {
         return Err(io::Error::other(HttpsError::Status(response.status())));
     }
