@@ -15,6 +15,7 @@ pub mod anchors;
 pub mod behaviour;
 pub mod client;
 pub mod clock;
+mod close_timeout;
 mod coalescing;
 mod connection_limits;
 pub mod dial_failure;

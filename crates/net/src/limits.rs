@@ -14,6 +14,9 @@ pub const HANDSHAKE_IN_MAX: Duration = Duration::from_secs(5);
 /// Timeout for outbound dials, allowing for slow links.
 pub const HANDSHAKE_OUT_MAX: Duration = Duration::from_secs(15);
 
+/// Timeout for closing a yamux connection gracefully. After that, unsent data is discarded.
+pub const CLOSE_MAX: Duration = Duration::from_secs(5);
+
 /// Maximum number of inbound streams that may be negotiating their protocol, per connection.
 pub const NEGOTIATING_STREAMS_MAX: usize = 16;
 

@@ -19,13 +19,15 @@ use tokio::net::TcpStream;
 use tokio_io_timeout::TimeoutStream;
 use tokio_util::compat::TokioAsyncReadCompatExt;
 
+use super::close_timeout::CloseTimeout;
 use super::coalescing::Coalesced;
 use super::dial_filter::DialFilter;
 use super::dial_rules::DialRules;
 use super::https::{HttpTransport, WebServers};
 use super::limits::{
-    CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, QUIC_CONNECTION_BYTES_MAX,
-    QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX, TCP_SILENCE_MAX,
+    CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX,
+    QUIC_CONNECTION_BYTES_MAX, QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX,
+    TCP_SILENCE_MAX,
 };
 use super::staggered_dial::{Handshakes, StaggeredDial};
 use super::tls::Tls;
@@ -89,6 +91,7 @@ pub(super) fn build(
             if endpoint.is_listener() && carrier(endpoint.get_remote_address()) == Carrier::Tcp {
                 completed.arrived(peer);
             }
+            let connection = CloseTimeout::new(connection, CLOSE_MAX);
             (peer, StreamMuxerBox::new(connection))
         })
         .map_err(io::Error::other);
