@@ -100,6 +100,8 @@ enum Link {
 #[derive(Debug)]
 struct Known {
     addresses: PeerAddresses,
+    /// The sources that list this peer, with or without addresses.
+    sources: BTreeSet<AddressSource>,
     /// Whether any of the addresses may be dialled.
     is_dialable: bool,
     /// Position in the dial order. It is random so that nodes do not all try the same peers first.
@@ -167,6 +169,7 @@ impl Dialler {
             }
             let known = self.contacts.entry(peer).or_insert_with(|| Known {
                 addresses: PeerAddresses::default(),
+                sources: BTreeSet::new(),
                 is_dialable: false,
                 rank: entropy(),
                 held: Duration::ZERO,
@@ -176,6 +179,7 @@ impl Dialler {
                 failures: Vec::new(),
                 occupants: BTreeMap::new(),
             });
+            known.sources.insert(source);
             if known.addresses.learn(source, contact.addresses()) {
                 self.backoff.forget(&peer);
             }
@@ -184,6 +188,26 @@ impl Dialler {
                 .iter()
                 .any(|address| self.rules.check(address).is_ok());
         }
+    }
+
+    /// Like [`Self::learn`], but `contacts` is the complete list of `source`. A peer that it no
+    /// longer lists is removed, unless another source lists it. A past connection does not count.
+    pub fn replace(
+        &mut self,
+        source: AddressSource,
+        contacts: Vec<Contact>,
+        entropy: impl FnMut() -> u64,
+    ) {
+        let listed: BTreeSet<PeerId> = contacts.iter().map(Contact::peer).collect();
+        self.contacts.retain(|peer, known| {
+            if listed.contains(peer) || !known.sources.remove(&source) {
+                return true;
+            }
+            known.addresses.learn(source, &[]);
+            known.is_dialable = !known.addresses.for_dial(&self.rules).is_empty();
+            known.sources.iter().any(|it| *it != AddressSource::Reached)
+        });
+        self.learn(source, contacts, entropy);
     }
 
     /// Sets the peers of long-inactive publishers, which are dialled last.
@@ -780,6 +804,20 @@ mod tests {
         assert!(!dialler.is_busy(anyone));
         dialler.retry_if_alone();
         assert!(dialler.is_busy(anyone));
+    }
+
+    #[test]
+    fn unlisted_peers_are_removed() {
+        let mut dialler = dialler(1);
+        dialler.learn(AddressSource::Reached, [contact(1)], || 0);
+        dialler.replace(AddressSource::Entry, (0..3).map(contact).collect(), || 0);
+        dialler.replace(AddressSource::Entry, vec![contact(2)], || 0);
+        let dialled: Vec<_> = std::iter::from_fn(|| dialler.next(at(0), anyone))
+            .map(|dial| dial.peer)
+            .collect();
+        assert_eq!(dialled, [numbered(2), numbered(0)]);
+        assert_eq!(dialler.known().count(), 2);
+        assert_eq!(dialler.learned(AddressSource::Entry).count(), 1);
     }
 
     #[test]

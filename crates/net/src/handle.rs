@@ -376,7 +376,8 @@ impl NetworkHandle {
         self.feed([Input::IdentitiesWanted { publishers }]).await
     }
 
-    /// Updates the peer addresses from `source`. Addresses from other sources are unaffected.
+    /// Replaces the complete list of contacts from `source`. A peer that is no longer listed by any
+    /// source is not dialled again.
     pub async fn learn(
         &self,
         source: AddressSource,

@@ -46,7 +46,8 @@ impl Driver {
                 contacts,
                 done,
             } => {
-                self.dialler.learn(source, contacts, &mut self.entropy);
+                self.dialler.replace(source, contacts, &mut self.entropy);
+                self.refresh_anchors();
                 let _ = done.send(());
             }
             Command::SetSilent { peers, done } => {
