@@ -450,6 +450,16 @@ impl Dialler {
         self.outbound() > OUTBOUND_WANTED
     }
 
+    /// Returns the unlisted peers that occupy an outbound slot, if no slot is free.
+    pub fn evictable(&self) -> impl Iterator<Item = PeerId> + '_ {
+        let is_full = self.outbound() >= OUTBOUND_WANTED;
+        self.links
+            .iter()
+            .filter(move |(_, link)| is_full && matches!(link, Link::Outbound { .. }))
+            .map(|(peer, _)| *peer)
+            .filter(|peer| !self.contacts.contains_key(peer))
+    }
+
     /// Returns the earliest time at which `peer` may be dialled, or zero if there is no back-off.
     pub fn retry_at(&self, peer: &PeerId) -> Duration {
         self.contacts.get(peer).map_or(Duration::ZERO, |known| {
@@ -818,6 +828,18 @@ mod tests {
         assert_eq!(dialled, [numbered(2), numbered(0)]);
         assert_eq!(dialler.known().count(), 2);
         assert_eq!(dialler.learned(AddressSource::Entry).count(), 1);
+    }
+
+    #[test]
+    fn unlisted_peer_is_evictable_if_slots_are_full() {
+        let mut dialler = dialler(10);
+        for number in 0..9 {
+            dialler.connected(at(0), numbered(number), Some(&address(number)));
+        }
+        dialler.replace(AddressSource::Charter, (1..10).map(contact).collect(), || 0);
+        assert_eq!(dialler.evictable().count(), 0);
+        dialler.connected(at(0), numbered(9), Some(&address(9)));
+        assert_eq!(dialler.evictable().collect::<Vec<_>>(), [numbered(0)]);
     }
 
     #[test]

@@ -438,6 +438,7 @@ impl Driver {
         self.listeners.reopen(&mut self.swarm);
         self.repeat_visits();
         self.end_visits();
+        self.evict_unlisted_peer();
         self.dial_due_peers();
     }
 

@@ -104,6 +104,15 @@ impl Driver {
         }
     }
 
+    /// If all outbound slots are taken, disconnects one unlisted peer that is not being visited.
+    pub(super) fn evict_unlisted_peer(&mut self) {
+        let is_unused = |peer: &PeerId| !self.visits.0.contains_key(peer);
+        let unused = self.dialler.evictable().find(is_unused);
+        if let Some(peer) = unused {
+            let _ = self.swarm.disconnect_peer_id(peer);
+        }
+    }
+
     /// Closes expired temporary connections, provided that the node has enough other connections.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
