@@ -31,6 +31,7 @@ use self::schedule::{
     AssetKey, ChallengeResults, DueAudit, Members, RENEW_SECONDS, ROUND_ASSETS_MAX, Schedule,
     UnwatchedTimer, WatchedAsset,
 };
+use super::holders::WARM_UP;
 use super::housekeeping::AssetCache;
 use super::{Assets, session};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
@@ -76,7 +77,10 @@ struct Auditor {
 /// Periodically checks which nodes have a copy of each asset. Runs until the node stops.
 pub(super) async fn run(assets: Assets) {
     let mut changes = assets.store_view.changes();
-    let mut auditor = Auditor::default();
+    let mut auditor = Auditor {
+        unwatched_timer: UnwatchedTimer::new(Instant::from_std(assets.started + WARM_UP)),
+        ..Auditor::default()
+    };
     sleep(INITIAL_DELAY).await;
     loop {
         (auditor.schedule).set_connected(assets.connected_members().await);

@@ -19,8 +19,8 @@ use kreisnetz_replica::files::AssetFiles;
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
 /// Grace period after startup. During it, members whose catalogs have not arrived yet still count
-/// as possible replica holders.
-const WARM_UP: Duration = Duration::from_secs(600);
+/// as possible replica holders, and large networks postpone audits of unwatched assets.
+pub(super) const WARM_UP: Duration = Duration::from_secs(600);
 
 /// A node that may hold files.
 #[derive(Clone, Debug)]

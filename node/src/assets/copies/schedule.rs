@@ -74,13 +74,24 @@ pub(super) struct DueAudit {
 /// Without a delay, all nodes would dial the holders of a new asset at once. The delay is random,
 /// up to about one second per member. It never exceeds [`UNWATCHED_INTERVAL`], so it does not reduce
 /// the number of audits per day.
+///
+/// In a large network, one round dials about 60 peers. The random delay therefore starts only after
+/// the node's warm-up, so that the audits do not compete with catching up.
 #[derive(Debug, Default)]
 pub(super) struct UnwatchedTimer {
+    warm_up_end: Option<Instant>,
     last_audit: Option<Instant>,
     due: Option<Instant>,
 }
 
 impl UnwatchedTimer {
+    pub(super) fn new(warm_up_end: Instant) -> Self {
+        Self {
+            warm_up_end: Some(warm_up_end),
+            ..Self::default()
+        }
+    }
+
     /// Returns whether the timer has expired, starting it first if it is not running. Call this
     /// only while an audit is pending.
     pub(super) fn poll(&mut self, now: Instant, members: usize, random: u64) -> bool {
@@ -89,7 +100,9 @@ impl UnwatchedTimer {
             let spread = spread.min(UNWATCHED_INTERVAL.as_secs());
             let delay = Duration::from_secs(random % (spread + 1));
             let earliest = self.last_audit.map_or(now, |at| at + UNWATCHED_INTERVAL);
-            earliest.max(now + delay)
+            let warm_up_end = self.warm_up_end.filter(|_| members > UNWATCHED_BURST);
+            let start = warm_up_end.map_or(now, |end| end.max(now));
+            earliest.max(start + delay)
         });
         if due <= now {
             (self.last_audit, self.due) = (Some(now), None);
@@ -403,6 +416,19 @@ mod tests {
         assert!((0..400).all(|random| delay(7, random) == Some(0)));
         let delays = BTreeSet::from_iter((0..400).map(|random| delay(400, random)));
         assert!(delays.len() > 250 && delays.last() <= Some(&Some(300)));
+    }
+
+    #[test]
+    fn background_audits_wait_for_warm_up_in_large_networks() {
+        let start = Instant::now();
+        let first_minute = |pending_since: u32, members, random| {
+            let mut timer = UnwatchedTimer::new(start + 10 * MINUTE);
+            (pending_since..60).find(|at| timer.poll(start + *at * MINUTE, members, random))
+        };
+        assert_eq!(first_minute(0, UNWATCHED_BURST, 120), Some(0));
+        assert_eq!(first_minute(0, 400, 0), Some(10));
+        assert_eq!(first_minute(0, 400, 120), Some(12));
+        assert_eq!(first_minute(30, 400, 120), Some(32));
     }
 
     #[test]
