@@ -2,6 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Digest, PublisherId};
@@ -14,7 +15,7 @@ use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
     /// Looks up an asset and checks that its files may be accessed. The web pages, the control API
-    /// and `adopt` access files only through this function.
+    /// and `adopt` access files only through this function or [`Self::own_asset`].
     ///
     /// `digest` selects a version that we have adopted or reviewed. The default is the current
     /// version.
@@ -67,6 +68,23 @@ impl QueryView {
         let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
         let publisher = known.identity.publisher();
         Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
+    }
+
+    /// Looks up an exportable asset in the own catalog. Unlike [`Self::asset`], it does not follow
+    /// the entry to a successor, and its errors contain no suggestions.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`, `not_initialised`, `store_damaged`.
+    pub fn own_asset(&self, slug: &Slug) -> Result<NamedAsset, Failure> {
+        let known = self.own()?;
+        let name = format!("{}/{slug}", known.slug());
+        let Some(found) = self.exportable_entry(known, slug)? else {
+            return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
+        };
+        self.check_file_access(known, &found.entry, &name)?;
+        let (publisher, epoch) = (known.identity.publisher(), found.head.epoch);
+        Ok(NamedAsset::new(name, publisher, &found.entry, None, epoch))
     }
 
     /// Whether the files of `entry` may have been published with a stolen key. Files are suspect

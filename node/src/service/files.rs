@@ -7,6 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
 };
+use kreisnetz_entries::Slug;
 use kreisnetz_replica::files::NamedAsset;
 use tokio::sync::watch;
 
@@ -55,6 +56,16 @@ impl Node {
     pub(crate) async fn open_file(&self, request: FileRequest) -> Result<(File, u64), Failure> {
         let asset = self.asset(request.reference, request.entry).await?;
         self.assets.open_file(asset, request.path).await
+    }
+
+    /// Opens a file of an asset in the own catalog and returns it with its size.
+    pub(crate) async fn open_own_file(
+        &self,
+        slug: Slug,
+        path: String,
+    ) -> Result<(File, u64), Failure> {
+        let asset = self.read(move |catalogs| catalogs.own_asset(&slug)).await?;
+        self.assets.open_file(asset, path).await
     }
 
     /// Opens all files of a fully downloaded asset.

@@ -384,6 +384,9 @@ fn downloaded_file_matches_its_dcat_record() {
         "haushalt/files/nichts.csv",
         "haushalt/files/..%2Fnode.toml",
         "nichts/files/a.csv",
+        // A reference is not accepted in place of a slug.
+        "entries%2Fluechow-dannenberg%2Fhaushalt/files/haushalt%202026.csv",
+        "luechow-dannenberg%2Fhaushalt.proof",
     ] {
         assert_eq!(
             get(port, &format!("/dcat/entry/{missing}"), &[]).0,

@@ -106,6 +106,25 @@ fn county_merger_transfers_usage_data_to_successor() {
 }
 
 #[test]
+fn own_asset_is_not_redirected_to_successor() {
+    let mut world = World::new(UELZEN, &[UELZEN, LUECHOW]);
+    world.publish(
+        UELZEN,
+        vec![kuubu("2.1.0"), lineage(UELZEN, &[], &[LUECHOW])],
+    );
+    let portal = continuing(
+        asset("portal", "Portal für ehrenamtliche Hilfe", "2.1.0"),
+        &world.entry_ref(UELZEN, "kuubu"),
+    );
+    world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[]), portal]);
+    let catalogs = world.view(9);
+    let redirected = catalogs.asset("self/kuubu", None).unwrap();
+    assert_eq!(redirected.reference, "luechow-dannenberg/portal");
+    let own = catalogs.own_asset(&"kuubu".parse().unwrap()).unwrap();
+    assert_eq!(own.reference, "uelzen/kuubu");
+}
+
+#[test]
 fn inbox_includes_notifications_about_successor_entries() {
     let (mut world, old) = merged();
     world.publish(

@@ -8,7 +8,7 @@ use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use kreisnetz_api::endpoint::Rdf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{CatalogueRequest, FileRequest, ProofRequest};
+use kreisnetz_api::{CatalogueRequest, ProofRequest};
 use kreisnetz_entries::Slug;
 use kreisnetz_interop::dcat::{Format, Profile};
 
@@ -71,8 +71,11 @@ pub(super) async fn entry(
         return reply::error(&failure);
     }
     let (slug, extension) = split_extension(&document);
+    let Ok(slug) = slug.parse::<Slug>() else {
+        return reply::error(&not_found(&format!("entry/{document}")));
+    };
     if extension == Some(PROOF) {
-        let reference = slug.to_owned();
+        let reference = slug.to_string();
         return ProofRequest { reference }
             .handle(&shared.node)
             .await
@@ -82,7 +85,7 @@ pub(super) async fn entry(
         return reply::error(&not_found(&document));
     };
     let request = CatalogueRequest {
-        slug: Some(slug.to_owned()),
+        slug: Some(slug.to_string()),
         ..own_catalog_request(Profile::Full, format)
     };
     rdf_response(shared.node.query(request).await, format)
@@ -98,15 +101,13 @@ pub(super) async fn file(
     if let Err(failure) = page::reject_parameters(uri.query()) {
         return reply::error(&failure);
     }
+    let Ok(slug) = slug.parse::<Slug>() else {
+        return reply::error(&not_found(&format!("entry/{slug}/files/{path}")));
+    };
     let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
         return reply::busy();
     };
-    let request = FileRequest {
-        reference: format!("{OWN}/{slug}"),
-        entry: None,
-        path,
-    };
-    match shared.node.open_file(request).await {
+    match shared.node.open_own_file(slug, path).await {
         Ok((file, size)) => download::reply(file, size, &headers, permit),
         Err(failure) => reply::error(&failure),
     }
