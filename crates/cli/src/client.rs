@@ -2,7 +2,7 @@
 
 mod streams;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use http_body_util::{BodyExt, Full, Limited};
@@ -108,6 +108,15 @@ impl Client {
             hyper::Method::GET => &self.read,
             _ => &self.control,
         };
+        Self::send_to(socket, request).await
+    }
+
+    /// Like [`Self::send`], but uses the given socket.
+    async fn send_to<B>(socket: &Path, request: Request<B>) -> Result<Response<Incoming>, Failure>
+    where
+        B: Body<Data = Bytes> + Send + 'static,
+        B::Error: Into<Box<dyn std::error::Error + Send + Sync>>,
+    {
         let stream = UnixStream::connect(socket).await.map_err(|error| {
             let code = match error.kind() {
                 std::io::ErrorKind::PermissionDenied => ErrorCode::PermissionDenied,

@@ -31,7 +31,13 @@ const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
 impl Client {
     /// Starts downloading a bundle.
     pub async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
-        let response = self.send(http_request(request)?).await?;
+        // Only the control socket exports erased entries.
+        let socket = if request.before_erasure.is_some() {
+            &self.control
+        } else {
+            &self.read
+        };
+        let response = Self::send_to(socket, http_request(request)?).await?;
         let plan = response
             .headers()
             .get(PLAN_HEADER)

@@ -471,3 +471,11 @@ fn erased_files_can_be_recovered_from_a_bundle() {
     owner.start();
     wait_for("the files at their publisher", || files(owner) == 4);
 }
+
+#[test]
+fn read_only_socket_refuses_export_before_erasure() {
+    let town = Town::started(1);
+    let path = "/v1/export?publisher=uelzen&before_erasure=2020-01-01";
+    let body: serde_json::Value = serde_json::from_slice(&curl(&town.nodes[0], path)).unwrap();
+    assert_eq!(body["error"]["slug"], "permission_denied");
+}

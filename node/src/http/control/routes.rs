@@ -9,7 +9,7 @@ use axum::routing::{MethodFilter, on};
 use futures::future::BoxFuture;
 use kreisnetz_api::endpoint::{self, Endpoint, Route, Visit, kind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{OpenApiRequest, openapi};
+use kreisnetz_api::{ExportRequest, OpenApiRequest, openapi};
 use kreisnetz_query::Query;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -64,6 +64,9 @@ pub(super) fn router(node: Node, access: Access) -> Router {
     for mut endpoint in endpoints.0 {
         if access == Access::ReadOnly && endpoint.route == OpenApiRequest::ROUTE {
             endpoint.serve = |_, call| Box::pin(read_only_openapi(call));
+        }
+        if access == Access::ReadOnly && endpoint.route == ExportRequest::ROUTE {
+            endpoint.serve = |node, call| Box::pin(read_only_export(node, call));
         }
         let method = match (endpoint.route.method, access) {
             (endpoint::Method::Get, _) => MethodFilter::GET,
@@ -155,6 +158,15 @@ impl Socket {
 async fn read_only_openapi(call: Call) -> Result<Reply, Failure> {
     call.parse::<OpenApiRequest>()?;
     Ok(openapi::json(&[endpoint::Method::Get]).into_reply())
+}
+
+/// Serves a bundle, but refuses `before_erasure`, which would reveal erased entries.
+async fn read_only_export(node: Node, call: Call) -> Result<Reply, Failure> {
+    let request: ExportRequest = call.parse()?;
+    if request.before_erasure.is_some() {
+        return Err(ErrorCode::PermissionDenied.into());
+    }
+    <ExportRequest as Serve<kind::Stream>>::serve(node, call).await
 }
 
 async fn unknown_route(method: Method, uri: Uri) -> Reply {
