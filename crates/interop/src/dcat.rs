@@ -22,6 +22,9 @@ use kreisnetz_identity::{Ags, Class, PublisherId};
 use self::graph::Graph;
 pub use self::paging::{PAGE_ENTRIES, Page};
 
+/// Maximum size of an export. It bounds the memory that one request can use.
+pub const EXPORT_BYTES_MAX: usize = 64 * 1024 * 1024;
+
 /// RDF serialization format.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Format {
@@ -92,8 +95,14 @@ pub struct Document {
 
 /// Error serializing the triples.
 #[derive(Debug, thiserror::Error)]
-#[error("failed to serialize RDF: {0}")]
-pub struct ExportError(#[from] std::io::Error);
+pub enum ExportError {
+    /// The output exceeds [`EXPORT_BYTES_MAX`].
+    #[error("the RDF export is too large")]
+    TooLarge,
+    /// The serializer failed, which is not expected for the triples built here.
+    #[error("failed to serialize RDF: {0}")]
+    Serialize(#[source] std::io::Error),
+}
 
 impl Format {
     pub const ALL: [Self; 3] = [Self::Turtle, Self::JsonLd, Self::RdfXml];
@@ -158,20 +167,19 @@ impl Profile {
 ///
 /// # Errors
 ///
-/// Returns [`ExportError`] if the serializer fails, which is not expected for the triples built
-/// here.
+/// Returns [`ExportError`] if the output is too large or the serializer fails.
 pub fn export(
     catalogs: &[Catalog<'_>],
     profile: Profile,
     format: Format,
 ) -> Result<Vec<u8>, ExportError> {
-    let mut graph = Graph::default();
+    let mut graph = Graph::new(format, EXPORT_BYTES_MAX);
     for catalog in catalogs {
         add_catalog(&mut graph, catalog, profile);
         let omitted = count_omitted_files(std::slice::from_ref(catalog), profile);
         asset::note_omissions(&mut graph, catalog, omitted);
     }
-    Ok(write::write(graph.triples(), format)?)
+    graph.finish()
 }
 
 /// Counts the files that the export omits for lack of a public URL.

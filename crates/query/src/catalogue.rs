@@ -75,7 +75,7 @@ impl QueryView {
     /// # Errors
     ///
     /// `usage` for an unknown format, profile or kind, `not_found`, `ambiguous`, `not_admitted`,
-    /// `store_damaged`.
+    /// `too_large`, `store_damaged`.
     pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
         let (format, profile) = (
             parse_format(request.format.as_deref())?,
@@ -132,7 +132,7 @@ impl QueryView {
             }
         };
         Ok(Rdf {
-            bytes: written.map_err(Failure::internal)?,
+            bytes: written.map_err(export_failure)?,
             media_type: format.media_type().to_owned(),
             left_out,
         })
@@ -305,6 +305,15 @@ impl Selection<'_> {
                 })
                 .collect(),
         }
+    }
+}
+
+fn export_failure(error: dcat::ExportError) -> Failure {
+    match error {
+        dcat::ExportError::TooLarge => {
+            Failure::new(ErrorCode::TooLarge).with("limit", dcat::EXPORT_BYTES_MAX)
+        }
+        dcat::ExportError::Serialize(_) => Failure::internal(error),
     }
 }
 

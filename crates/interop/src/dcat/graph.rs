@@ -1,22 +1,40 @@
-//! An insertion-ordered set of triples.
+//! Serializes triples as they are added, skipping duplicates.
 
 use std::collections::HashSet;
+use std::io;
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
+use kreisnetz_identity::Digest;
 use oxrdf::{Literal, NamedNode, Triple};
 
 use super::names::{dct, rdf, skos, xsd};
+use super::write::Writer;
+use super::{ExportError, Format};
 
-#[derive(Debug, Default)]
 pub(super) struct Graph {
-    triples: Vec<Triple>,
-    seen: HashSet<Triple>,
+    /// The writer, or its first error. Triples added after an error are dropped.
+    writer: io::Result<Writer>,
+    /// Digests of the triples written so far.
+    seen: HashSet<Digest>,
 }
 
 impl Graph {
-    pub(super) fn triples(&self) -> &[Triple] {
-        &self.triples
+    /// Creates a graph whose serialization may have up to `limit` bytes.
+    pub(super) fn new(format: Format, limit: usize) -> Self {
+        Self {
+            writer: Writer::new(format, limit),
+            seen: HashSet::new(),
+        }
+    }
+
+    /// Returns the serialized graph.
+    pub(super) fn finish(self) -> Result<Vec<u8>, ExportError> {
+        let written = self.writer.and_then(Writer::finish);
+        written.map_err(|error| match error.kind() {
+            io::ErrorKind::FileTooLarge => ExportError::TooLarge,
+            _ => ExportError::Serialize(error),
+        })
     }
 
     /// Adds an `rdf:type` triple.
@@ -92,13 +110,44 @@ impl Graph {
     }
 
     fn add(&mut self, subject: &str, predicate: &str, object: oxrdf::Term) {
+        let Ok(writer) = &mut self.writer else {
+            return;
+        };
         let (Ok(subject), Ok(predicate)) = (NamedNode::new(subject), NamedNode::new(predicate))
         else {
             return;
         };
         let triple = Triple::new(subject, predicate, object);
-        if self.seen.insert(triple.clone()) {
-            self.triples.push(triple);
+        let digest = Digest::of(triple.to_string().as_bytes());
+        if self.seen.insert(digest)
+            && let Err(error) = writer.write(triple.as_ref())
+        {
+            self.writer = Err(error);
+        }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn output_is_limited() {
+        for format in Format::ALL {
+            let write = |limit, titles: &[&str]| {
+                let mut graph = Graph::new(format, limit);
+                for title in titles {
+                    graph.text("urn:x:entry", dct::TITLE, title);
+                }
+                graph.finish()
+            };
+            let one = write(usize::MAX, &["a"]).unwrap();
+            assert_eq!(write(one.len(), &["a", "a"]).unwrap(), one);
+            for limit in [0, one.len()] {
+                let result = write(limit, &["a", "b"]);
+                assert!(matches!(result, Err(ExportError::TooLarge)), "{format:?}");
+            }
         }
     }
 }

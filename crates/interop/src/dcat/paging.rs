@@ -3,8 +3,8 @@
 use super::graph::Graph;
 use super::names::{hydra, xsd};
 use super::{
-    Catalog, ExportError, Format, Item, Profile, add_catalog, asset, count_omitted_files, service,
-    write,
+    Catalog, EXPORT_BYTES_MAX, ExportError, Format, Item, Profile, add_catalog, asset,
+    count_omitted_files, service,
 };
 
 /// Maximum number of entries per page.
@@ -81,7 +81,7 @@ impl<'a> Page<'a> {
     ///
     /// See [`super::export`].
     pub fn write(&self, format: Format) -> Result<Vec<u8>, ExportError> {
-        let mut graph = Graph::default();
+        let mut graph = Graph::new(format, EXPORT_BYTES_MAX);
         add_catalog(&mut graph, &self.catalog, self.profile);
         asset::note_omissions(&mut graph, &self.catalog, self.omitted);
         if let (Some(links), Some(base), Some(name)) = (
@@ -99,7 +99,7 @@ impl<'a> Page<'a> {
                 links,
             );
         }
-        Ok(write::write(graph.triples(), format)?)
+        graph.finish()
     }
 }
 
