@@ -246,6 +246,10 @@ fn serves_software_api_and_dcat() {
         ),
         (404, 404)
     );
+    // Another county's slug gets a proof of absence or a plain 404, without suggestions.
+    assert_eq!(get(port, "/dcat/entry/kuubu.proof", &[]).0, 200);
+    let (code, _, body) = get(port, "/dcat/entry/kuubu/files/a.csv", &[]);
+    assert!(code == 404 && !body.contains("uelzen"), "{code} {body}");
     // The record refers to a proof, so clients need not trust the portal.
     let proof = town.folder().join("rufbus.proof");
     let url = format!("http://127.0.0.1:{port}/dcat/entry/rufbus.proof");

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::interop::curl;
+use crate::portals::{get, restart_with_web};
 use crate::prerequisites::python;
 use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
@@ -50,6 +51,17 @@ fn witnessed_town() -> Town {
 
 fn proof(node: &Node, reference: &str, file: &Path) -> CommandOutput {
     node.run(&["proof", reference, "-o", file.to_str().unwrap(), "--json"])
+}
+
+#[test]
+fn dcat_proof_does_not_query_peers() {
+    let mut town = witnessed_town();
+    let uelzen = &mut town.nodes[0];
+    let port = restart_with_web(uelzen);
+    uelzen.wait_peers(1);
+    assert_eq!(get(port, "/dcat/entry/radweg.proof", &[]).0, 200);
+    let shown = uelzen.run(&["show", "uelzen/radweg", "--json"]).ok().json();
+    assert_ne!(shown["data"]["signed"]["witnesses"], 1, "{shown}");
 }
 
 #[test]

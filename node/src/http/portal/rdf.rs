@@ -15,7 +15,6 @@ use kreisnetz_interop::dcat::{Format, Profile};
 use super::SharedState;
 use crate::http::download;
 use crate::http::reply::{self, IntoReply};
-use crate::service::Handler;
 use kreisnetz_query::page;
 
 /// The publisher name that stands for the node's own county in queries.
@@ -75,9 +74,12 @@ pub(super) async fn entry(
         return reply::error(&not_found(&format!("entry/{document}")));
     };
     if extension == Some(PROOF) {
-        let reference = slug.to_string();
-        return ProofRequest { reference }
-            .handle(&shared.node)
+        // A bare slug would get suggestions from other catalogs.
+        let reference = format!("{OWN}/{slug}");
+        // Use stored witnesses only, so that anonymous clients cannot cause requests to peers.
+        return shared
+            .node
+            .query(ProofRequest { reference })
             .await
             .into_reply();
     }
