@@ -159,7 +159,10 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         let response = response.warn("backup_during_alarm", None);
         return session.print(&response, render_created).map(|()| 0);
     }
-    data.removed = prune(session, &folder, &data)?;
+    // An unsigned backup fails verification, so it must not replace signed ones.
+    if data.signed {
+        data.removed = prune(session, &folder, &data)?;
+    }
     print(session, data, render_created)
 }
 
