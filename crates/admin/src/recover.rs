@@ -168,9 +168,10 @@ pub fn run(
     let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
     let selection = Selection::new(base, &catalogs, &request.drop, &request.keep, is_blocked)?;
     let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
+    let missed_epoch = fetched.missed.map(|rank| rank.epoch);
     let epoch = next_epoch(
         clock.now(),
-        epochs.chain(fetched.epoch).chain(local_state.epoch).max(),
+        epochs.chain(missed_epoch).chain(local_state.epoch).max(),
     );
 
     let (own, derived) = (identity.publisher(), local_state.derived.as_ref());
@@ -200,6 +201,9 @@ pub fn run(
     let mut response = ApiResponse::new(data, moment_of(clock.now()), Source::Files);
     if fetched.responded == 0 {
         response = response.warn("recover_offline", None);
+    }
+    if fetched.has_missed_newer(&catalogs) {
+        response = response.warn("recover_missed_newer", None);
     }
     if !charter_file::is_founded(&charter) {
         response = response.warn("recover_no_charter", None);

@@ -9,7 +9,9 @@ use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Chain, Head, Leaf, LeafTree, Ranked, Since, parse_head, verify_head};
+use kreisnetz_catalog::{
+    Chain, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
+};
 use kreisnetz_identity::{Identity, NetworkId, PublicKey, Verified};
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::{DialRules, Refusal};
@@ -45,8 +47,8 @@ pub(super) struct Fetched {
     pub(super) responded: usize,
     /// The newest valid catalog that a peer sent.
     pub(super) catalog: Option<Catalog>,
-    /// Highest signing key epoch among the heads whose catalog could not be downloaded.
-    pub(super) epoch: Option<u64>,
+    /// Highest rank among the heads whose catalog could not be downloaded.
+    pub(super) missed: Option<Rank>,
     /// A private peer address that was skipped because the settings forbid dialling it.
     pub(super) private_address: Option<IpAddr>,
 }
@@ -65,6 +67,11 @@ impl Fetched {
             catalog.entries.extend(found);
         }
         self.catalog = Some(catalog);
+    }
+
+    /// Returns whether the download of a catalog newer than all of `catalogs` failed.
+    pub(super) fn has_missed_newer(&self, catalogs: &[&Catalog]) -> bool {
+        self.missed > catalogs.iter().map(|catalog| catalog.head.rank()).max()
     }
 }
 
@@ -133,7 +140,9 @@ impl Peers {
                 match reply.ok().flatten() {
                     None => {}
                     Some(Reply::Absent) => fetched.responded += 1,
-                    Some(Reply::Head(head)) => fetched.epoch = fetched.epoch.max(Some(head.epoch)),
+                    Some(Reply::Head(head)) => {
+                        fetched.missed = fetched.missed.max(Some(head.rank()));
+                    }
                     Some(Reply::Catalog(catalog)) => fetched.add(catalog),
                 }
             }

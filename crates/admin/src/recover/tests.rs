@@ -447,6 +447,20 @@ fn prefers_local_catalog_unless_private_key_is_lost() {
 }
 
 #[test]
+fn detects_failed_download_of_newer_catalog() {
+    let county = County::new();
+    let older = county.local_state().catalog.unwrap();
+    let newer = county.forged_catalog();
+    let fetched = Fetched {
+        missed: Some(newer.head.rank()),
+        ..Fetched::default()
+    };
+    assert!(fetched.has_missed_newer(&[&older]));
+    assert!(!fetched.has_missed_newer(&[&older, &newer]));
+    assert!(!Fetched::default().has_missed_newer(&[&older]));
+}
+
+#[test]
 fn exposed_key_keeps_local_catalog() {
     let county = County::new();
     let fetched = Fetched {

@@ -81,6 +81,7 @@ recover-peer-id = Peer-ID
 recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
+warning-recover_missed_newer = Ein anderer Knoten hat einen neueren Katalog, der nicht heruntergeladen werden konnte. Mit dem Signieren dieses Katalogs gehen die neueren Änderungen verloren
 warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: kreisnetz satzung übernehmen DATEI
 warning-recover_unsigned = Die Sicherung ist nicht signiert, daher wurde nur ihr Katalog verwendet. Zu Einstellungen und Entwürfen: kreisnetz hilfe backup
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }

@@ -76,6 +76,7 @@ recover-peer-id = Peer id
 recover-next = Next: { $command } · put the sheet back in the safe
 
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
+warning-recover_missed_newer = another node has a newer catalog, but its download failed; signing this catalog discards the newer changes
 warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: kreisnetz charter take FILE
 warning-recover_unsigned = the backup is not signed, so only its catalog was used; for its settings and drafts: kreisnetz help backup
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }

@@ -131,6 +131,13 @@ impl Operator for Session<'_> {
 
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
         if self.global.yes {
+            // The other warnings can wait until the result is printed.
+            let mut warnings = preview.warnings.iter();
+            if let Some(missed) = warnings.find(|warning| warning.slug == "recover_missed_newer") {
+                let language = self.screen.language;
+                let note = language.text("note-line", &args!["text" => missed.text(language)]);
+                self.output.note(&note);
+            }
             return Ok(());
         }
         let summary = render_prompt(preview, self.screen);
