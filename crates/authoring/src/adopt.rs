@@ -163,6 +163,7 @@ impl<N: Announce> Authoring<N> {
             undo,
             licence: planned.licence.map(Into::into),
             needs: planned.needs.map(Into::into),
+            profile_contact: plan.profile_contact.clone().filter(|_| dry_run),
             reference: planned.reference.clone(),
         };
         let mut response = self.sources.respond(data);

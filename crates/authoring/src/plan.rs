@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftText, Problem, Publisher};
+use kreisnetz_api::{ContactInfo, DraftText, Problem, Publisher};
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Rank, Revision, RevisionError};
 use kreisnetz_entries::draft::{Draft, order};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::schema::Origin;
 use kreisnetz_entries::vocabulary::nearest;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_store::Reader;
@@ -34,6 +35,8 @@ pub(super) struct Plan {
     pub(super) manifests: Vec<(Slug, Manifest)>,
     /// The publishers that would lose their membership through this plan.
     pub(super) lapsing: Vec<Publisher>,
+    /// The contact in our profile, if it will be shown with one of the changed entries.
+    pub(super) profile_contact: Option<ContactInfo>,
     /// Merkle root of the resulting catalog.
     pub(super) root: String,
     pub(super) count: u64,
@@ -115,6 +118,11 @@ impl Plan {
             based_on: view.rank(),
             digest: confirmation::digest(view.own(), &leaves, &change_set.changes),
             lapsing: lapsing(&view, &change_set.changes),
+            profile_contact: profile_contact(
+                &sources.store_view.reader,
+                &view,
+                &change_set.changes,
+            ),
             view,
             next,
             changes: change_set.changes,
@@ -125,6 +133,38 @@ impl Plan {
             count: revision.count() as u64,
         })
     }
+}
+
+/// Returns the contact that our profile has after `changes`, if a changed entry inherits it.
+fn profile_contact(reader: &Reader, view: &View, changes: &[Change]) -> Option<ContactInfo> {
+    let entry_of = |change: &Change| match change {
+        Change::Put { entry, .. } => Entry::parse(entry).ok(),
+        Change::Withdraw { .. } => None,
+    };
+    let inherits_contact = |entry: Entry| {
+        let is_draft = entry
+            .schema()
+            .is_some_and(|schema| schema.origin == Origin::Draft);
+        (is_draft || entry.kind() == Some(Kind::Adoption))
+            && entry.contact().is_none()
+            && entry.mirror().is_none()
+    };
+    if !changes.iter().filter_map(entry_of).any(inherits_contact) {
+        return None;
+    }
+    let slug: Slug = Kind::County.name().parse().ok()?;
+    let profile = match changes.iter().find(|change| *change.slug() == slug) {
+        Some(change) => entry_of(change)?,
+        None => published_entry(reader, view, &slug).ok()??,
+    };
+    let contact = profile.contact()?;
+    Some(ContactInfo {
+        reference: format!("{}/{slug}", view.own_publisher().ok()?.slug),
+        role: contact.role()?.best("de")?.1.into(),
+        email: contact.email()?.into(),
+        phone: contact.phone().map(Into::into),
+        url: contact.url().map(Into::into),
+    })
 }
 
 /// Returns our vouches after applying `changes`, in slug order.

@@ -169,6 +169,7 @@ impl<N: Announce> Authoring<N> {
             shown: plan.digest,
             problems: plan.problems,
             lapsing: plan.lapsing,
+            profile_contact: plan.profile_contact.filter(|_| dry_run),
             held_by,
         };
         let too_few = wait

@@ -332,6 +332,7 @@ adopt-model = Betriebsmodell
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
 adopt-would-product = Vorschau: Nutzung des Produkts „{ $name }“, Stufe „{ $stage }“, Katalog Nr. { $seq }.
+publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
 adopt-public-product = Kreis, Produkt, Stufe und alle hier genannten Angaben, als { $ref }
 adopt-address = Adresse
 adopt-vendor = Hersteller

@@ -342,6 +342,7 @@ adopt-model = Operating model
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
 adopt-would-product = Would declare the use of the product "{ $name }" at stage "{ $stage }" (seq { $seq }).
+publish-profile-contact = Public contact (from your profile): { $contact }
 adopt-public-product = county, product, stage and all details shown here, as { $ref }
 adopt-address = Address
 adopt-vendor = Vendor

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{FetchData, File, Publisher, UntrustedText};
+use crate::{ContactInfo, FetchData, File, Publisher, UntrustedText};
 
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -56,6 +56,10 @@ pub struct AdoptData {
     pub licence: Option<UntrustedText>,
     /// Prerequisites stated by the publisher.
     pub needs: Option<UntrustedText>,
+    /// The contact in the publisher's profile, if a changed entry has none of its own and will be
+    /// shown with it. Omitted unless this is a dry run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub profile_contact: Option<ContactInfo>,
     /// Command that undoes the adoption.
     pub undo: Option<String>,
 }

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Problem, Publisher, UntrustedText};
+use crate::{ContactInfo, Problem, Publisher, UntrustedText};
 
 /// Result of signing a new version of the local catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -33,6 +33,10 @@ pub struct PublishData {
     pub lapsing: Vec<Publisher>,
     /// Publishers known to have received the new catalog version.
     pub held_by: Vec<Publisher>,
+    /// The contact in the publisher's profile, if a changed entry has none of its own and will be
+    /// shown with it. Omitted unless this is a dry run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub profile_contact: Option<ContactInfo>,
     /// Command that undoes the change.
     pub undo: Option<String>,
 }

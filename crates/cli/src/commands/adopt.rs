@@ -10,6 +10,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::vocabulary::{ENDED_REASON, OPERATING_MODEL, PROCUREMENT, STAGE};
 use kreisnetz_present::wording::labels;
 
+use super::publish::render_profile_contact;
 use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
@@ -375,7 +376,7 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
     if let Some(undo) = &data.undo {
         rows.push(Fact::new(screen, "adopt-undo", undo));
     }
-    text + &facts(screen, &rows)
+    text + &facts(screen, &rows) + &render_profile_contact(data.profile_contact.as_ref(), screen)
 }
 
 fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {

@@ -9,8 +9,8 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    ApiResponse, Change, DraftText, ExpectedHead, Operation, ProblemLevel, PublishData,
-    PublishRequest, UntrustedText, terminal,
+    ApiResponse, Change, ContactInfo, DraftText, ExpectedHead, Operation, ProblemLevel,
+    PublishData, PublishRequest, UntrustedText, terminal,
 };
 use kreisnetz_authoring::drafts;
 use kreisnetz_authoring::drafts::published::{PublishedDrafts, read_drafts};
@@ -349,10 +349,19 @@ pub(super) fn render_plan(data: &PublishData, screen: &Screen) -> String {
         String::new()
     };
     format!(
-        "{heading}{}{files}{problems}{}",
+        "{heading}{}{files}{}{problems}{}",
         changes(&data.changes, screen),
+        render_profile_contact(data.profile_contact.as_ref(), screen),
         lapsing(&data.lapsing, screen)
     )
+}
+
+/// Renders the contact that the changed entries inherit from the profile, if any.
+pub(super) fn render_profile_contact(contact: Option<&ContactInfo>, screen: &Screen) -> String {
+    contact.map_or_else(String::new, |contact| {
+        let msg_args = args!["contact" => labels::format_contact(contact)];
+        message_line(screen, "publish-profile-contact", &msg_args)
+    })
 }
 
 /// Lists the files attached to an entry.

@@ -141,3 +141,26 @@ fn linter_resolves_files_relative_to_the_draft() {
     .unwrap();
     assert_eq!(lint("./kuubu.toml").code, 7);
 }
+
+#[test]
+fn previews_show_the_contact_from_the_profile() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let shows_contact = |words: &[&str]| {
+        let preview = node.run(&[words, &["--dry-run"]].concat()).ok();
+        preview.stdout.contains("digital@uelzen.example")
+    };
+    node.publish();
+    let draft = crate::town::service("Räume");
+    node.write_draft("raeume", &draft);
+    assert!(shows_contact(&["publish"]));
+    assert!(shows_contact(&[
+        "adopt",
+        "https://nextcloud.com",
+        "--title",
+        "Nextcloud"
+    ]));
+    let contact = r#"contact = { role = "Stabsstelle", email = "info@uelzen.example" }"#;
+    node.write_draft("raeume", &(draft + contact));
+    assert!(!shows_contact(&["publish", "raeume"]));
+}

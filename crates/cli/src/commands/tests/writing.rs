@@ -33,6 +33,7 @@ fn plan() -> ApiResponse<PublishData> {
         args,
     );
     wrap_response(PublishData {
+        profile_contact: None,
         lapsing: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
@@ -76,6 +77,7 @@ fn adoption() -> ApiResponse<AdoptData> {
         held_bytes: 1,
     };
     wrap_response(AdoptData {
+        profile_contact: None,
         product: None,
         reference: "uelzen/kuubu".into(),
         version: Some("2.4.0".into()),
