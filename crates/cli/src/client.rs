@@ -5,7 +5,7 @@ mod streams;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use http_body_util::{BodyExt, Full, Limited};
+use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::body::{Body, Bytes, Incoming};
 use hyper::client::conn::http1;
 use hyper::{HeaderMap, Request, Response, header};
@@ -202,14 +202,19 @@ fn http_request<E: Endpoint>(request: &E) -> Result<Request<Full<Bytes>>, Failur
         .map_err(|error| Failure::internal(format!("encoding a request: {error}")))
 }
 
-async fn read_body(body: Incoming) -> Result<Bytes, Failure> {
+async fn read_body<B>(body: B) -> Result<Bytes, Failure>
+where
+    B: Body<Data = Bytes>,
+    B::Error: Into<Box<dyn std::error::Error + Send + Sync>>,
+{
     match Limited::new(body, RESPONSE_BYTES_MAX).collect().await {
         Ok(body) => Ok(body.to_bytes()),
+        Err(error) if error.is::<LengthLimitError>() => Err(response_too_large()),
         Err(_) => Err(connection_lost()),
     }
 }
 
-/// Converts a timeout or lost connection into the error `outcome_unknown`.
+/// Converts a timeout, lost connection or oversized response into the error `outcome_unknown`.
 ///
 /// The error suggests `check_command` for finding out whether the write succeeded.
 pub(crate) fn map_lost_response<T>(
@@ -224,7 +229,7 @@ pub(crate) fn map_lost_response<T>(
             Some(seconds) if failure.code() == ErrorCode::Timeout => {
                 unknown.with("seconds", seconds)
             }
-            _ if failure == connection_lost() => unknown,
+            _ if failure == connection_lost() || failure == response_too_large() => unknown,
             _ => failure,
         }
     })
@@ -237,6 +242,13 @@ fn connection_lost() -> Failure {
         .hint("broken_off")
 }
 
+fn response_too_large() -> Failure {
+    Failure::new(ErrorCode::TooLarge)
+        .detail("response")
+        .hint("response")
+        .with("mib", RESPONSE_BYTES_MAX >> 20)
+}
+
 fn http_failure(error: hyper::Error) -> Failure {
     if error.is_parse() || error.is_user() {
         Failure::internal(format!("HTTP exchange with the node: {error}"))
@@ -247,4 +259,19 @@ fn http_failure(error: hyper::Error) -> Failure {
 
 fn malformed_response(error: serde_json::Error) -> Failure {
     Failure::internal(format!("decoding the node's response: {error}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn oversized_response_is_too_large() {
+        let body = Full::new(Bytes::from(vec![0; RESPONSE_BYTES_MAX + 1]));
+        let result = read_body(body).await.map(|bytes| bytes.len());
+        assert_eq!(result.as_ref().unwrap_err().code(), ErrorCode::TooLarge);
+        // A write may have succeeded, so it must not be reported as rejected.
+        let write = map_lost_response(result, false, "kreisnetz status");
+        assert_eq!(write.unwrap_err().code(), ErrorCode::OutcomeUnknown);
+    }
 }

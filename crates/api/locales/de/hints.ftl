@@ -58,6 +58,7 @@ hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
+hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
 hint-too_large = kürzen; große Texte gehören in eine Datei einer Lösung
 hint-not_initialised =
     zum Suchen und Lesen: kreisnetz verbinden EINLADUNG

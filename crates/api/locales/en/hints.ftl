@@ -58,6 +58,7 @@ hint-import_invalid = correct the file at the reported position
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
 hint-too_large-file = check that it is the right file
+hint-too_large-response = request fewer entries at a time
 hint-too_large = make it smaller; large texts belong in a file of an asset
 hint-not_initialised =
     to search and read: kreisnetz connect INVITATION
