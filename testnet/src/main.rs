@@ -63,7 +63,9 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
     match &cli.command {
         Command::Exec(exec) => return commands::exec(exec),
         Command::Sim(_) if binary::is_unoptimised() => return Err(binary::run_optimised().into()),
-        _ => interrupt::install_handlers().map_err(Failure::Signals)?,
+        // A simulation cannot stop in the middle of a seed, and has nothing to clean up.
+        Command::Sim(_) => interrupt::install_handlers(false).map_err(Failure::Signals)?,
+        _ => interrupt::install_handlers(true).map_err(Failure::Signals)?,
     }
     match &cli.command {
         Command::Up(up) => commands::up(terminal, up),
