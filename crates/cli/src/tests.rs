@@ -816,3 +816,12 @@ fn commands_in_the_operating_manual_are_valid() {
         }
     }
 }
+
+#[test]
+fn withdraw_examples_in_the_manual_have_a_reason() {
+    let manual = include_str!("../../../docs/everyday-work.md");
+    let example = regex::Regex::new(r"`(?:sudo )?(?:kreisnetz )?withdraw [^`]+`").unwrap();
+    for found in example.find_iter(manual) {
+        assert!(found.as_str().contains("--reason"), "{}", found.as_str());
+    }
+}
