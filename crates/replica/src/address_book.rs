@@ -35,11 +35,24 @@ pub struct MemberNode {
     pub storage_gib: Option<u64>,
 }
 
+/// The digest of each member's `node` entry.
+type EntryDigests = Vec<(PublisherId, Option<Digest>)>;
+
 /// Cache of all members' node addresses. Clones share the cache.
 #[derive(Clone, Debug)]
 pub struct AddressBook {
     store_view: StoreView,
     cache: Arc<Mutex<BTreeMap<PublisherId, CachedNodes>>>,
+    /// The entries that [`forward_changes`] sent last, or `None` if another task has sent contacts
+    /// since. See [`Self::lock_forwarding`].
+    forwarded: Arc<tokio::sync::Mutex<Option<EntryDigests>>>,
+}
+
+/// Guard returned by [`AddressBook::lock_forwarding`].
+#[derive(Debug)]
+#[must_use]
+pub struct ForwardingGuard<'a> {
+    _guard: tokio::sync::MutexGuard<'a, Option<EntryDigests>>,
 }
 
 /// The cached nodes of one publisher.
@@ -59,7 +72,18 @@ impl AddressBook {
         Self {
             store_view,
             cache: Arc::default(),
+            forwarded: Arc::default(),
         }
+    }
+
+    /// Keeps other tasks from sending the charter, contacts and members to the network task.
+    ///
+    /// Each update replaces the previous one, so a stale update must not arrive last. Hold the guard
+    /// from before reading the membership until the update is sent.
+    pub async fn lock_forwarding(&self) -> ForwardingGuard<'_> {
+        let mut guard = self.forwarded.lock().await;
+        *guard = None;
+        ForwardingGuard { _guard: guard }
     }
 
     /// Returns the trustees' nodes from the charter.
@@ -160,7 +184,7 @@ impl AddressBook {
     }
 
     /// Returns the digest of each member's `node` entry.
-    fn entry_digests(&self, membership: &MembershipView) -> Vec<(PublisherId, Option<Digest>)> {
+    fn entry_digests(&self, membership: &MembershipView) -> EntryDigests {
         self.refresh(membership)
             .iter()
             .map(|(id, cached)| (*id, cached.entry))
@@ -309,7 +333,6 @@ pub async fn forward_changes(
     if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
         return;
     }
-    let mut before = None;
     let mut seen = book.store_view.membership();
     loop {
         tokio::select! {
@@ -317,6 +340,8 @@ pub async fn forward_changes(
             changed = changes.changed() => if changed.is_err() { return },
             changed = memberships.changed() => if changed.is_err() { return },
         }
+        let mut forwarded = book.forwarded.lock().await;
+        let before = forwarded.take();
         let (reading, start) = (book.clone(), Instant::now());
         let admitted = Arc::clone(&seen);
         let read = tokio::task::spawn_blocking(move || {
@@ -355,7 +380,9 @@ pub async fn forward_changes(
         if forward.await.is_err() {
             return;
         }
-        (before, followed, seen) = (entries, providers, membership);
+        *forwarded = entries;
+        drop(forwarded);
+        (followed, seen) = (providers, membership);
         tokio::select! {
             () = stop.cancelled() => return,
             () = tokio::time::sleep(pause) => {}

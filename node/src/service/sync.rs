@@ -19,7 +19,7 @@ use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped};
 use kreisnetz_protocol::{PeerOffer, SyncCommand};
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::derived::{Derived, MembershipView};
+use kreisnetz_replica::derived::Derived;
 use tokio::sync::OwnedMutexGuard;
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
@@ -241,13 +241,14 @@ impl Node {
             let is_admitted = (admitted.as_ref()).is_some_and(|on| Arc::ptr_eq(on, &derived));
             if !is_admitted && tally.delivering == 0 {
                 admitted = Some(derived);
-                self.forward(self.storage.readmit().await?).await?;
+                self.storage.readmit().await?;
+                self.forward().await?;
                 continue;
             }
             if *status.admission != membership.admission
                 || status.charter != Some(membership.charter.digest())
             {
-                self.forward(membership).await?;
+                self.forward().await?;
                 continue;
             }
 
@@ -277,7 +278,7 @@ impl Node {
                     break;
                 }
                 if idle.min(retried.elapsed()) >= RETRY_INTERVAL {
-                    self.forward(membership).await?;
+                    self.forward().await?;
                     (command, retried) = (Some(SyncCommand::Retry), Instant::now());
                 }
             }
@@ -288,7 +289,9 @@ impl Node {
     }
 
     /// Sends the current charter, addresses and members to the network task.
-    async fn forward(&self, membership: Arc<MembershipView>) -> Result<(), Failure> {
+    async fn forward(&self) -> Result<(), Failure> {
+        let _guard = self.book.lock_forwarding().await;
+        let membership = self.store_view.membership();
         let (book, view) = (self.book.clone(), Arc::clone(&membership));
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
         let (contacts, owners) = read.map_err(Failure::internal)?;
