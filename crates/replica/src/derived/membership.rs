@@ -65,6 +65,20 @@ impl MembershipView {
         self.admission.membership(id) == Membership::Blocked
     }
 
+    /// Whether the charter is the same as in `before`, no member has lapsed, and no new block
+    /// applies.
+    #[must_use]
+    pub fn only_adds_members(&self, before: &Self) -> bool {
+        let mut publishers = self.admission.all().map(|(id, _)| id);
+        // A new member's former identities inherit the blocks on its entries.
+        let mut with_blocked_entries = self.charter.blocked_entries.iter().map(|(id, _)| id);
+        self.charter.digest() == before.charter.digest()
+            && before.admission.lapsed_in(&self.admission).is_empty()
+            && publishers.all(|id| !self.is_blocked(&id) || before.is_blocked(&id))
+            && with_blocked_entries
+                .all(|id| self.is_member_or_own(id) == before.is_member_or_own(id))
+    }
+
     /// Returns the error for a publisher that is blocked or not a member.
     #[must_use]
     pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
@@ -110,5 +124,48 @@ impl MembershipView {
             },
             disputed: known.is_disputed,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_catalog::admission::{Policy, Profile};
+    use kreisnetz_testkit::{County, charter, refounded, slug};
+
+    use super::*;
+
+    fn id(county: usize) -> PublisherId {
+        County::new(county).publisher()
+    }
+
+    /// Returns the view of county 1, the only founder, which also knows county 2.
+    fn view(policy: Policy, blocked_entry: Option<&str>) -> MembershipView {
+        let founders = [Arc::clone(County::new(1).identity())];
+        let chain = refounded(&charter("testnet", &founders, 1), |terms| {
+            let blocked = blocked_entry.map(|name| (id(2), slug(name)));
+            terms.blocked_entries.extend(blocked);
+        });
+        let mut register = Register::new(&chain);
+        register.set_policy(policy);
+        for county in [1, 2].map(County::new) {
+            register.set_identity(
+                county.publisher(),
+                Profile::from_identity(county.identity()),
+            );
+        }
+        MembershipView::new(id(1), Arc::new(chain), Arc::new(register))
+    }
+
+    #[test]
+    fn lapses_and_blocks_are_not_additions() {
+        let allowing = || Policy::default().allowing([id(2)]);
+        let (alone, joined) = (view(Policy::default(), None), view(allowing(), None));
+        assert!(joined.only_adds_members(&alone));
+        assert!(!alone.only_adds_members(&joined));
+        assert!(!view(Policy::default().blocking([id(2)]), None).only_adds_members(&alone));
+
+        let with_block = view(allowing(), Some("kuubu"));
+        assert!(!with_block.only_adds_members(&joined));
+        assert!(!with_block.only_adds_members(&view(Policy::default(), Some("kuubu"))));
     }
 }

@@ -58,7 +58,10 @@ struct State {
     arrivals: Option<(Instant, Instant)>,
     /// Entries to reindex in addition to those in the change log.
     touched: BTreeSet<Subject>,
+    /// Whether adopters must be recounted immediately.
     recount: bool,
+    /// Whether adopters must be recounted with the next flush.
+    deferred_recount: bool,
     /// Duration of the last commit.
     commit_duration: Duration,
     /// Callbacks to run once the entries in `touched` are indexed.
@@ -98,10 +101,8 @@ impl Backlog {
     /// Records that all changes up to `upto` are stored, and queues `touched` for reindexing.
     pub(crate) fn record_stored(&self, upto: u64, touched: impl IntoIterator<Item = Subject>) {
         let mut state = self.lock();
-        let now = Instant::now();
-        let first = state.arrivals.map_or(now, |(_, first)| first);
         state.upto = upto;
-        state.arrivals = Some((now, first));
+        state.record_arrival();
         state.touched.extend(touched);
         self.0.1.notify_one();
     }
@@ -138,10 +139,17 @@ impl Backlog {
         self.0.1.notify_one();
     }
 
-    /// Waits briefly for a small backlog to be indexed.
+    /// Starts a deferred recount, and waits briefly for the index unless the backlog is large.
     pub(crate) fn catch_up(&self) {
         let mut state = self.lock();
-        if !state.has_small_batch() || state.paused || !state.is_working() {
+        let starts_recount = std::mem::take(&mut state.deferred_recount);
+        if starts_recount {
+            state.recount = true;
+            self.0.1.notify_one();
+        }
+        let is_only_recount = starts_recount && state.upto <= state.visible;
+        let should_wait = state.has_small_batch() || is_only_recount;
+        if !should_wait || state.paused || !state.is_working() {
             return;
         }
         let remaining = CATCH_UP_MAX.saturating_sub(
@@ -183,9 +191,17 @@ impl Backlog {
         self.lock().commit_duration = duration.min(COMMIT_DURATION_MAX);
     }
 
-    /// Schedules a recount of adopters.
+    /// Schedules an immediate recount of adopters.
     pub(crate) fn request_recount(&self) {
         self.lock().recount = true;
+        self.0.1.notify_one();
+    }
+
+    /// Schedules a recount of adopters for the next search, or for when background indexing is due.
+    pub(crate) fn defer_recount(&self) {
+        let mut state = self.lock();
+        state.deferred_recount = true;
+        state.record_arrival();
         self.0.1.notify_one();
     }
 
@@ -265,7 +281,7 @@ impl Backlog {
                 state.waiters = std::mem::take(&mut state.log_waiters);
                 return state.take_flush();
             }
-            if seen >= state.upto && state.touched.is_empty() {
+            if seen >= state.upto && !state.needs_flush() {
                 state.arrivals = None;
             }
             let wait = match (state.arrivals, state.shutdown_at) {
@@ -328,6 +344,17 @@ impl State {
         (1..=SMALL_BATCH_MAX).contains(&self.upto.saturating_sub(self.visible))
     }
 
+    /// Whether there is pending work that is not in the change log.
+    fn needs_flush(&self) -> bool {
+        !self.touched.is_empty() || self.deferred_recount
+    }
+
+    fn record_arrival(&mut self) {
+        let now = Instant::now();
+        let first = self.arrivals.map_or(now, |(_, first)| first);
+        self.arrivals = Some((now, first));
+    }
+
     /// Removes and returns the callbacks of all waiting callers.
     fn take_waiters(&mut self) -> Vec<Callback> {
         let mut waiters = std::mem::take(&mut self.waiters);
@@ -350,6 +377,7 @@ impl State {
 
     fn take_flush(&mut self) -> Work {
         let touched = std::mem::take(&mut self.touched);
+        self.recount |= std::mem::take(&mut self.deferred_recount);
         Work::Flush {
             touched,
             recount: std::mem::take(&mut self.recount),
@@ -357,13 +385,13 @@ impl State {
         }
     }
 
-    /// Returns the next task during shutdown. Flushes the `touched` entries first, because their
-    /// updates cannot be recovered from the change log.
+    /// Returns the next task during shutdown. Flushes the `touched` entries and a deferred recount
+    /// first, because they cannot be recovered from the change log.
     fn shutdown_work(&mut self) -> Work {
-        if self.touched.is_empty() {
-            Work::Shutdown
-        } else {
+        if self.needs_flush() {
             self.take_flush()
+        } else {
+            Work::Shutdown
         }
     }
 }
@@ -426,6 +454,36 @@ mod tests {
             1,
             "a hung index is awaited only once"
         );
+    }
+
+    #[test]
+    fn deferred_recount_runs_after_the_change_log() {
+        let backlog = Backlog::default();
+        backlog.record_stored(900, []);
+        backlog.defer_recount();
+        assert!(matches!(backlog.next(0), Work::Step { upto: 900 }));
+        assert!(matches!(
+            backlog.next(900),
+            Work::Flush { recount: true, .. }
+        ));
+    }
+
+    #[test]
+    fn search_waits_for_a_deferred_recount() {
+        let backlog = Backlog::default();
+        backlog.defer_recount();
+        backlog.catch_up();
+        assert_eq!(backlog.lock().log_waiters.len(), 1);
+        assert!(matches!(backlog.next(0), Work::Flush { recount: true, .. }));
+    }
+
+    #[test]
+    fn shutdown_runs_a_deferred_recount() {
+        let backlog = Backlog::default();
+        backlog.defer_recount();
+        backlog.shut_down();
+        assert!(matches!(backlog.next(0), Work::Flush { recount: true, .. }));
+        assert!(matches!(backlog.next(0), Work::Shutdown));
     }
 
     #[test]

@@ -331,7 +331,11 @@ impl Storage {
             admission::log_changes(&before.admission, &after.admission);
         }
         if !before.admission.has_same_outcome(&after.admission) {
-            self.backlog.request_recount();
+            if after.only_adds_members(&before) {
+                self.backlog.defer_recount();
+            } else {
+                self.backlog.request_recount();
+            }
         }
         if self.apply_blocks()? {
             return self.readmit();
