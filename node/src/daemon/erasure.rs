@@ -12,7 +12,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Timestamp;
 use tokio::task::spawn_blocking;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep, sleep_until};
 
 use kreisnetz_authoring::drafts::published::PublishedDrafts;
 use kreisnetz_authoring::drafts::withdrawn;
@@ -37,21 +37,29 @@ pub(super) async fn run(
 ) {
     let mut memberships = store_view.membership_changes();
     let mut forks = store_view.fork_changes();
+    let mut wake_at = Instant::now();
     loop {
-        let own = memberships.borrow_and_update().own;
-        forks.mark_unchanged();
+        let membership = memberships.borrow_and_update().clone();
+        let has_fork_change = forks.borrow_and_update().has_changed();
         let (drafts, conflicts, view) = (drafts.clone(), conflicts.clone(), store_view.clone());
         let checked = spawn_blocking(move || check(&drafts, &conflicts, &view, clock.now())).await;
         if let Err(failure) = checked.map_err(Failure::internal).flatten() {
             tracing::error!(event = "drafts_not_erased", %failure, "drafts of withdrawn or blocked entries could not be removed; delete them by hand");
         }
-        store_view.index().wait_indexed(own, Vec::new()).await;
+        // Waking the indexer forces a commit, which is too expensive for every new member.
+        if membership.has_blocks() || has_fork_change || wake_at <= Instant::now() {
+            wake_at = Instant::now() + INTERVAL_MAX;
+            store_view
+                .index()
+                .wait_indexed(membership.own, Vec::new())
+                .await;
+        }
         node.erase_proposals().await;
         sleep(INTERVAL_MIN).await;
         tokio::select! {
             Ok(()) = memberships.changed() => {}
-            Ok(()) = forks.changed() => {}
-            () = sleep(INTERVAL_MAX) => {}
+            Ok(()) = forks.changed() => wake_at = Instant::now(),
+            () = sleep_until(wake_at) => {}
         }
     }
 }

@@ -65,6 +65,13 @@ impl MembershipView {
         self.admission.membership(id) == Membership::Blocked
     }
 
+    /// Whether any publisher or entry is blocked.
+    #[must_use]
+    pub fn has_blocks(&self) -> bool {
+        !self.charter.blocked_entries.is_empty()
+            || self.admission.all().any(|(id, _)| self.is_blocked(&id))
+    }
+
     /// Whether the charter is the same as in `before`, no member has lapsed, and no new block
     /// applies.
     #[must_use]
@@ -154,6 +161,13 @@ mod tests {
             );
         }
         MembershipView::new(id(1), Arc::new(chain), Arc::new(register))
+    }
+
+    #[test]
+    fn detects_blocked_publishers_and_entries() {
+        assert!(!view(Policy::default(), None).has_blocks());
+        assert!(view(Policy::default().blocking([id(2)]), None).has_blocks());
+        assert!(view(Policy::default(), Some("kuubu")).has_blocks());
     }
 
     #[test]
