@@ -140,12 +140,15 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             }
             sleep(pause).await;
         };
-        // Blocking a publisher takes effect immediately, even during a fetch.
+        // Blocking a publisher takes effect immediately, even during a fetch. A new member
+        // waits for the next round, unless its catalog was already stored when this round began.
         let has_changed = |now: &Arc<MembershipView>| {
-            let derived = assets.store_view.derived();
-            let mut publishers = derived.publishers.keys();
-            now.charter.digest() != membership.charter.digest()
-                || publishers.any(|id| now.is_member_or_own(id) != membership.is_member_or_own(id))
+            let mut stored = before
+                .publishers
+                .keys()
+                .filter(|id| before.head(id).is_some());
+            !now.only_adds_members(&membership)
+                || stored.any(|id| now.is_member_or_own(id) != membership.is_member_or_own(id))
         };
         // A recovery also interrupts the round, but only after a delay. Otherwise a member could
         // starve fetches by constantly starting new epochs.
