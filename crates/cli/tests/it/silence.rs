@@ -150,7 +150,11 @@ fn content_remains_available_after_original_hosts_go_offline() {
             .unwrap();
         let at = town.nodes[survivor].port;
         let known = format!("[\"/ip4/127.0.0.1/udp/{at}/quic-v1/p2p/{peer}\"]");
-        town.join_with(ags, slug, |node| set(node, "network.bootstrap", &known));
+        town.join_with(ags, slug, |node| {
+            set(node, "network.bootstrap", &known);
+            // As a steward, the newcomer could fetch the files before `adopt` does.
+            set(node, "assets.steward", "false");
+        });
         let mut newcomer = town.nodes.pop().unwrap();
         wait_for("all catalogs at the new node", || {
             let shown = newcomer.run(&["show", KUUBU, "--json"]).json();
