@@ -72,7 +72,10 @@ impl PublicViews {
         let state = (Arc::clone(&local.derived), Arc::clone(&local.membership));
         let ((derived, membership), entries) = match &*latest {
             Some((_, public, entries)) => (public.clone(), Some(*entries)),
-            None => (public_state(&local.derived, &local.membership), None),
+            None => (
+                public_state(&local.derived, &local.membership, NOBODY),
+                None,
+            ),
         };
         let operator = local.membership.own;
         let view = QueryView {
@@ -87,6 +90,24 @@ impl PublicViews {
             operator,
             entries,
         })
+    }
+}
+
+impl QueryView {
+    /// Returns this view without the publishers that are members only through the local allowlist.
+    /// Unlike a [`PublicView`], it keeps the own county. May block.
+    #[must_use]
+    pub fn without_allowlist(&self) -> Self {
+        let local = &self.membership;
+        if local.register.policy().allowed().next().is_none() {
+            return self.clone();
+        }
+        let (derived, membership) = public_state(&self.derived, local, local.own);
+        Self {
+            derived,
+            membership,
+            ..self.clone()
+        }
     }
 }
 
@@ -106,15 +127,15 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
 }
 
 /// Recomputes the membership, ignoring the local allowlist. The local blocklist and quorum setting
-/// still apply.
-fn public_state(derived: &Derived, local: &MembershipView) -> State {
+/// still apply. The catalog of `own` is kept even if it is not a member.
+fn public_state(derived: &Derived, local: &MembershipView, own: PublisherId) -> State {
     let blocked = local.register.referenced_publishers().into_iter();
     let policy = Policy::default()
         .with_quorum(local.register.policy().quorum())
         .blocking(blocked.filter(|id| local.is_blocked(id)));
     let mut register = Register::clone(&local.register);
     register.set_policy(policy);
-    let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
+    let membership = MembershipView::new(own, Arc::clone(&local.charter), Arc::new(register));
     let mut derived = derived.clone();
     derived.versions = Arc::default();
     derived.publishers.retain(|id, known| {

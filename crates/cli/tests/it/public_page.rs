@@ -5,6 +5,7 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 
 use crate::assets::write_asset;
+use crate::portals::SOFTWARE;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
 const ORIGIN: &str = "https://www.uelzen.example";
@@ -94,6 +95,9 @@ fn public_pages_leak_no_private_data() {
     wait_for("the guest to be allowed", || {
         uelzen.run(&["trust", guest_id, "--allow", "--yes"]).code == 0
     });
+    let software = |name: &str| SOFTWARE.replace("KUUBU", name).replace("kuubu", name);
+    guest.write_draft("geheimplan", &software("geheimplan"));
+    guest.publish();
     guest.publish_service("geheimdienst", "Geheimer Rufbus");
     let bundle = town.folder().join("guest.bundle");
     let bundle = bundle.to_str().unwrap();
@@ -172,6 +176,16 @@ fn public_pages_leak_no_private_data() {
     }
     let kept = std::fs::read_dir(uelzen.home.join("blobs/kept")).unwrap();
     assert_eq!(kept.count(), 1, "only the own asset is stored");
+
+    // The software API is served on the staff port, but exposed to the internet.
+    uelzen.write_draft("raumplan", &software("raumplan"));
+    uelzen.run(&["publish", "raumplan", "--yes"]).ok();
+    uelzen.run(&["show", "celle/geheimplan"]).ok();
+    for path in ["/intern/api/v1/software", "/intern/api/v1/publishers"] {
+        let (_, listed) = get(staff, path, "Host: localhost");
+        assert!(listed.contains("raumplan"), "{path}: {listed}");
+        assert!(!listed.contains("geheimplan"), "{path}: {listed}");
+    }
 
     let pages = crawl(staff, "/intern", &["/status"]);
     assert!(pages["/intern/entries/celle/geheimdienst"].contains("Geheimer Rufbus"));

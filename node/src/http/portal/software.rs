@@ -2,7 +2,7 @@
 //! (`software-catalog-api.oas.yaml`).
 //!
 //! An entry that lacks a required field is left out. Optional fields without a value are omitted
-//! rather than set to `null`.
+//! rather than set to `null`. The API is exposed to the internet, so it ignores the local allowlist.
 
 use axum::body::Body;
 use axum::extract::{Path, State};
@@ -14,6 +14,7 @@ use serde::Serialize;
 
 use super::SharedState;
 use crate::http::reply;
+use crate::service::Node;
 use kreisnetz_query::{PageRequest, QueryView, page};
 
 /// Maximum length of a problem's `title`, in characters. `DETAIL_MAX` is the limit for `detail`.
@@ -31,7 +32,7 @@ struct Problem {
 
 pub(super) async fn list(State(shared): SharedState, uri: Uri) -> Response {
     let read = move |catalogs: &QueryView| catalogs.software(&PageRequest::parse(uri.query())?);
-    reply::json(shared.node.read(read).await)
+    reply::json(query(&shared.node, read).await)
 }
 
 pub(super) async fn get(State(shared): SharedState, Path(id): Path<String>, uri: Uri) -> Response {
@@ -39,7 +40,7 @@ pub(super) async fn get(State(shared): SharedState, Path(id): Path<String>, uri:
         page::reject_parameters(uri.query())?;
         catalogs.software_by_id(&id)?.ok_or_else(|| not_found(&id))
     };
-    reply::json(shared.node.read(read).await)
+    reply::json(query(&shared.node, read).await)
 }
 
 pub(super) async fn publishers(State(shared): SharedState, uri: Uri) -> Response {
@@ -51,7 +52,7 @@ pub(super) async fn publishers(State(shared): SharedState, uri: Uri) -> Response
         }
         catalogs.software_publishers(&request)
     };
-    reply::json(shared.node.read(read).await)
+    reply::json(query(&shared.node, read).await)
 }
 
 pub(super) async fn publisher(
@@ -65,7 +66,15 @@ pub(super) async fn publisher(
             .software_publisher(&id)?
             .ok_or_else(|| not_found(&id))
     };
-    reply::json(shared.node.read(read).await)
+    reply::json(query(&shared.node, read).await)
+}
+
+/// Runs `read` against the catalogs that may be shown to the public.
+async fn query<T: Send + 'static>(
+    node: &Node,
+    read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    node.read(|local| read(&local.without_allowlist())).await
 }
 
 fn not_found(id: &str) -> Failure {
