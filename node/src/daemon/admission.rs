@@ -4,18 +4,15 @@
 //! missing identity from peers if a member vouches for that publisher, or if a local user looks it
 //! up.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::service::{Lookups, SharedSettings};
 use kreisnetz_home::Home;
 use kreisnetz_home::policy;
-use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// Delay between a change and the recomputation of membership.
@@ -57,13 +54,11 @@ pub(super) async fn run(
     let (mut due, mut settings, mut lookup_ids) = (
         store_view.admission_changes(),
         policy.settings.subscribe(),
-        lookups.0.subscribe(),
+        lookups.subscribe(),
     );
     let mut before = Some(policy.current.clone());
-    if request_identities(&net, &store_view.membership(), &lookups)
-        .await
-        .is_err()
-    {
+    let request_identities = || lookups.request_identities(&net, &store_view);
+    if request_identities().await.is_err() {
         return;
     }
     loop {
@@ -78,7 +73,7 @@ pub(super) async fn run(
                 Err(_) => return,
             },
             changed = lookup_ids.changed() => {
-                if changed.is_err() || request_identities(&net, &store_view.membership(), &lookups).await.is_err() {
+                if changed.is_err() || request_identities().await.is_err() {
                     return;
                 }
                 continue;
@@ -97,13 +92,7 @@ pub(super) async fn run(
             continue;
         }
         match storage.admit(current.clone()).await {
-            Ok(membership)
-                if request_identities(&net, &membership, &lookups)
-                    .await
-                    .is_err() =>
-            {
-                return;
-            }
+            Ok(_) if request_identities().await.is_err() => return,
             Ok(_) => before = Some(current),
             Err(failure) => {
                 tracing::warn!(event = "admission_waits", %failure, "admission failed; membership is unchanged");
@@ -111,19 +100,4 @@ pub(super) async fn run(
             }
         }
     }
-}
-
-async fn request_identities(
-    net: &NetworkHandle,
-    membership: &Arc<MembershipView>,
-    Lookups(lookup_ids): &Lookups,
-) -> Result<(), kreisnetz_net::handle::NetworkStopped> {
-    let lookup_ids: Vec<PublisherId> = lookup_ids.borrow().iter().copied().collect();
-    net.want_identities(
-        lookup_ids
-            .into_iter()
-            .chain(membership.register.wanted_identities())
-            .collect(),
-    )
-    .await
 }

@@ -1,26 +1,27 @@
 //! Pending lookups of publishers by id.
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 use kreisnetz_identity::PublisherId;
-use tokio::sync::watch;
+use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
+use kreisnetz_replica::storage::StoreView;
+use tokio::sync::{Mutex, watch};
 
 const LOOKUPS_MAX: usize = 16;
 
 /// The IDs of the unknown publishers that local users have asked for.
-#[derive(Clone, Debug)]
-pub(crate) struct Lookups(pub(crate) watch::Sender<VecDeque<PublisherId>>);
-
-impl Default for Lookups {
-    fn default() -> Self {
-        Self(watch::Sender::new(VecDeque::new()))
-    }
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Lookups {
+    pending: watch::Sender<VecDeque<PublisherId>>,
+    /// Serialises requests. Each replaces the previous one, so a stale one must not arrive last.
+    requesting: Arc<Mutex<()>>,
 }
 
 impl Lookups {
     /// Adds a publisher, evicting the oldest if there are more than [`LOOKUPS_MAX`].
     pub(super) fn add(&self, publisher: PublisherId) {
-        self.0.send_if_modified(|pending| {
+        self.pending.send_if_modified(|pending| {
             if pending.contains(&publisher) {
                 return false;
             }
@@ -28,6 +29,23 @@ impl Lookups {
             pending.drain(..pending.len().saturating_sub(LOOKUPS_MAX));
             true
         });
+    }
+
+    /// Returns a receiver that is notified when a publisher is added.
+    pub(crate) fn subscribe(&self) -> watch::Receiver<VecDeque<PublisherId>> {
+        self.pending.subscribe()
+    }
+
+    /// Requests the identities of the pending publishers, and those that admission needs.
+    pub(crate) async fn request_identities(
+        &self,
+        net: &NetworkHandle,
+        store_view: &StoreView,
+    ) -> Result<(), NetworkStopped> {
+        let _guard = self.requesting.lock().await;
+        let mut wanted = Vec::from_iter(self.pending.borrow().iter().copied());
+        wanted.extend(store_view.membership().register.wanted_identities());
+        net.want_identities(wanted).await
     }
 }
 
@@ -37,13 +55,13 @@ mod tests {
 
     #[test]
     fn pending_lookups_are_bounded() {
-        let pending = Lookups::default();
+        let lookups = Lookups::default();
         (0..20)
             .chain([19])
-            .for_each(|number| pending.add(PublisherId::from_bytes([number; 32])));
-        assert_eq!(pending.0.borrow().len(), LOOKUPS_MAX);
+            .for_each(|number| lookups.add(PublisherId::from_bytes([number; 32])));
+        assert_eq!(lookups.pending.borrow().len(), LOOKUPS_MAX);
         assert_eq!(
-            pending.0.borrow().back(),
+            lookups.pending.borrow().back(),
             Some(&PublisherId::from_bytes([19; 32]))
         );
     }

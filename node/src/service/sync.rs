@@ -295,8 +295,6 @@ impl Node {
         let (book, view) = (self.book.clone(), Arc::clone(&membership));
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
         let (contacts, owners) = read.map_err(Failure::internal)?;
-        let mut wanted = Vec::from_iter(self.lookups.0.borrow().iter().copied());
-        wanted.extend(membership.register.wanted_identities());
         let trustees = AddressBook::charter_contacts(&membership.charter);
         let admission = Arc::new(membership.admission.clone());
         let forwarded = async {
@@ -305,7 +303,7 @@ impl Node {
             net.learn(AddressSource::Charter, trustees).await?;
             net.learn(AddressSource::Entry, contacts).await?;
             net.set_admission(admission, owners).await?;
-            net.want_identities(wanted).await
+            self.lookups.request_identities(net, &self.store_view).await
         };
         forwarded.await.map_err(stopping)
     }
