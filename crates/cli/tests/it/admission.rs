@@ -305,6 +305,9 @@ fn trust_command_finds_unknown_node_by_id() {
         .as_str()
         .unwrap()
         .to_owned();
+    wait_for("the lookup", || {
+        uelzen.run(&["trust", &id, "--json"]).code == 0
+    });
     assert_eq!(digits(uelzen, &id), digits(stranger, "self"));
     assert!(
         pending(uelzen).is_some(),

@@ -9,6 +9,7 @@ use std::time::Instant;
 use kreisnetz_api::AdoptRequest;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_cli::client::Client;
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::town::{Node, Town, fill_disk, wait_for, wait_until};
@@ -122,10 +123,10 @@ fn last_progress(text: &str) -> u64 {
     done.next_back().unwrap_or_default()
 }
 
-/// Returns the disk space used by a node's partial and complete files, in bytes.
-fn blob_disk_usage(node: &Node) -> u64 {
+/// Returns the disk space used by the partial and complete files in `blobs`, in bytes.
+fn blob_disk_usage(blobs: &Path) -> u64 {
     let of = |part: &str| {
-        let entries = fs::read_dir(node.home.join("blobs").join(part))
+        let entries = fs::read_dir(blobs.join(part))
             .into_iter()
             .flatten()
             .flatten();
@@ -206,11 +207,12 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         .spawn()
         .unwrap();
     // Suspend one holder mid-transfer. Its connections stay open but carry no data.
-    wait_for("the first bytes", || blob_disk_usage(&town.nodes[1]) > 0);
-    town.nodes[6].signal("-STOP");
+    let blobs = town.nodes[1].home.join("blobs");
+    wait_for("the first bytes", || blob_disk_usage(&blobs) > 0);
+    town.nodes[6].signal(Signal::STOP);
     wait_until(
         "a third of the files",
-        || blob_disk_usage(&town.nodes[1]),
+        || blob_disk_usage(&blobs),
         |bytes| *bytes > all as u64 / 3,
     );
     town.nodes[1].kill();
@@ -348,7 +350,7 @@ fn download_fails_when_storage_is_exhausted() {
 #[test]
 #[ignore = "needs user namespaces"]
 fn download_resumes_after_disk_full() {
-    // The rate leaves more than eight seconds for filling the disk during the download.
+    // The rate leaves more than seven seconds for filling the disk during the download.
     let mut town = town(2, "1MiB");
     town.nodes[1]
         .run(&["config", "set", "assets.free_min", "128KiB"])
@@ -366,13 +368,13 @@ fn download_resumes_after_disk_full() {
         .stdout(Stdio::piped())
         .spawn()
         .unwrap();
-    let held = || {
-        u64_field(
-            &adopt(&town.nodes[1], &["--dry-run"]).ok().json()["data"],
-            "resumed_bytes",
-        )
-    };
-    wait_for("a quarter of the files", || held() > 3_000_000);
+    // Polling with a command could take longer than the rest of the download.
+    let blobs = town.nodes[1].tmpfs_path("blobs");
+    wait_until(
+        "a third of the files",
+        || blob_disk_usage(&blobs),
+        |bytes| *bytes > 4_000_000,
+    );
     let filler = town.nodes[1].tmpfs_path("blobs/filler");
     fill_disk(&filler);
     let ran = crate::town::CommandOutput::from(adopting.wait_with_output().unwrap());

@@ -5,6 +5,8 @@ use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use std::process::Command;
 
+use rustix::process::Signal;
+
 use crate::health::{assert_check_level, enable_metrics, wait_check_level};
 use crate::prerequisites::require_root;
 use crate::town::{CommandOutput, NOBODY, Tmpfs, Town, service, wait_for, wrap_command};
@@ -23,7 +25,7 @@ fn sighup_reloads_the_settings_only_if_they_are_valid() {
         .ok();
     node.run(&["config", "set", "network.connections_in", "9"])
         .ok();
-    node.signal("-HUP");
+    node.signal(Signal::HUP);
     wait_check_level(node, port, "disk_low", 1);
     wait_check_level(node, port, "restart_needed", 1);
     assert!(
@@ -33,7 +35,7 @@ fn sighup_reloads_the_settings_only_if_they_are_valid() {
     );
 
     fs::write(&file, "[health]\ndisk_free_min = \"a lot\"\n").unwrap();
-    node.signal("-HUP");
+    node.signal(Signal::HUP);
     wait_check_level(node, port, "settings_refused", 1);
     // The check reads the file itself, so it can fail before the node has handled the signal.
     wait_for("the file and line in the log", || {
@@ -42,7 +44,7 @@ fn sighup_reloads_the_settings_only_if_they_are_valid() {
     assert_check_level(port, "disk_low", 1);
 
     fs::write(&file, before).unwrap();
-    node.signal("-HUP");
+    node.signal(Signal::HUP);
     for id in ["settings_refused", "disk_low", "restart_needed"] {
         wait_check_level(node, port, id, 0);
     }

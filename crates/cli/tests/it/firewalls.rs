@@ -1,5 +1,6 @@
 //! Counties whose firewalls block all inbound connections are still full members.
 
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::assets::{adopt, wait_known, write_asset};
@@ -35,7 +36,10 @@ fn firewalled_nodes_exchange_files_through_another_node() {
     town.nodes.iter().for_each(Node::wait_ready);
     town.nodes[3].publish();
     write_asset(&town.nodes[0], 12, 3_000_000);
+    // Suspend the only steward, which could otherwise fetch the files before `publish` returns.
+    town.nodes[3].signal(Signal::STOP);
     let published = town.nodes[0].publish();
+    town.nodes[3].signal(Signal::CONT);
     let change = |reference| {
         let changes = published["data"]["changes"].as_array().unwrap();
         changes.iter().find(|change| change["ref"] == reference)

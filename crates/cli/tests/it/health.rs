@@ -1,6 +1,7 @@
 //! Health problems, including clock skew, are reported consistently by `status`, `/health/ready`
 //! and the metrics.
 
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::portals::get;
@@ -195,7 +196,7 @@ fn reports_pending_reload() {
     uelzen.wait_ready();
     uelzen.run(&["config", "set", "backup.keep", "5"]).ok();
     wait_check_level(uelzen, port, "reload_needed", 1);
-    uelzen.signal("-HUP");
+    uelzen.signal(Signal::HUP);
     wait_check_level(uelzen, port, "reload_needed", 0);
 }
 

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use rustix::process::Signal;
+
 use crate::forwarder::Forwarder;
 use crate::town::{Node, Town, free_port, wait_for};
 
@@ -96,7 +98,7 @@ fn unresponsive_peer_is_dropped_and_redialled() {
     let [uelzen, others @ ..] = &town.nodes[..] else {
         unreachable!()
     };
-    others.iter().for_each(|node| node.signal("-STOP"));
+    others.iter().for_each(|node| node.signal(Signal::STOP));
     let stopped = Instant::now();
     for left in [1, 0] {
         wait_for("dead peers to be dropped", || {
@@ -107,6 +109,6 @@ fn unresponsive_peer_is_dropped_and_redialled() {
             stopped.elapsed().as_secs_f64()
         );
     }
-    others.iter().for_each(|node| node.signal("-CONT"));
+    others.iter().for_each(|node| node.signal(Signal::CONT));
     uelzen.wait_peers(2);
 }

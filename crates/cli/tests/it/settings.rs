@@ -1,5 +1,7 @@
 //! Effects of settings on a running node. Settings that change a command's output are in `flags`.
 
+use rustix::process::Signal;
+
 use crate::assets::write_asset;
 use crate::health::{enable_metrics, wait_check_level};
 use crate::portals::get;
@@ -54,7 +56,7 @@ fn settings_take_effect() {
 
     wait_check_level(node, metrics, "no_peers", 0);
     set(node, &[("health.peers_min", "2")]);
-    node.signal("-HUP");
+    node.signal(Signal::HUP);
     wait_check_level(node, metrics, "no_peers", 1);
 }
 
@@ -79,6 +81,7 @@ fn connection_limits_are_enforced() {
             other.publish();
         }
         let node = &town.nodes[0];
+        node.wait_responsive();
         wait_for("both catalogs", || node.search("Grillplatz").len() == 2);
         wait_for(&format!("one peer with {settings:?}"), || {
             node.status()["peers"]["connected"] == 1

@@ -148,7 +148,9 @@ fn isolated_node_can_publish_immediately_after_startup() {
     let uelzen = &mut town.nodes[0];
     // One fast start is enough to pass, since tests running in parallel may slow down the other
     // attempts.
-    let is_fast = |round: u32| {
+    let mut round = 0;
+    wait_for("a fast start", || {
+        round += 1;
         uelzen.write_draft("raeume", &service(&format!("Räume {round}")));
         let started = Instant::now();
         uelzen.start();
@@ -162,8 +164,7 @@ fn isolated_node_can_publish_immediately_after_startup() {
         );
         uelzen.kill();
         elapsed < Duration::from_secs(2)
-    };
-    assert!((0..30).any(is_fast));
+    });
 }
 
 #[test]

@@ -9,6 +9,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use kreisnetz_home::{Home, open_reader};
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::town::{CommandOutput, Node, Town, service, wait_for};
@@ -79,11 +80,11 @@ fn systemd_is_notified_of_start_reload_and_stop() {
     systemd.wait_message("uelzen, connected nodes: 0");
     // The reload completes even if the settings are rejected.
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
-    uelzen.signal("-HUP");
+    uelzen.signal(Signal::HUP);
     systemd.wait_message("RELOADING=1\nMONOTONIC_USEC=");
     systemd.wait_message("READY=1");
     systemd.wait_message("STATUS=degraded");
-    uelzen.signal("-TERM");
+    uelzen.signal(Signal::TERM);
     systemd.wait_message("STOPPING=1");
     assert_eq!(uelzen.wait_exit(), Some(0));
 }

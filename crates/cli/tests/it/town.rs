@@ -12,6 +12,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use kreisnetz_catalog::{Chain, Trustee};
+use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -553,16 +554,8 @@ impl Node {
         ended.and_then(|status| status.code())
     }
 
-    /// Sends a signal to the process. `name` is a `kill` flag such as `-HUP`.
-    pub(crate) fn signal(&self, name: &str) {
-        let id = self.process.as_ref().unwrap().id().to_string();
-        assert!(
-            Command::new("kill")
-                .args([name, &id])
-                .status()
-                .unwrap()
-                .success()
-        );
+    pub(crate) fn signal(&self, signal: Signal) {
+        kill_process(Pid::from_child(self.process.as_ref().unwrap()), signal).unwrap();
     }
 
     pub(crate) fn pid(&self) -> u32 {
@@ -597,15 +590,8 @@ impl Node {
 
     /// Stops the process with SIGTERM, and returns its exit code.
     pub(crate) fn stop(&mut self) -> i32 {
+        self.signal(Signal::TERM);
         let mut process = self.process.take().unwrap();
-        let id = process.id().to_string();
-        assert!(
-            Command::new("kill")
-                .args(["-TERM", &id])
-                .status()
-                .unwrap()
-                .success()
-        );
         let end = Instant::now() + STALL_TIMEOUT;
         loop {
             if let Some(status) = process.try_wait().unwrap() {
