@@ -86,7 +86,7 @@ pub use inbox::READ_IDS_KEY;
 pub use joining::Voucher;
 pub use page::{PAGE_ITEMS_MAX, Page, PageRequest};
 pub use pictures::{GALLERY_FILE, PictureRole, PictureSource};
-pub use public::{PublicView, PublicViews};
+pub use public::{PortalViews, PublicView, PublicViews};
 pub use resolve::naming_failure;
 pub use running_node::{ChangedSettings, MailError, MailProblem, RunningNode, RuntimeStatus};
 pub use software_item::{

@@ -66,10 +66,8 @@ impl PublicViews {
     /// `store_damaged`.
     pub fn of(&self, local: QueryView) -> Result<PublicView, Failure> {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
-        latest.take_if(|((derived, membership), ..)| {
-            !Arc::ptr_eq(derived, &local.derived) || !Arc::ptr_eq(membership, &local.membership)
-        });
-        let state = (Arc::clone(&local.derived), Arc::clone(&local.membership));
+        latest.take_if(|(state, ..)| !is_current(state, &local));
+        let state = state_of(&local);
         let ((derived, membership), entries) = match &*latest {
             Some((_, public, entries)) => (public.clone(), Some(*entries)),
             None => (
@@ -93,22 +91,44 @@ impl PublicViews {
     }
 }
 
-impl QueryView {
-    /// Returns this view without the publishers that are members only through the local allowlist.
-    /// Unlike a [`PublicView`], it keeps the own county. May block.
-    #[must_use]
-    pub fn without_allowlist(&self) -> Self {
-        let local = &self.membership;
-        if local.register.policy().allowed().next().is_none() {
-            return self.clone();
+/// Creates and caches the views for data portals.
+#[derive(Debug, Default)]
+pub struct PortalViews {
+    /// Cache of the last call: the local state, and the state derived from it.
+    latest: Mutex<Option<(State, State)>>,
+}
+
+impl PortalViews {
+    /// Returns `local` without the publishers that are members only through the local allowlist.
+    /// Unlike a [`PublicView`], the result keeps the own county. May block.
+    pub fn of(&self, local: &QueryView) -> QueryView {
+        let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
+        latest.take_if(|(state, _)| !is_current(state, local));
+        let policy = local.membership.register.policy();
+        if policy.allowed().next().is_none() {
+            return local.clone();
         }
-        let (derived, membership) = public_state(&self.derived, local, local.own);
-        Self {
-            derived,
-            membership,
-            ..self.clone()
+        let (_, (derived, membership)) = latest.get_or_insert_with(|| {
+            let own = local.membership.own;
+            (
+                state_of(local),
+                public_state(&local.derived, &local.membership, own),
+            )
+        });
+        QueryView {
+            derived: Arc::clone(derived),
+            membership: Arc::clone(membership),
+            ..local.clone()
         }
     }
+}
+
+fn state_of(view: &QueryView) -> State {
+    (Arc::clone(&view.derived), Arc::clone(&view.membership))
+}
+
+fn is_current((derived, membership): &State, view: &QueryView) -> bool {
+    Arc::ptr_eq(derived, &view.derived) && Arc::ptr_eq(membership, &view.membership)
 }
 
 fn count_entries(view: &QueryView) -> Result<u64, Failure> {
@@ -138,6 +158,7 @@ fn public_state(derived: &Derived, local: &MembershipView, own: PublisherId) -> 
     let membership = MembershipView::new(own, Arc::clone(&local.charter), Arc::new(register));
     let mut derived = derived.clone();
     derived.versions = Arc::default();
+    derived.redirect(&membership);
     derived.publishers.retain(|id, known| {
         known.received = Arc::default();
         known.is_disputed = !membership.admission.disputes(id).is_empty();

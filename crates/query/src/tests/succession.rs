@@ -4,12 +4,14 @@ use kreisnetz_api::{
     AdoptionsRequest, InboxKind, InboxRequest, PendingStatus, ShowData, ShowRequest,
 };
 use kreisnetz_catalog::Change;
+use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::entries::{adoption, asset, county, evaluation, kuubu, with_envelope, with_field};
 use super::world::{COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search};
+use crate::{PageRequest, PortalViews, QueryView};
 
 const CELLE: &str = "03351";
 
@@ -354,4 +356,29 @@ fn does_not_suggest_endorsing_a_replaced_identity() {
         let pending = catalogs.members(catalogs.own().ok()).pending;
         assert_eq!(pending == 0, standing == PendingStatus::Replaced);
     }
+}
+
+#[test]
+fn portals_ignore_an_allowlisted_successor() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
+    world.publish(
+        UELZEN,
+        vec![kuubu("2.1.0"), lineage(UELZEN, &[], &[LUECHOW])],
+    );
+    let old = world.entry_ref(UELZEN, "kuubu");
+    let portal = continuing(asset("portal", "Portal", "2.1.0"), &old);
+    world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[]), portal]);
+    let local = world.view_with(9, Policy::default().allowing([world.id(LUECHOW)]));
+    let listed = |view: &QueryView| {
+        let page = view.software(&PageRequest::parse(None).unwrap()).unwrap();
+        let page = serde_json::to_value(page).unwrap();
+        let items = page["data"].as_array().unwrap().iter();
+        Vec::from_iter(items.map(|item| item["id"].as_str().unwrap().to_owned()))
+    };
+    let id = |ags, slug| crate::software_id(&world.id(ags), slug);
+    assert_eq!(listed(&local), [id(LUECHOW, "portal")]);
+    assert_eq!(
+        listed(&PortalViews::default().of(&local)),
+        [id(UELZEN, "kuubu")]
+    );
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_api::{ApiResponse, Moment, SearchData, SearchRequest, Source};
+use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{
     Chain, Change, Conflict, Delta, FrontierItem, Head, LeafTree, Revision, Since, VerifiedUpdate,
     VerifiedWitness, seen_root,
@@ -236,16 +237,17 @@ impl World {
 
     /// Returns the query view of a running node, `days` after the start of the test.
     pub(super) fn view(&self, days: u64) -> QueryView {
+        self.view_with(days, Policy::default())
+    }
+
+    /// Like [`Self::view`], but with a local policy.
+    pub(super) fn view_with(&self, days: u64, policy: Policy) -> QueryView {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();
         let mut derived = derive(&reader).unwrap();
         let (own, charter) = (self.id(self.own), Arc::clone(&self.charter));
-        let membership = kreisnetz_replica::storage::compute_membership(
-            own,
-            charter,
-            Default::default(),
-            &mut derived,
-        );
+        let membership =
+            kreisnetz_replica::storage::compute_membership(own, charter, policy, &mut derived);
         let searcher =
             index_in_memory(&reader, &derived, &membership, day_of(now), || Ok(())).unwrap();
         QueryView {

@@ -145,7 +145,7 @@ impl Derived {
     }
 
     /// Re-resolves all references after a membership change. Returns the entries to reindex.
-    pub(crate) fn redirect(&mut self, membership: &MembershipView) -> Vec<Subject> {
+    pub fn redirect(&mut self, membership: &MembershipView) -> Vec<Subject> {
         self.succession.set_membership(membership);
         self.solutions.is_stale = true;
         self.relink()

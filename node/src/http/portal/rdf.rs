@@ -6,9 +6,9 @@ use std::sync::Arc;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
-use kreisnetz_api::endpoint::Rdf;
+use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::endpoint::{Cbor, Rdf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{CatalogueRequest, ProofRequest};
 use kreisnetz_entries::Slug;
 use kreisnetz_interop::dcat::{Format, Profile};
 
@@ -77,11 +77,8 @@ pub(super) async fn entry(
         // A bare slug would get suggestions from other catalogs.
         let reference = format!("{OWN}/{slug}");
         // Use stored witnesses only, so that anonymous clients cannot cause requests to peers.
-        return shared
-            .node
-            .query(ProofRequest { reference })
-            .await
-            .into_reply();
+        let proof = shared.read_for_portals(move |catalogs| catalogs.proof(&reference));
+        return proof.await.map(Cbor).into_reply();
     }
     let Some(format) = format(extension, &headers) else {
         return reply::error(&not_found(&document));

@@ -14,7 +14,6 @@ use serde::Serialize;
 
 use super::SharedState;
 use crate::http::reply;
-use crate::service::Node;
 use kreisnetz_query::{PageRequest, QueryView, page};
 
 /// Maximum length of a problem's `title`, in characters. `DETAIL_MAX` is the limit for `detail`.
@@ -32,7 +31,7 @@ struct Problem {
 
 pub(super) async fn list(State(shared): SharedState, uri: Uri) -> Response {
     let read = move |catalogs: &QueryView| catalogs.software(&PageRequest::parse(uri.query())?);
-    reply::json(query(&shared.node, read).await)
+    reply::json(shared.read_for_portals(read).await)
 }
 
 pub(super) async fn get(State(shared): SharedState, Path(id): Path<String>, uri: Uri) -> Response {
@@ -40,7 +39,7 @@ pub(super) async fn get(State(shared): SharedState, Path(id): Path<String>, uri:
         page::reject_parameters(uri.query())?;
         catalogs.software_by_id(&id)?.ok_or_else(|| not_found(&id))
     };
-    reply::json(query(&shared.node, read).await)
+    reply::json(shared.read_for_portals(read).await)
 }
 
 pub(super) async fn publishers(State(shared): SharedState, uri: Uri) -> Response {
@@ -52,7 +51,7 @@ pub(super) async fn publishers(State(shared): SharedState, uri: Uri) -> Response
         }
         catalogs.software_publishers(&request)
     };
-    reply::json(query(&shared.node, read).await)
+    reply::json(shared.read_for_portals(read).await)
 }
 
 pub(super) async fn publisher(
@@ -66,15 +65,7 @@ pub(super) async fn publisher(
             .software_publisher(&id)?
             .ok_or_else(|| not_found(&id))
     };
-    reply::json(query(&shared.node, read).await)
-}
-
-/// Runs `read` against the catalogs that may be shown to the public.
-async fn query<T: Send + 'static>(
-    node: &Node,
-    read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
-) -> Result<T, Failure> {
-    node.read(|local| read(&local.without_allowlist())).await
+    reply::json(shared.read_for_portals(read).await)
 }
 
 fn not_found(id: &str) -> Failure {
