@@ -34,8 +34,8 @@ pub(crate) struct Report {
     pub(crate) messages: u64,
     /// Average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: f64,
-    /// Estimated memory that a real node would need for its version vector, in MiB.
-    pub(crate) frontier_mib: f64,
+    /// Estimated memory that a real node would need for its version vector, in bytes per publisher.
+    pub(crate) frontier_bytes: usize,
     pub(crate) offences: BTreeMap<&'static str, u64>,
     pub(crate) cut_off: Vec<String>,
     /// Longest time, in seconds, that a county behind a firewall had fewer than three connections.
@@ -88,7 +88,7 @@ impl Report {
             received_per_node: received.per(nodes),
             messages: sent.messages(),
             gossip_kbit: gossip as f64 * 8.0 / 1_000.0 / (world.now / SECOND).max(1) as f64,
-            frontier_mib: frontier_mib(world),
+            frontier_bytes: frontier_bytes(world),
             offences: world.offences.clone(),
             cut_off: cut_off(world),
             lonely_s: world
@@ -120,13 +120,22 @@ fn sums(world: &World) -> (Sums, Sums) {
     (sent, received)
 }
 
-/// Estimates the memory that a real node would need for its version vector, in MiB. It assumes one
-/// verified head per publisher in a B-tree that is two-thirds full.
-fn frontier_mib(world: &World) -> f64 {
-    let bytes = kreisnetz_catalog::HEAD_BYTES_MAX + SHARED + size_of::<Verified<Head>>() + 32;
-    let key = size_of::<PublisherId>();
-    let entry = bytes + key + (size_of::<Verified<Head>>() + 32 + key) / 2;
-    (world.scenario.publishers * entry) as f64 / f64::from(1 << 20)
+/// Estimates a real node's memory per head, in bytes, from the heads that one honest node has
+/// stored. It assumes a B-tree that is two-thirds full.
+fn frontier_bytes(world: &World) -> usize {
+    let Some(node) = world.honest().next() else {
+        return 0;
+    };
+    let store = &world.node(node).store;
+    let catalogs = world
+        .cast
+        .all()
+        .filter_map(|publisher| store.catalog(publisher));
+    // The decoded head has its own copy of the delegation.
+    let sizes = catalogs.map(|it| it.head.bytes().len() + it.head.delegation.bytes().len());
+    let sizes = Vec::from_iter(sizes);
+    let slot = size_of::<PublisherId>() + size_of::<Verified<Head>>() + 32;
+    sizes.iter().sum::<usize>() / sizes.len().max(1) + 3 * SHARED + slot * 3 / 2
 }
 
 fn cut_off(world: &World) -> Vec<String> {

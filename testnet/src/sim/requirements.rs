@@ -27,8 +27,8 @@ pub(crate) enum Unmet {
     NotMeasured { what: &'static str },
     #[error("{kbit:.2} kbit/s of gossip per node (limit {at_most:.2})")]
     GossipRate { kbit: f64, at_most: f64 },
-    #[error("frontier of {mib:.1} MiB (limit {at_most})")]
-    Large { mib: f64, at_most: u64 },
+    #[error("frontier of {bytes} B per publisher (limit {at_most})")]
+    Large { bytes: usize, at_most: usize },
     #[error("{node} received the recall {} (limit {at_most_s} s)", after.map_or_else(|| "never".to_owned(), |after| format!("after {after:.1} s")))]
     Recalled {
         node: String,
@@ -172,21 +172,21 @@ fn propagation(world: &World, report: &Report) -> Option<Unmet> {
 }
 
 fn sizes(world: &World, report: &Report) -> Option<Unmet> {
-    let (kbit, mib) = (report.gossip_kbit, report.frontier_mib);
+    let (kbit, bytes) = (report.gossip_kbit, report.frontier_bytes);
     let talkative = world
         .scenario
         .hold
         .gossip_kbit
         .filter(|at_most| kbit > *at_most)
         .map(|at_most| Unmet::GossipRate { kbit, at_most });
-    let too_large = |at_most: &u64| mib > *at_most as f64;
+    let too_large = |at_most: &usize| bytes > *at_most;
     talkative.or_else(|| {
         world
             .scenario
             .hold
-            .frontier_mib
+            .frontier_bytes
             .filter(too_large)
-            .map(|at_most| Unmet::Large { mib, at_most })
+            .map(|at_most| Unmet::Large { bytes, at_most })
     })
 }
 

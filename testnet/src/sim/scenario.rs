@@ -369,8 +369,9 @@ pub(crate) struct Requirements {
     pub(crate) entries_p99_ms: Option<u64>,
     /// Maximum average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: Option<f64>,
-    /// Maximum memory for a node's version vector, in MiB.
-    pub(crate) frontier_mib: Option<u64>,
+    /// Maximum memory for a node's version vector, in bytes per publisher. Unlike a total, this
+    /// limit also applies to a run with fewer publishers.
+    pub(crate) frontier_bytes: Option<usize>,
     /// Maximum time for the recall to reach each adopter, in seconds.
     ///
     /// The time starts when the recall is signed. If the publisher is offline, it starts when the

@@ -125,10 +125,7 @@ fn print_run(terminal: Terminal, report: &Report) {
     );
     line(
         "frontier",
-        format!(
-            "{:.1} MiB a node in a process of its own",
-            report.frontier_mib
-        ),
+        format!("about {} B of memory per publisher", report.frontier_bytes),
     );
     if report.gave_way > 0 {
         line(
