@@ -16,7 +16,6 @@ mod browser_year;
 mod browsing;
 mod bundles;
 mod charter;
-mod compatibility;
 mod connecting;
 mod control_api;
 mod crashes;
