@@ -224,7 +224,7 @@ def bundles(text):
 def portals(text):
     text.run()
     with nginx(text.nginx) as address:
-        for path, status in ("dcat/catalog.ttl", 200), ("api/v1/software", 200), ("status", 404):
+        for path, status in ("dcat/catalog.ttl", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/{path}")
 
 

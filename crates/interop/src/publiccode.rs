@@ -42,5 +42,5 @@ pub use self::{
     redact::Replica,
     render::Missing,
     strict::lint,
-    web::{normalise_url, same_location},
+    web::normalise_url,
 };

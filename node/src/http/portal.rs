@@ -2,8 +2,8 @@
 //! has no sessions or cookies. The exception is `editing`, which has listeners of its own.
 //!
 //! It listens on loopback or a Unix socket behind the county's web server. `access` keeps the staff
-//! pages on the intranet. `/api/` and `/dcat/` are open to any client, so those paths never return
-//! staff pages. The page for the internet has its own listener, in `public`.
+//! pages on the intranet. `/dcat/` is open to any client, so that path never returns staff pages.
+//! The page for the internet has its own listener, in `public`.
 
 mod access;
 pub(crate) mod editing;
@@ -16,7 +16,6 @@ mod pages;
 mod pictures;
 pub(crate) mod public;
 mod rdf;
-mod software;
 
 pub(crate) use fetches::Fetches;
 pub use hosts::Hosts;
@@ -45,10 +44,8 @@ const CONNECTIONS_MAX: usize = 256;
 const HARVESTS_MAX: usize = 16;
 /// Maximum number of concurrent file downloads by data portals. Each download occupies a thread.
 const DOWNLOADS_MAX: usize = 4;
-/// Path prefix of the software catalog API. It imitates the API of Developers Italia, including its
-/// error format.
-const API_PREFIX: &str = "/api/";
 const DCAT_PREFIX: &str = "/dcat/";
+
 /// State shared by all routes.
 struct Shared {
     node: Node,
@@ -102,10 +99,6 @@ fn shared(node: Node, fetches: Arc<Fetches>) -> Arc<Shared> {
 
 fn routes(shared: Arc<Shared>) -> Router {
     Router::new()
-        .route("/api/v1/software", get(software::list))
-        .route("/api/v1/software/{id}", get(software::get))
-        .route("/api/v1/publishers", get(software::publishers))
-        .route("/api/v1/publishers/{id}", get(software::publisher))
         .route("/dcat/{document}", get(rdf::catalogue))
         .route("/dcat/entry/{document}", get(rdf::entry))
         .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file))
@@ -126,7 +119,6 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
     let host = access::host(&request);
     let is_staff_page = !is_for_harvesters(request.uri());
     let refusal = is_staff_page.then(|| shared.access.refuse(&request));
-    let is_api = request.uri().path().starts_with(API_PREFIX);
     let mut response = if let Some(refusal) = refusal.flatten() {
         refusal
     } else if !shared.access.hosts.accepts(host) {
@@ -150,14 +142,11 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
     if response.status() == StatusCode::CONFLICT {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
     }
-    if is_api {
-        response = software::to_problem_details(response);
-    }
     response
 }
 
 fn is_for_harvesters(uri: &Uri) -> bool {
-    uri.path().starts_with(API_PREFIX) || uri.path().starts_with(DCAT_PREFIX)
+    uri.path().starts_with(DCAT_PREFIX)
 }
 
 fn read_only() -> Response {

@@ -86,13 +86,6 @@ impl<T: IntoReply> IntoReply for Result<T, Failure> {
     }
 }
 
-/// Returns a JSON response, or an error response for `Err`.
-pub(crate) fn json<T: Serialize>(result: Result<T, Failure>) -> Reply {
-    result
-        .map(|value| document(StatusCode::OK, &value))
-        .into_reply()
-}
-
 /// Returns a JSON error response, with `failure` attached as an extension.
 pub(crate) fn error(failure: &Failure) -> Reply {
     let status =

@@ -241,7 +241,6 @@ localisation: {localisationReady: true, availableLanguages: [de]}
 #[test]
 fn unedited_publiccode_file_round_trips() {
     let mut town = Town::started(1);
-    let port = crate::portals::restart_with_web(&mut town.nodes[0]);
     let uelzen = &town.nodes[0];
     let file = town.folder().join("publiccode.yml");
     fs::write(&file, KUUBU).unwrap();
@@ -252,23 +251,14 @@ fn unedited_publiccode_file_round_trips() {
     complete_draft(uelzen, &draft);
     uelzen.publish();
     let export_all_ways = |node: &Node| {
-        let list: Value =
-            serde_json::from_str(&crate::portals::get(port, "/api/v1/software", &[]).2).unwrap();
         let by_socket = crate::interop::curl(node, "/v1/entries/uelzen/kuubu/publiccode");
         let by_command = node
             .run(&["export", "publiccode", "uelzen/kuubu"])
             .ok()
             .stdout;
-        [
-            by_command,
-            String::from_utf8(by_socket).unwrap(),
-            list["data"][0]["publiccodeYml"]
-                .as_str()
-                .unwrap()
-                .to_owned(),
-        ]
+        [by_command, String::from_utf8(by_socket).unwrap()]
     };
-    assert_eq!(export_all_ways(uelzen), [KUUBU; 3]);
+    assert_eq!(export_all_ways(uelzen), [KUUBU; 2]);
     let native = uelzen
         .run(&["export", "publiccode", "uelzen/kuubu", "--native"])
         .ok()

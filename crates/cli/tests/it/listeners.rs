@@ -25,7 +25,7 @@ fn stalled_requests_are_closed() {
         .collect();
     for stream in &mut held {
         stream
-            .write_all(b"GET /api/v1/software HTTP/1.1\r\nHost: localh")
+            .write_all(b"GET /dcat/catalog.ttl HTTP/1.1\r\nHost: localh")
             .unwrap();
     }
     let started = Instant::now();
@@ -35,7 +35,7 @@ fn stalled_requests_are_closed() {
         started.elapsed().as_secs_f32()
     );
     wait_for("the web listener to respond", || {
-        get(port, "/api/v1/software", &[]).0 == 200
+        get(port, "/dcat/catalog.ttl", &[]).0 == 200
     });
     println!(
         "the web listener responded after {:.1} s",

@@ -65,7 +65,6 @@ mod settings;
 mod sheets;
 mod signing;
 mod silence;
-mod software_api;
 mod status_coverage;
 mod stolen_key_files;
 mod succession;

@@ -102,7 +102,7 @@ fn responses_have_security_headers_and_right_type() {
         (start.link("app.css"), &[], 200, false),
         ("/", &["-H", "Host: evil.example"], 421, true),
         (
-            "/api/v1/software",
+            "/dcat/catalog.ttl",
             &["-H", "Host: evil.example"],
             421,
             false,
@@ -113,7 +113,7 @@ fn responses_have_security_headers_and_right_type() {
         ("/dcat/catalog.ttl", &["-X", "DELETE"], 405, false),
         ("/dcat/", &[], 404, false),
         ("/dcat/../status", &["--path-as-is"], 404, false),
-        ("/api/", &["--compressed"], 404, false),
+        ("/dcat/nichts", &["--compressed"], 404, false),
     ] {
         let response = curl(uelzen, path, extra);
         assert_eq!(

@@ -1,5 +1,4 @@
-//! Public HTTP endpoints: metrics, the software list in the format of the Developers Italia API,
-//! and the node's own catalog as RDF.
+//! Public HTTP endpoints: metrics, and the node's own catalog as RDF.
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
@@ -154,8 +153,8 @@ pub(crate) fn restart_with_web(node: &mut Node) -> u16 {
     node.wait_ready();
     // The node responds with 503 until its peers confirm that none of them has a newer version of
     // the node's own catalog.
-    wait_for("the software API to become available", || {
-        match get(port, "/api/v1/software", &[]).0 {
+    wait_for("the catalog to become available", || {
+        match get(port, "/dcat/catalog.ttl", &[]).0 {
             503 => false,
             code => code == 200 || panic!("{code}"),
         }
@@ -164,7 +163,7 @@ pub(crate) fn restart_with_web(node: &mut Node) -> u16 {
 }
 
 #[test]
-fn serves_software_api_and_dcat() {
+fn serves_own_catalog_as_dcat() {
     let mut town = Town::started(2);
     let uelzen = &town.nodes[0];
     uelzen.write_draft("kuubu", SOFTWARE);
@@ -176,31 +175,6 @@ fn serves_software_api_and_dcat() {
         !town.nodes[1].search("kuubu").is_empty()
     });
     let port = restart_with_web(&mut town.nodes[1]);
-
-    let (code, kind, body) = get(port, "/api/v1/software", &[]);
-    assert_eq!((code, kind.as_str()), (200, "application/json"), "{body}");
-    let list: Value = serde_json::from_str(&body).unwrap();
-    let item = &list["data"][0];
-    assert_eq!(
-        (&item["url"], &item["active"]),
-        (&"https://code.example/uelzen/kuubu".into(), &true.into()),
-        "{list}"
-    );
-    let yaml = item["publiccodeYml"].as_str().unwrap();
-    assert!(
-        yaml.contains("publiccodeYmlVersion: \"0.5\"") && yaml.contains("districtKey/03360"),
-        "{yaml}"
-    );
-    let id = item["id"].as_str().unwrap();
-    let publishers: Value = serde_json::from_str(&get(port, "/api/v1/publishers", &[]).2).unwrap();
-    assert_eq!(publishers["data"][0]["alternativeId"], "03360");
-
-    // The `export` command produces the same file.
-    let exported = town.nodes[1]
-        .run(&["export", "publiccode", "uelzen/kuubu"])
-        .ok()
-        .stdout;
-    assert_eq!(exported, yaml);
 
     let (code, kind, turtle) = get(port, "/dcat/catalog.ttl", &[]);
     assert_eq!((code, kind.as_str()), (200, "text/turtle"));
@@ -268,9 +242,7 @@ fn serves_software_api_and_dcat() {
         .json();
     assert_eq!(verified["data"]["valid"], 1, "{verified}");
 
-    let one = format!("/api/v1/software/{id}?lang=de");
     for (path, code) in [
-        (one.as_str(), 422),
         ("/dcat/catalog.ttl?seite=1", 400),
         ("/dcat/entry/rufbus?lang=de", 400),
     ] {
@@ -285,7 +257,7 @@ fn serves_software_api_and_dcat() {
         404,
         "the control API is not exposed"
     );
-    let (_, _, headers) = get(port, "/api/v1/software", &["--head"]);
+    let (_, _, headers) = get(port, "/dcat/catalog.ttl", &["--head"]);
     assert!(
         headers.contains("content-security-policy: default-src 'none'")
             && headers.contains("nosniff"),

@@ -163,7 +163,7 @@ fn public_pages_leak_no_private_data() {
         "/contribute",
         "/edit/",
         "/paper?ref=uelzen/kuubu",
-        "/api/v1/software",
+        "/dcat/catalog.ttl",
         "/entries?kind=node",
         "/entries/uelzen/node.json",
         "/entries/uelzen/entwurf",
@@ -177,15 +177,13 @@ fn public_pages_leak_no_private_data() {
     let kept = std::fs::read_dir(uelzen.home.join("blobs/kept")).unwrap();
     assert_eq!(kept.count(), 1, "only the own asset is stored");
 
-    // The software API is served on the staff port, but exposed to the internet.
+    // The DCAT catalog is served on the staff port, but exposed to the internet.
     uelzen.write_draft("raumplan", &software("raumplan"));
     uelzen.run(&["publish", "raumplan", "--yes"]).ok();
     uelzen.run(&["show", "celle/geheimplan"]).ok();
-    for path in ["/intern/api/v1/software", "/intern/api/v1/publishers"] {
-        let (_, listed) = get(staff, path, "Host: localhost");
-        assert!(listed.contains("raumplan"), "{path}: {listed}");
-        assert!(!listed.contains("geheimplan"), "{path}: {listed}");
-    }
+    let (_, listed) = get(staff, "/intern/dcat/catalog.ttl", "Host: localhost");
+    assert!(listed.contains("raumplan"), "{listed}");
+    assert!(!listed.contains("geheimplan"), "{listed}");
 
     let pages = crawl(staff, "/intern", &["/status"]);
     assert!(pages["/intern/entries/celle/geheimdienst"].contains("Geheimer Rufbus"));

@@ -10,8 +10,7 @@ pub(crate) fn url(text: &str) -> Option<String> {
 }
 
 /// Compares two URLs, ignoring scheme, port, fragment, `.git` suffix and trailing slash.
-#[must_use]
-pub fn same_location(url: &str, other: &str) -> bool {
+pub(super) fn same_location(url: &str, other: &str) -> bool {
     normalise_url(url) == normalise_url(other)
 }
 

@@ -10,7 +10,6 @@ use serde_json::json;
 
 use super::entries::{asset, kuubu, tree, with_field};
 use super::world::{COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, at, search};
-use crate::PageRequest;
 
 fn with_repository(change: Change, address: &str) -> Change {
     with_field(change, "repository", Tree::from(address))
@@ -199,25 +198,6 @@ fn search_marks_only_mutually_confirmed_duplicates() {
     assert_eq!(
         hit_duplicates(&world, "luechow-dannenberg/hilfe"),
         ["uelzen/kuubu"]
-    );
-
-    let software = world
-        .view(3)
-        .software(&PageRequest::parse(None).unwrap())
-        .unwrap();
-    let software = serde_json::to_value(software).unwrap();
-    let kuubu = software["data"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|item| item["url"] == "https://code.example/uelzen/kuubu")
-        .unwrap();
-    assert_eq!(
-        kuubu["aliases"],
-        json!([
-            "https://elsewhere.example/kuubu",
-            "https://code.example/luechow/hilfe"
-        ])
     );
 }
 

@@ -8,10 +8,11 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_web::Source;
 
 use super::entries::{adoption, asset, county, evaluation, kuubu, with_envelope, with_field};
 use super::world::{COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search};
-use crate::{PageRequest, PortalViews, QueryView};
+use crate::PublicViews;
 
 const CELLE: &str = "03351";
 
@@ -359,7 +360,7 @@ fn does_not_suggest_endorsing_a_replaced_identity() {
 }
 
 #[test]
-fn portals_ignore_an_allowlisted_successor() {
+fn public_page_ignores_an_allowlisted_successor() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(
         UELZEN,
@@ -369,16 +370,13 @@ fn portals_ignore_an_allowlisted_successor() {
     let portal = continuing(asset("portal", "Portal", "2.1.0"), &old);
     world.publish(LUECHOW, vec![lineage(LUECHOW, &[UELZEN], &[]), portal]);
     let local = world.view_with(9, Policy::default().allowing([world.id(LUECHOW)]));
-    let listed = |view: &QueryView| {
-        let page = view.software(&PageRequest::parse(None).unwrap()).unwrap();
-        let page = serde_json::to_value(page).unwrap();
-        let items = page["data"].as_array().unwrap().iter();
-        Vec::from_iter(items.map(|item| item["id"].as_str().unwrap().to_owned()))
+    let request = ShowRequest {
+        reference: "uelzen/kuubu".to_owned(),
+        ..ShowRequest::default()
     };
-    let id = |ags, slug| crate::software_id(&world.id(ags), slug);
-    assert_eq!(listed(&local), [id(LUECHOW, "portal")]);
-    assert_eq!(
-        listed(&PortalViews::default().of(&local)),
-        [id(UELZEN, "kuubu")]
-    );
+    let shown = local.show(&request).unwrap().data;
+    assert!(shown.entry.reference.ends_with("/portal"));
+    let public = PublicViews::default().of(local).unwrap();
+    let shown = public.show(&request).unwrap().data;
+    assert_eq!(shown.entry.reference, "uelzen/kuubu");
 }

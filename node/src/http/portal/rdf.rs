@@ -15,7 +15,6 @@ use kreisnetz_interop::dcat::{Format, Profile};
 use super::SharedState;
 use crate::http::download;
 use crate::http::reply::{self, IntoReply};
-use kreisnetz_query::page;
 
 /// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";
@@ -66,7 +65,7 @@ pub(super) async fn entry(
     uri: Uri,
     headers: HeaderMap,
 ) -> Response {
-    if let Err(failure) = page::reject_parameters(uri.query()) {
+    if let Err(failure) = reject_parameters(uri.query()) {
         return reply::error(&failure);
     }
     let (slug, extension) = split_extension(&document);
@@ -97,7 +96,7 @@ pub(super) async fn file(
     uri: Uri,
     headers: HeaderMap,
 ) -> Response {
-    if let Err(failure) = page::reject_parameters(uri.query()) {
+    if let Err(failure) = reject_parameters(uri.query()) {
         return reply::error(&failure);
     }
     let Ok(slug) = slug.parse::<Slug>() else {
@@ -184,16 +183,36 @@ fn negotiate_format(headers: &HeaderMap) -> Format {
 /// query parameter is an error.
 fn parse_cursor(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
-    for (name, value) in page::parameters(query) {
+    for (name, value) in parameters(query) {
         if name != "after" {
-            return Err(page::unknown_parameter(&name, "after"));
+            return Err(unknown_parameter(&name, "after"));
         }
         if !value.is_empty() && value.parse::<Slug>().is_err() {
-            return Err(page::invalid_value("after", &value, "a-z 0-9 -"));
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("values")
+                .with("flag", "after")
+                .with("value", &*value)
+                .with("allowed", "a-z 0-9 -"));
         }
         after = value.into_owned();
     }
     Ok(after)
+}
+
+fn parameters(query: Option<&str>) -> form_urlencoded::Parse<'_> {
+    form_urlencoded::parse(query.unwrap_or_default().as_bytes())
+}
+
+fn reject_parameters(query: Option<&str>) -> Result<(), Failure> {
+    parameters(query)
+        .next()
+        .map_or(Ok(()), |(name, _)| Err(unknown_parameter(&name, "–")))
+}
+
+fn unknown_parameter(name: &str, known: &str) -> Failure {
+    Failure::new(ErrorCode::UnknownField)
+        .with("field", name)
+        .with("known", known)
 }
 
 #[cfg(test)]
