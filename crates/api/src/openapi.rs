@@ -345,7 +345,7 @@ impl Success for Yaml {
 
 impl Success for Rdf {
     fn responses(_: &mut SchemaGenerator) -> Value {
-        let formats = ["text/turtle", "application/ld+json", "application/rdf+xml"];
+        let formats = ["text/turtle", "application/rdf+xml"];
         let mut response = raw_response("RDF in the requested format.", &formats);
         response["headers"]["kreisnetz-left-out"] = header(
             "Number of files omitted because they have no public URL.",

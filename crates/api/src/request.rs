@@ -451,12 +451,9 @@ pub struct ExportRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CatalogueRequest {
-    /// RDF format: `ttl` (the default), `jsonld` or `rdfxml`.
-    #[schemars(transform = one_of(["ttl", "jsonld", "rdfxml"]))]
+    /// RDF format: `ttl` (the default) or `rdfxml`.
+    #[schemars(transform = one_of(["ttl", "rdfxml"]))]
     pub format: Option<String>,
-    /// Export profile: `de3` (the default), `cpsv`, `adms` or `full`.
-    #[schemars(transform = one_of(["de3", "cpsv", "adms", "full"]))]
-    pub profile: Option<String>,
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
     /// Only entries of these kinds.
@@ -465,7 +462,7 @@ pub struct CatalogueRequest {
     /// Only entries funded by the programme with this reference.
     #[schemars(transform = entry_ref)]
     pub programme: Option<String>,
-    /// Only the entry with this slug.
+    /// Only the dataset with this slug.
     pub slug: Option<String>,
     /// Pagination cursor: the last slug of the previous page, or empty for the first page.
     ///

@@ -1,5 +1,4 @@
-//! RDF export: DCAT-AP.de 3 and DCAT-AP 3 for data portals, CPSV-AP 3.2 for public services, and
-//! ADMS for assets.
+//! RDF export for data portals, following DCAT-AP.de 3 and DCAT-AP 3.
 //!
 //! IRIs (see [`names`]) and the `dct:identifier`, `kreisnetz:<PublisherId>/<slug>`, depend on the
 //! publisher rather than the exporting node. A portal that harvests an entry from two nodes
@@ -10,9 +9,7 @@ mod asset;
 mod graph;
 mod licence;
 pub mod names;
-mod other;
 mod paging;
-mod service;
 mod write;
 
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -31,25 +28,8 @@ pub enum Format {
     /// Turtle, `text/turtle`.
     #[default]
     Turtle,
-    /// JSON-LD 1.1, `application/ld+json`.
-    JsonLd,
     /// RDF/XML, `application/rdf+xml`.
     RdfXml,
-}
-
-/// The export profile. It determines which entries are exported and which RDF vocabularies are
-/// used.
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub enum Profile {
-    /// Datasets for data portals, following DCAT-AP.de 3.0 and DCAT-AP 3.0.
-    #[default]
-    De3,
-    /// Public services, CPSV-AP 3.2.
-    Cpsv,
-    /// [`Profile::De3`] plus the ADMS status of each asset.
-    Adms,
-    /// All entries, using kreisnetz's own vocabulary where no standard applies.
-    Full,
 }
 
 /// A publisher and its entries to export.
@@ -104,15 +84,23 @@ pub enum ExportError {
     Serialize(#[source] std::io::Error),
 }
 
+impl Catalog<'_> {
+    /// Whether any entry has a public file or repository. Only such entries are exported.
+    pub fn has_datasets(&self) -> bool {
+        self.entries
+            .iter()
+            .any(|item| asset::is_dataset(self, item))
+    }
+}
+
 impl Format {
-    pub const ALL: [Self; 3] = [Self::Turtle, Self::JsonLd, Self::RdfXml];
+    pub const ALL: [Self; 2] = [Self::Turtle, Self::RdfXml];
 
     /// Returns the name used to select this format.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Turtle => "ttl",
-            Self::JsonLd => "jsonld",
             Self::RdfXml => "rdfxml",
         }
     }
@@ -122,7 +110,6 @@ impl Format {
     pub const fn extension(self) -> &'static str {
         match self {
             Self::Turtle => "ttl",
-            Self::JsonLd => "jsonld",
             Self::RdfXml => "rdf",
         }
     }
@@ -132,33 +119,7 @@ impl Format {
     pub const fn media_type(self) -> &'static str {
         match self {
             Self::Turtle => "text/turtle",
-            Self::JsonLd => "application/ld+json",
             Self::RdfXml => "application/rdf+xml",
-        }
-    }
-}
-
-impl Profile {
-    pub const ALL: [Self; 4] = [Self::De3, Self::Cpsv, Self::Adms, Self::Full];
-
-    /// Returns the name used to select this profile.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::De3 => "de3",
-            Self::Cpsv => "cpsv",
-            Self::Adms => "adms",
-            Self::Full => "full",
-        }
-    }
-
-    /// Returns the name, without extension, of the file in which this profile is served, if any.
-    #[must_use]
-    pub const fn file_stem(self) -> Option<&'static str> {
-        match self {
-            Self::De3 => Some("catalog"),
-            Self::Cpsv => Some("services"),
-            Self::Adms | Self::Full => None,
         }
     }
 }
@@ -168,15 +129,12 @@ impl Profile {
 /// # Errors
 ///
 /// Returns [`ExportError`] if the output is too large or the serializer fails.
-pub fn export(
-    catalogs: &[Catalog<'_>],
-    profile: Profile,
-    format: Format,
-) -> Result<Vec<u8>, ExportError> {
+pub fn export(catalogs: &[Catalog<'_>], format: Format) -> Result<Vec<u8>, ExportError> {
     let mut graph = Graph::new(format, EXPORT_BYTES_MAX);
     for catalog in catalogs {
-        add_catalog(&mut graph, catalog, profile);
-        let omitted = count_omitted_files(std::slice::from_ref(catalog), profile);
+        agent::add(&mut graph, catalog);
+        asset::add(&mut graph, catalog);
+        let omitted = count_omitted_files(std::slice::from_ref(catalog));
         asset::note_omissions(&mut graph, catalog, omitted);
     }
     graph.finish()
@@ -184,10 +142,7 @@ pub fn export(
 
 /// Counts the files that the export omits for lack of a public URL.
 #[must_use]
-pub fn count_omitted_files(catalogs: &[Catalog<'_>], profile: Profile) -> usize {
-    if profile == Profile::Cpsv {
-        return 0;
-    }
+pub fn count_omitted_files(catalogs: &[Catalog<'_>]) -> usize {
     let count_for = |catalog: &Catalog<'_>| {
         catalog
             .entries
@@ -196,17 +151,4 @@ pub fn count_omitted_files(catalogs: &[Catalog<'_>], profile: Profile) -> usize 
             .sum::<usize>()
     };
     catalogs.iter().map(count_for).sum()
-}
-
-fn add_catalog(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
-    agent::add(graph, catalog);
-    if matches!(profile, Profile::De3 | Profile::Adms | Profile::Full) {
-        asset::add(graph, catalog, profile);
-    }
-    if matches!(profile, Profile::Cpsv | Profile::Full) {
-        service::add(graph, catalog);
-    }
-    if profile == Profile::Full {
-        other::add(graph, catalog);
-    }
 }

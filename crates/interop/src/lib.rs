@@ -1,5 +1,5 @@
 //! Interoperability with other catalogs: import and export of publiccode.yml, and export of
-//! DCAT-AP.de, DCAT-AP, CPSV-AP and ADMS.
+//! DCAT-AP.de.
 //!
 //! This crate performs no I/O and contains no user-facing text. An import reports
 //! [`publiccode::Finding`]s, which the node localizes.

@@ -10,7 +10,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_interop::dcat::{self, Catalog, Document, Format, Item, Page, Profile};
+use kreisnetz_interop::dcat::{self, Catalog, Document, Format, Item, Page};
 
 use super::filters::invalid_value;
 use super::resolve::ResolvedEntry;
@@ -37,29 +37,11 @@ struct ExportedEntry {
 
 /// Parses the `--format` value.
 fn parse_format(text: Option<&str>) -> Result<Format, Failure> {
-    parse_choice("--format", text, &Format::ALL, Format::name)
-}
-
-fn parse_choice<T: Copy + Default>(
-    flag: &str,
-    text: Option<&str>,
-    all: &[T],
-    name: fn(T) -> &'static str,
-) -> Result<T, Failure> {
     let Some(text) = text else {
-        return Ok(T::default());
+        return Ok(Format::default());
     };
-    let found = all.iter().copied().find(|value| name(*value) == text);
-    found.ok_or_else(|| {
-        invalid_value(
-            flag,
-            text,
-            &all.iter()
-                .map(|value| name(*value))
-                .collect::<Vec<_>>()
-                .join(", "),
-        )
-    })
+    let found = Format::ALL.into_iter().find(|format| format.name() == text);
+    found.ok_or_else(|| invalid_value("--format", text, &Format::ALL.map(Format::name).join(", ")))
 }
 
 impl Query for CatalogueRequest {
@@ -74,18 +56,10 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// `usage` for an unknown format, profile or kind, `not_found`, `ambiguous`, `not_admitted`,
+    /// `usage` for an unknown format or kind, `not_found`, `ambiguous`, `not_admitted`,
     /// `too_large`, `store_damaged`.
     pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
-        let (format, profile) = (
-            parse_format(request.format.as_deref())?,
-            parse_choice(
-                "--profile",
-                request.profile.as_deref(),
-                &Profile::ALL,
-                Profile::name,
-            )?,
-        );
+        let format = parse_format(request.format.as_deref())?;
         let kinds = request
             .kind
             .iter()
@@ -118,17 +92,22 @@ impl QueryView {
             .zip(&names)
             .map(|(selection, name)| selection.catalogue(name))
             .collect();
-        let left_out = dcat::count_omitted_files(&catalogues, profile);
+        if let Some(slug) = &request.slug
+            && !catalogues.iter().any(Catalog::has_datasets)
+        {
+            return Err(Failure::new(ErrorCode::NotFound).with("ref", slug));
+        }
+        let left_out = dcat::count_omitted_files(&catalogues);
         let written = match (&request.after, &mut catalogues[..]) {
             (Some(after), [catalogue]) => {
-                let mut page = Page::after(after, catalogue.clone(), profile);
+                let mut page = Page::after(after, catalogue.clone());
                 self.attach_manifests(&mut page.catalog)?;
                 page.write(format)
             }
             (_, all) => {
                 all.iter_mut()
                     .try_for_each(|catalogue| self.attach_manifests(catalogue))?;
-                dcat::export(all, profile, format)
+                dcat::export(all, format)
             }
         };
         Ok(Rdf {
@@ -213,9 +192,7 @@ impl QueryView {
             return Err(not_found());
         };
         let mut selected = self.select_profile(known)?;
-        if !found.entry.schema().is_some_and(|schema| schema.singleton) {
-            selected.entries.push(self.exported_entry(found)?);
-        }
+        selected.entries.push(self.exported_entry(found)?);
         Ok(selected)
     }
 

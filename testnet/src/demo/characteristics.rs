@@ -124,27 +124,20 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             })?;
         story.show(READER, characteristic.command)?;
     }
-    for (profile, expected) in [
-        ("full", "digitalstrategie"),
-        ("cpsv", "a cpsv:PublicService"),
-        ("de3", "a dcat:Dataset"),
-    ] {
-        let exported = story.node(READER)?.json(
-            &["export", "dcat", "--all", "--profile", profile],
-            STALL_MAX,
-        )?;
-        let text = exported["content"].as_str().unwrap_or_default();
-        if !text.contains(expected) {
-            return Err(unexpected(
-                format!("{expected} in the export {profile}"),
-                format!("{} bytes", text.len()),
-            ));
-        }
+    let exported = story
+        .node(READER)?
+        .json(&["export", "dcat", "--all"], STALL_MAX)?;
+    let text = exported["content"].as_str().unwrap_or_default();
+    if !text.contains("a dcat:Dataset") {
+        return Err(unexpected(
+            "a dataset in the DCAT export",
+            format!("{} bytes", text.len()),
+        ));
     }
     Ok(story
         .text(
-            "All ten are signed entries, and can be exported for the data portal of a Land.",
-            "Alle zehn sind signierte Einträge und lassen sich für das Datenportal eines Landes exportieren.",
+            "All ten are signed entries. Software and files can be exported for the data portal of a Land.",
+            "Alle zehn sind signierte Einträge. Software und Dateien lassen sich für das Datenportal eines Landes exportieren.",
         )
         .to_owned())
 }

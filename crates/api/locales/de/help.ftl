@@ -411,8 +411,7 @@ help-command-export =
 
       export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
       --all                alle Kreise; --publisher KREIS wählt einen aus
-      --format ttl|jsonld|rdfxml
-      --profile de3|cpsv|adms|full   de3 Datensätze, cpsv Verwaltungsleistungen
+      --format ttl|rdfxml
       --kind ART           nur diese Arten
       --programme REF      nur von diesem Programm gefördert
 

@@ -401,8 +401,7 @@ help-command-export =
 
       export dcat          your catalog as RDF for data portals (default: stdout)
       --all                all counties; --publisher COUNTY selects one
-      --format ttl|jsonld|rdfxml
-      --profile de3|cpsv|adms|full   de3 datasets, cpsv public services
+      --format ttl|rdfxml
       --kind KIND          only these kinds
       --programme REF      only entries funded by this programme
 

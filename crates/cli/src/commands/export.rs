@@ -51,10 +51,8 @@ enum ExportAction {
 
 #[derive(clap::Args, Debug)]
 struct DcatArgs {
-    #[arg(long, value_name = "ttl|jsonld|rdfxml")]
+    #[arg(long, value_name = "ttl|rdfxml")]
     format: Option<String>,
-    #[arg(long, value_name = "de3|cpsv|adms|full")]
-    profile: Option<String>,
     #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
     publisher: Vec<String>,
     #[arg(long, conflicts_with = "publisher")]
@@ -105,7 +103,6 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
     let is_own = args.publisher.is_empty() && !args.all;
     let request = CatalogueRequest {
         format: args.format,
-        profile: args.profile,
         publisher: if is_own {
             vec![SELF_ALIAS.to_owned()]
         } else {

@@ -69,7 +69,8 @@ impl MarkedAsset {
             let draft = crate::assets::DRAFT
                 .replace("title = \"kuubu", &format!("title = \"Portal {name}"))
                 .replace("Wer etwas kann", &format!("{name} etwa"))
-                .replace("2.1.0", version);
+                .replace("2.1.0", version)
+                + &format!("repository = \"https://code.example/{reference}\"\n");
             publisher.write_draft("kuubu", &draft);
             publisher.publish();
             for node in &town.nodes {
@@ -120,7 +121,7 @@ impl MarkedAsset {
              paper {reference}
              proof {reference} -o OUT/proof
              export csv
-             export dcat --all --profile full
+             export dcat --all
              export publiccode {reference}
              export bundle -o OUT/bundle
              backup create OUT"

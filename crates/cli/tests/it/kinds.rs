@@ -547,32 +547,16 @@ fn check_both_languages(node: &Node, reference: &str, [german, english]: [&str; 
     }
 }
 
-/// Checks the CSV, RDF and bundle exports.
+/// Checks the CSV and bundle exports.
 fn check_exports(node: &Node) {
     let rows = node
         .run(&["export", "csv", "--publisher", "uelzen", "--limit", "100"])
-        .ok()
-        .stdout;
-    let rdf = node
-        .run(&[
-            "export",
-            "dcat",
-            "--publisher",
-            "uelzen",
-            "--profile",
-            "full",
-        ])
         .ok()
         .stdout;
     for example in &EXAMPLES {
         assert!(
             rows.contains(&format!("uelzen/{}", example.slug)),
             "{} in the rows",
-            example.slug
-        );
-        assert!(
-            rdf.contains(&format!("/{}\"", example.slug)),
-            "{} in the RDF",
             example.slug
         );
     }

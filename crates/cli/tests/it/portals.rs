@@ -3,8 +3,6 @@
 use std::io::Write as _;
 use std::process::{Command, Stdio};
 
-use serde_json::Value;
-
 use crate::prerequisites::python;
 use crate::town::{CURL_STALL, Node, Town, free_port, service, wait_for};
 
@@ -170,6 +168,12 @@ fn serves_own_catalog_as_dcat() {
     uelzen.publish();
     assert_eq!(town.nodes[1].slug, "luechow-dannenberg");
     town.nodes[1].write_draft("rufbus", &service("Rufbus der Dörfer"));
+    town.nodes[1].write_draft(
+        "raumplan",
+        &SOFTWARE
+            .replace("KUUBU", "Raumplan")
+            .replace("kuubu", "raumplan"),
+    );
     town.nodes[1].publish();
     wait_for("the entry at the neighbour", || {
         !town.nodes[1].search("kuubu").is_empty()
@@ -179,10 +183,6 @@ fn serves_own_catalog_as_dcat() {
     let (code, kind, turtle) = get(port, "/dcat/catalog.ttl", &[]);
     assert_eq!((code, kind.as_str()), (200, "text/turtle"));
     assert!(turtle.contains("dcat:Catalog"), "{turtle}");
-    assert_eq!(
-        get(port, "/dcat/services.jsonld", &[]).1,
-        "application/ld+json"
-    );
     assert_eq!(get(port, "/dcat/catalog.ttl?after=", &[]).2, turtle);
     assert_eq!(
         get(port, "/dcat/catalog", &[]).2,
@@ -198,25 +198,23 @@ fn serves_own_catalog_as_dcat() {
         .1,
         "application/rdf+xml"
     );
-    let (code, kind, one) = get(
-        port,
-        "/dcat/entry/rufbus",
-        &["--header", "Accept: application/ld+json"],
-    );
-    assert_eq!((code, kind.as_str()), (200, "application/ld+json"));
-    assert!(
-        serde_json::from_str::<Value>(&one).is_ok() && one.contains("/rufbus"),
-        "{one}"
+    let (code, kind, one) = get(port, "/dcat/entry/raumplan", &[]);
+    assert_eq!((code, kind.as_str()), (200, "text/turtle"));
+    assert!(one.contains("/raumplan"), "{one}");
+    assert_eq!(
+        get(port, "/dcat/entry/rufbus", &[]).0,
+        404,
+        "a service is no dataset"
     );
     assert!(
-        get(port, "/dcat/entry/rufbus.rdf", &[])
+        get(port, "/dcat/entry/raumplan.rdf", &[])
             .2
             .contains("<rdf:RDF")
     );
     assert_eq!(
         (
             get(port, "/dcat/entry/nichts.ttl", &[]).0,
-            get(port, "/dcat/entry/rufbus.exe", &[]).0
+            get(port, "/dcat/entry/raumplan.exe", &[]).0
         ),
         (404, 404)
     );
@@ -368,14 +366,6 @@ fn downloaded_file_matches_its_dcat_record() {
             get(port, &format!("/dcat/entry/{missing}"), &[]).0,
             404,
             "{missing}"
-        );
-    }
-    // The entries that describe the publisher have URLs too.
-    for entry in ["county", "node"] {
-        let (code, _, text) = get(port, &format!("/dcat/entry/{entry}.ttl"), &[]);
-        assert!(
-            code == 200 && text.contains("foaf:Agent"),
-            "{entry}: {code} {text}"
         );
     }
 

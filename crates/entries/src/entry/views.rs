@@ -270,27 +270,14 @@ impl<'a> ServiceView<'a> {
         operating_model: text;
         /// Returns the assets that the service uses.
         uses: refs;
-        /// Returns the municipality codes of the service area. Empty means the publisher's own
-        /// area.
-        area: texts;
         /// Returns the fees charged to users.
         fees: costs;
-        /// Returns the processing time in days.
-        processing_days: uint;
         /// Returns the accessibility level (vocabulary `accessibility`).
         accessibility: text;
         /// Returns the service's keys in LeiKa, the German catalog of public services.
         leika: texts;
         /// Returns the service's ids under the German Online Access Act (OZG).
         ozg: texts;
-    }
-
-    /// Returns the type (vocabulary `channel`) and optional URL of each channel.
-    pub fn channels(&self) -> impl Iterator<Item = (&'a str, Option<&'a str>)> + use<'a> {
-        self.0
-            .items("channels")
-            .iter()
-            .filter_map(|item| Some((item.as_map()?.text("type")?, item.as_map()?.text("url"))))
     }
 }
 

@@ -569,10 +569,6 @@ fn getters_return_the_published_values() {
 
     let entry = wittlich.publish("landraeume", SERVICE).entry().clone();
     let view = entry.service().unwrap();
-    assert_eq!(
-        view.channels().next(),
-        Some(("online", Some("https://landraeume.example/")))
-    );
     assert_eq!(view.uses()[0].slug().as_str(), "landraeume-software");
     assert_eq!(
         (entry.state(), entry.topics().collect::<Vec<_>>()),

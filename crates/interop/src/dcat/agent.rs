@@ -4,7 +4,7 @@ use kreisnetz_identity::Class;
 
 use super::Catalog;
 use super::graph::Graph;
-use super::names::{self, cv, dct, foaf, skos};
+use super::names::{self, dct, foaf, skos};
 
 /// ADMS publisher type for counties, cities and municipalities.
 const LOCAL_AUTHORITY: &str = "http://purl.org/adms/publishertype/LocalAuthority";
@@ -13,7 +13,6 @@ const LOCAL_AUTHORITY: &str = "http://purl.org/adms/publishertype/LocalAuthority
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     let agent = names::agent(catalog);
     graph.add_type(&agent, foaf::AGENT);
-    graph.add_type(&agent, cv::PUBLIC_ORGANISATION);
     graph.text(&agent, foaf::NAME, catalog.name);
     graph.lang_text(&agent, dct::TITLE, catalog.name, "de");
     graph.lang_text(&agent, skos::PREF_LABEL, catalog.name, "de");
@@ -69,7 +68,7 @@ mod tests {
     use kreisnetz_identity::PublisherId;
 
     use super::*;
-    use crate::dcat::{Format, Profile, export};
+    use crate::dcat::{Format, export};
 
     #[test]
     fn only_local_authorities_have_a_publisher_type() {
@@ -84,7 +83,7 @@ mod tests {
                 county: None,
                 entries: Vec::new(),
             };
-            String::from_utf8(export(&[catalog], Profile::De3, Format::Turtle).unwrap()).unwrap()
+            String::from_utf8(export(&[catalog], Format::Turtle).unwrap()).unwrap()
         };
         assert!(export_as(Class::County).contains("publishertype/LocalAuthority"));
         assert!(!export_as(Class::Partner).contains("publishertype"));

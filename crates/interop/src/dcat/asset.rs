@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_entries::entry::{Contact, Entry, FileView};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::vocabulary::{STATE, TOPIC, topic};
 
@@ -12,7 +11,7 @@ use super::graph::Graph;
 use super::names::{
     self, adms, authority, dcat, dcatap, dcatde, dct, foaf, rdfs, spdx, vcard, xsd,
 };
-use super::{Catalog, Document, Item, Profile, agent, licence};
+use super::{Catalog, Document, Item, agent, licence};
 
 /// A `dcat:Distribution`: a file or a source repository.
 struct Distribution {
@@ -34,18 +33,14 @@ impl Distribution {
 
 /// Adds the catalog and its datasets to the graph.
 ///
-/// An entry is included only if it has a public file or repository. The `Full` profile also
-/// includes assets that have neither.
-pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
+/// An entry is included only if it has a public file or repository.
+pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     let iri = names::catalog(catalog);
-    let is_exported = |item: &Item<'_>, found: &[Distribution]| {
-        !found.is_empty() || (profile == Profile::Full && item.entry.asset().is_some())
-    };
     let datasets: Vec<(&Item<'_>, Vec<Distribution>)> = catalog
         .entries
         .iter()
         .map(|item| (item, distributions(catalog, item)))
-        .filter(|(item, found)| is_exported(item, found))
+        .filter(|(_, found)| !found.is_empty())
         .collect();
     graph.add_type(&iri, dcat::CATALOG);
     graph.lang_text(
@@ -83,9 +78,6 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>, profile: Profile) {
     for (item, found) in &datasets {
         add_record(graph, catalog, &iri, item.entry);
         add_dataset(graph, catalog, item, found);
-        if matches!(profile, Profile::Adms | Profile::Full) {
-            add_status(graph, catalog, item.entry);
-        }
     }
 }
 
@@ -306,7 +298,7 @@ fn add_distribution(
     }
 }
 
-/// Maps the entry's state to a code from the EU dataset and distribution status tables.
+/// Maps the entry's state to a code from the EU distribution status table.
 fn status_code(entry: &Entry) -> Option<&'static str> {
     Some(match entry.state() {
         None if entry.mirror().is_some() => return None,
@@ -315,21 +307,6 @@ fn status_code(entry: &Entry) -> Option<&'static str> {
         Some("discontinued" | "expired" | "superseded" | "archived") => "DEPRECATED",
         _ => "COMPLETED",
     })
-}
-
-fn add_status(graph: &mut Graph, catalog: &Catalog<'_>, entry: &Entry) {
-    if entry.kind() != Some(Kind::Asset) {
-        return;
-    }
-    let iri = names::entry_in(catalog, entry.slug().as_str());
-    graph.add_type(&iri, adms::ASSET);
-    // ADMS has its own status list, but the German shapes flag it as deprecated.
-    let Some(state) = status_code(entry) else {
-        return;
-    };
-    let status = authority("dataset-status", state);
-    graph.link(&iri, adms::STATUS, &status);
-    graph.concept(&status, state, "en");
 }
 
 /// Whether the entry counts as a DCAT dataset, i.e. has a public file or repository.

@@ -18,21 +18,13 @@ macro_rules! vocabulary {
     ($($module:ident = $base:literal { $($name:ident = $local:literal),* $(,)? })*) => {
         $(pub(crate) mod $module { $(pub(crate) const $name: &str = concat!($base, $local);)* })*
 
-        /// Prefixes with their namespaces, for Turtle, RDF/XML and JSON-LD.
+        /// Prefixes with their namespaces, for Turtle and RDF/XML.
         pub const PREFIXES: &[(&str, &str)] = &[$((stringify!($module), $base)),*];
     };
 }
 
 vocabulary! {
-    adms = "http://www.w3.org/ns/adms#" { ASSET = "Asset", STATUS = "status" }
-    cpsv = "http://purl.org/vocab/cpsv#" { PUBLIC_SERVICE = "PublicService" }
-    cv = "http://data.europa.eu/m8g/" {
-        PUBLIC_ORGANISATION = "PublicOrganisation", HAS_COMPETENT_AUTHORITY = "hasCompetentAuthority", CHANNEL = "Channel",
-        HAS_CHANNEL = "hasChannel", COST = "Cost", HAS_COST = "hasCost", HAS_VALUE = "hasValue", CURRENCY = "currency",
-        IS_CLASSIFIED_BY = "isClassifiedBy", PROCESSING_TIME = "processingTime", THEMATIC_AREA = "thematicArea",
-        CONTACT_POINT = "contactPoint", CONTACT_POINT_CLASS = "ContactPoint", EMAIL = "email", TELEPHONE = "telephone",
-        CONTACT_PAGE = "contactPage",
-    }
+    adms = "http://www.w3.org/ns/adms#" { STATUS = "status" }
     dcat = "http://www.w3.org/ns/dcat#" {
         CATALOG = "Catalog", CATALOG_RECORD = "CatalogRecord", RECORD = "record", DATASET_OF = "dataset", DATASET = "Dataset",
         RESOURCE = "Resource", CONTACT_POINT = "contactPoint", KEYWORD = "keyword", THEME = "theme", LANDING_PAGE = "landingPage",
@@ -58,7 +50,6 @@ vocabulary! {
         COLLECTION = "Collection", TOTAL_ITEMS = "totalItems", VIEW = "view", PARTIAL_COLLECTION_VIEW = "PartialCollectionView",
         FIRST = "first", LAST = "last", NEXT = "next", PREVIOUS = "previous", PAGED_COLLECTION = "PagedCollection", NEXT_PAGE = "nextPage",
     }
-    kn = "urn:x-kreisnetz:term:" { STATE = "state", ABOUT = "about" }
     rdf = "http://www.w3.org/1999/02/22-rdf-syntax-ns#" { TYPE = "type" }
     rdfs = "http://www.w3.org/2000/01/rdf-schema#" { LABEL = "label", COMMENT = "comment", SEE_ALSO = "seeAlso" }
     skos = "http://www.w3.org/2004/02/skos/core#" { CONCEPT = "Concept", PREF_LABEL = "prefLabel" }
@@ -68,7 +59,7 @@ vocabulary! {
     }
     vcard = "http://www.w3.org/2006/vcard/ns#" { KIND = "Kind", FN = "fn", HAS_EMAIL = "hasEmail", HAS_TELEPHONE = "hasTelephone" }
     xsd = "http://www.w3.org/2001/XMLSchema#" {
-        DATE = "date", DOUBLE = "double", DURATION = "duration", HEX_BINARY = "hexBinary", INTEGER = "integer", NON_NEGATIVE_INTEGER = "nonNegativeInteger",
+        DATE = "date", HEX_BINARY = "hexBinary", INTEGER = "integer", NON_NEGATIVE_INTEGER = "nonNegativeInteger",
     }
 }
 

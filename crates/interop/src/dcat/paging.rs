@@ -3,8 +3,7 @@
 use super::graph::Graph;
 use super::names::{hydra, xsd};
 use super::{
-    Catalog, EXPORT_BYTES_MAX, ExportError, Format, Item, Profile, add_catalog, asset,
-    count_omitted_files, service,
+    Catalog, EXPORT_BYTES_MAX, ExportError, Format, Item, agent, asset, count_omitted_files,
 };
 
 /// Maximum number of entries per page.
@@ -18,7 +17,6 @@ pub const PAGE_ENTRIES: usize = 100;
 pub struct Page<'a> {
     /// The catalog, restricted to this page's entries.
     pub catalog: Catalog<'a>,
-    profile: Profile,
     links: Option<PageLinks>,
     /// Number of files that the export omits, counted over all pages.
     omitted: usize,
@@ -38,15 +36,14 @@ impl<'a> Page<'a> {
     /// Returns the page that starts after the slug `after`. An empty slug selects the first page.
     ///
     /// The catalog's entries must be sorted by slug. There is only one page if the catalog has no
-    /// public URL, or if `profile` is not served as a file.
+    /// public URL.
     #[must_use]
-    pub fn after(after: &str, mut catalog: Catalog<'a>, profile: Profile) -> Self {
-        let omitted = count_omitted_files(std::slice::from_ref(&catalog), profile);
+    pub fn after(after: &str, mut catalog: Catalog<'a>) -> Self {
+        let omitted = count_omitted_files(std::slice::from_ref(&catalog));
         let mut all = std::mem::take(&mut catalog.entries);
-        all.retain(|item| is_exported(&catalog, item, profile));
+        all.retain(|item| asset::is_dataset(&catalog, item));
         let total = all.len();
-        let has_address = catalog.export_url.is_some() && profile.file_stem().is_some();
-        let size = if has_address {
+        let size = if catalog.export_url.is_some() {
             PAGE_ENTRIES
         } else {
             total.max(1)
@@ -69,7 +66,6 @@ impl<'a> Page<'a> {
         catalog.entries = all.drain(start..end).collect();
         Self {
             catalog,
-            profile,
             omitted,
             links: Some(links).filter(|_| total > size),
         }
@@ -82,17 +78,14 @@ impl<'a> Page<'a> {
     /// See [`super::export`].
     pub fn write(&self, format: Format) -> Result<Vec<u8>, ExportError> {
         let mut graph = Graph::new(format, EXPORT_BYTES_MAX);
-        add_catalog(&mut graph, &self.catalog, self.profile);
+        agent::add(&mut graph, &self.catalog);
+        asset::add(&mut graph, &self.catalog);
         asset::note_omissions(&mut graph, &self.catalog, self.omitted);
-        if let (Some(links), Some(base), Some(name)) = (
-            &self.links,
-            self.catalog.export_url,
-            self.profile.file_stem(),
-        ) {
+        if let (Some(links), Some(base)) = (&self.links, self.catalog.export_url) {
             add_view(
                 &mut graph,
                 &format!(
-                    "{}/dcat/{name}.{}",
+                    "{}/dcat/catalog.{}",
                     base.trim_end_matches('/'),
                     format.extension()
                 ),
@@ -105,14 +98,6 @@ impl<'a> Page<'a> {
 
 fn slug<'i>(item: &'i Item<'_>) -> &'i str {
     item.entry.slug().as_str()
-}
-
-fn is_exported(catalog: &Catalog<'_>, item: &Item<'_>, profile: Profile) -> bool {
-    match profile {
-        Profile::De3 | Profile::Adms => asset::is_dataset(catalog, item),
-        Profile::Cpsv => service::is_service(item.entry),
-        Profile::Full => true,
-    }
 }
 
 fn add_view(graph: &mut Graph, document: &str, links: &PageLinks) {

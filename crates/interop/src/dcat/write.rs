@@ -1,9 +1,8 @@
-//! Serialises triples as Turtle, JSON-LD or RDF/XML.
+//! Serialises triples as Turtle or RDF/XML.
 
 use std::io;
 
-use oxjsonld::{JsonLdSerializer, WriterJsonLdSerializer};
-use oxrdf::{GraphNameRef, TripleRef};
+use oxrdf::TripleRef;
 use oxrdfxml::{RdfXmlSerializer, WriterRdfXmlSerializer};
 use oxttl::TurtleSerializer;
 use oxttl::turtle::WriterTurtleSerializer;
@@ -15,7 +14,6 @@ use super::names::PREFIXES;
 pub(super) enum Writer {
     Turtle(WriterTurtleSerializer<LimitedBuffer>),
     RdfXml(WriterRdfXmlSerializer<LimitedBuffer>),
-    JsonLd(WriterJsonLdSerializer<LimitedBuffer>),
 }
 
 impl Writer {
@@ -46,15 +44,6 @@ impl Writer {
                 }
                 Self::RdfXml(serializer.for_writer(buffer))
             }
-            Format::JsonLd => {
-                let mut serializer = JsonLdSerializer::new();
-                for (prefix, namespace) in PREFIXES {
-                    serializer = serializer
-                        .with_prefix(*prefix, *namespace)
-                        .map_err(to_io_error)?;
-                }
-                Self::JsonLd(serializer.for_writer(buffer))
-            }
         })
     }
 
@@ -62,9 +51,6 @@ impl Writer {
         match self {
             Self::Turtle(writer) => writer.serialize_triple(triple),
             Self::RdfXml(writer) => writer.serialize_triple(triple),
-            Self::JsonLd(writer) => {
-                writer.serialize_quad(triple.in_graph(GraphNameRef::DefaultGraph))
-            }
         }
     }
 
@@ -72,7 +58,6 @@ impl Writer {
         let buffer = match self {
             Self::Turtle(writer) => writer.finish(),
             Self::RdfXml(writer) => writer.finish(),
-            Self::JsonLd(writer) => writer.finish(),
         };
         Ok(buffer?.bytes)
     }

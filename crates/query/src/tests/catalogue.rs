@@ -77,13 +77,6 @@ fn export(world: &World, request: CatalogueRequest) -> String {
     String::from_utf8(world.view(3).catalogue(&request).unwrap().bytes).unwrap()
 }
 
-fn with_profile(profile: &str) -> CatalogueRequest {
-    CatalogueRequest {
-        profile: Some(profile.to_owned()),
-        ..CatalogueRequest::default()
-    }
-}
-
 #[test]
 fn exported_identifiers_are_derived_from_the_publisher() {
     let world = world();
@@ -102,43 +95,28 @@ fn exported_identifiers_are_derived_from_the_publisher() {
         "falls back to a URN without an export URL"
     );
     assert!(
-        !turtle.contains("PublicService") && !turtle.contains("umfrage"),
-        "the default profile exports only datasets"
-    );
-    assert!(export(&world, with_profile("cpsv")).contains("cpsv:PublicService"));
-    assert!(export(&world, with_profile("full")).contains("umfrage"));
-    let assets = export(&world, with_profile("adms"));
-    let status = "http://publications.europa.eu/resource/authority/dataset-status/COMPLETED";
-    assert!(
-        assets.contains("adms:Asset") && assets.contains(&format!("adms:status <{status}>")),
-        "the status is a URI, not a literal: {assets}"
+        !turtle.contains("kuubu-uelzen") && !turtle.contains("umfrage"),
+        "only datasets are exported"
     );
 }
 
 #[test]
 fn export_omits_files_without_a_url() {
     let world = world();
-    let of_luechow = |profile: &str| {
-        let request = CatalogueRequest {
-            publisher: vec!["luechow-dannenberg".to_owned()],
-            ..with_profile(profile)
-        };
-        let rdf = world.view(3).catalogue(&request).unwrap();
-        (String::from_utf8(rdf.bytes).unwrap(), rdf.left_out)
+    let request = CatalogueRequest {
+        publisher: vec!["luechow-dannenberg".to_owned()],
+        ..CatalogueRequest::default()
     };
-    let (turtle, left_out) = of_luechow("de3");
+    let rdf = world.view(3).catalogue(&request).unwrap();
+    let turtle = String::from_utf8(rdf.bytes).unwrap();
     assert!(
         turtle.contains("rufbus")
             && !turtle.contains("haushalt")
             && !turtle.contains("accessURL <urn:"),
         "{turtle}"
     );
-    assert_eq!(left_out, 1);
-    assert!(
-        of_luechow("full").0.contains("/haushalt\""),
-        "the full profile includes it"
-    );
-    assert!(export(&world, with_profile("de3")).contains(
+    assert_eq!(rdf.left_out, 1);
+    assert!(export(&world, CatalogueRequest::default()).contains(
         "dcat:accessURL <https://daten.lk-uelzen.example/kreisnetz/dcat/entry/haushalt>"
     ));
 }
@@ -155,34 +133,6 @@ fn page_warns_when_entries_are_omitted() {
 }
 
 #[test]
-fn export_maps_service_state_to_status_uri() {
-    for (state, code) in [
-        ("planned", "DEVELOP"),
-        ("operation", "COMPLETED"),
-        ("discontinued", "WITHDRAWN"),
-    ] {
-        let mut service = json!({
-            "kind": "service", "title": { "de": "Rufbus" }, "state": state, "topics": ["mobility"],
-            "summary": { "de": "Ein Bus, der auf Anruf durch die Dörfer fährt." },
-            "description": { "de": "Der Bus fährt auf Anruf. ".repeat(8).trim() },
-            "body": {
-                "since": "2022-03-01", "audience": ["citizens"], "channels": [{ "type": "phone" }], "operating_model": "saas",
-            },
-        });
-        if state == "discontinued" {
-            service["body"]["until"] = json!("2024-03-01");
-        }
-        let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
-        world.publish(UELZEN, vec![put("rufbus", &service)]);
-        let turtle = export(&world, with_profile("cpsv"));
-        let status = format!(
-            "adms:status <http://publications.europa.eu/resource/authority/dataset-status/{code}>"
-        );
-        assert!(turtle.contains(&status), "{state}: {turtle}");
-    }
-}
-
-#[test]
 fn training_material_is_linked_to_its_asset() {
     let mut world = world();
     world.publish(UELZEN, vec![dataset("folien")]);
@@ -196,7 +146,7 @@ fn training_material_is_linked_to_its_asset() {
     let request = CatalogueRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
         slug: Some("ehrenamt".to_owned()),
-        ..with_profile("de3")
+        ..CatalogueRequest::default()
     };
     let turtle = export(&world, request);
     assert_eq!(
@@ -220,30 +170,9 @@ fn export_omits_course_whose_material_was_withdrawn() {
         .entry_ref(UELZEN, "haushalt")
         .with_part(Some("haushalt.csv".to_owned()));
     world.publish(LUECHOW, vec![training("ehrenamt", &[slides])]);
-    assert!(export(&world, with_profile("de3")).contains(":ehrenamt>"));
+    assert!(export(&world, CatalogueRequest::default()).contains(":ehrenamt>"));
     world.withdraw(UELZEN, "haushalt", "mistake");
-    assert!(!export(&world, with_profile("de3")).contains(":ehrenamt>"));
-}
-
-#[test]
-fn exported_service_includes_its_area_and_contact_page() {
-    let turtle = export(&world(), with_profile("cpsv"));
-    let keys = "http://dcat-ap.de/def/politicalGeocoding";
-    let (of_service, _) = turtle.split_once("#channel-1> a cv:Channel").unwrap();
-    let (_, of_service) = of_service.split_once("a cpsv:PublicService").unwrap();
-    assert!(
-        of_service.contains(&format!("{keys}/municipalityKey/03360025")),
-        "{turtle}"
-    );
-    assert!(
-        of_service.contains(&format!("{keys}/districtKey/03354"))
-            && !of_service.contains("districtKey/03360"),
-        "{turtle}"
-    );
-    assert!(
-        turtle.contains("cv:contactPage <https://kuubu.example/>"),
-        "{turtle}"
-    );
+    assert!(!export(&world, CatalogueRequest::default()).contains(":ehrenamt>"));
 }
 
 #[test]
@@ -251,7 +180,7 @@ fn export_applies_requested_filters() {
     let world = world();
     let request = CatalogueRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
-        ..with_profile("full")
+        ..CatalogueRequest::default()
     };
     let turtle = export(&world, request);
     assert!(
@@ -262,15 +191,10 @@ fn export_applies_requested_filters() {
         &world,
         CatalogueRequest {
             kind: vec!["participation".to_owned()],
-            ..with_profile("full")
+            ..CatalogueRequest::default()
         },
     );
-    assert!(
-        turtle.contains("umfrage")
-            && !turtle.contains("entry/kuubu>")
-            && !turtle.contains("rufbus"),
-        "{turtle}"
-    );
+    assert!(!turtle.contains("a dcat:Dataset"), "{turtle}");
     let funded = CatalogueRequest {
         programme: Some("uelzen/slr".to_owned()),
         ..CatalogueRequest::default()
@@ -282,7 +206,15 @@ fn export_applies_requested_filters() {
     );
     let error_code =
         |request: CatalogueRequest| world.view(3).catalogue(&request).unwrap_err().code();
-    assert_eq!(error_code(with_profile("dcat")), ErrorCode::Usage);
+    assert_eq!(
+        error_code(CatalogueRequest {
+            publisher: vec!["uelzen".to_owned()],
+            slug: Some("umfrage".to_owned()),
+            ..Default::default()
+        }),
+        ErrorCode::NotFound,
+        "not a dataset"
+    );
     assert_eq!(
         error_code(CatalogueRequest {
             format: Some("n3".to_owned()),
@@ -307,22 +239,17 @@ fn export_applies_requested_filters() {
 }
 
 fn prefixes() -> String {
-    let written =
-        kreisnetz_interop::dcat::export(&[], Default::default(), Default::default()).unwrap();
+    let written = kreisnetz_interop::dcat::export(&[], Default::default()).unwrap();
     String::from_utf8(written).unwrap()
 }
 
 #[test]
 fn export_is_deterministic_in_every_format() {
     let world = world();
-    for (format, has) in [
-        ("ttl", "dcat:Dataset"),
-        ("jsonld", "\"@context\""),
-        ("rdfxml", "<rdf:RDF"),
-    ] {
+    for (format, has) in [("ttl", "dcat:Dataset"), ("rdfxml", "<rdf:RDF")] {
         let request = CatalogueRequest {
             format: Some(format.to_owned()),
-            ..with_profile("full")
+            ..CatalogueRequest::default()
         };
         let text = export(&world, request.clone());
         assert!(
@@ -380,39 +307,17 @@ fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
 #[ignore = "needs Python and test data"]
 fn every_format_passes_shacl_validation() {
     let world = world();
-    let written = |profile: &str, format: &str, end: &str| {
-        (
-            format!("{profile}.{end}"),
-            export(
-                &world,
-                CatalogueRequest {
-                    format: Some(format.to_owned()),
-                    ..with_profile(profile)
-                },
-            ),
-        )
-    };
-    let turtle = |profile: &str| written(profile, "ttl", "ttl");
-    let all = |profile: &str| {
-        [
-            turtle(profile),
-            written(profile, "jsonld", "jsonld"),
-            written(profile, "rdfxml", "rdf"),
-        ]
-    };
-    let of_data: Vec<_> = all("de3")
-        .into_iter()
-        .chain([turtle("adms"), turtle("full")])
-        .collect();
-    let of_services: Vec<_> = all("cpsv").into_iter().chain([turtle("full")]).collect();
-    for (shape, files) in [
-        ("de3", of_data),
-        ("eubase", vec![turtle("de3")]),
-        ("cpsv", of_services),
-    ] {
+    let files = [("ttl", "ttl"), ("rdfxml", "rdf")].map(|(format, extension)| {
+        let request = CatalogueRequest {
+            format: Some(format.to_owned()),
+            ..CatalogueRequest::default()
+        };
+        (format!("catalog.{extension}"), export(&world, request))
+    });
+    for shape in ["de3", "eubase"] {
         let (ok, printed) = validate(shape, &files);
         assert!(ok, "{shape}: {printed}");
-        for (name, text) in files {
+        for (name, text) in &files {
             let clean = |line: &str| {
                 line.starts_with(&format!("{name}: ")) && line.contains(" 0 violations, 0 warnings")
             };
@@ -511,7 +416,7 @@ fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
 /// `TEST_COUNTIES=400 cargo test -p kreisnetz-query --lib whole_country -- --ignored`
 const COUNTIES: usize = 12;
 
-/// A profile, a service and an asset for a county from the official list.
+/// A profile and an asset for a county from the official list.
 fn county_entries(county: &County) -> Vec<Change> {
     let level = if county.county_type() == CountyType::City {
         "city"
@@ -527,19 +432,8 @@ fn county_entries(county: &County) -> Vec<Change> {
             "population": { "value": county.population(), "date": county.population_date(), "source": "Destatis" }, "area_km2": county.area_km2(),
         },
     });
-    let text =
-        format!("Wer in {name} etwas beantragen will, findet hier den Weg: welches Amt, welche Unterlagen, welche Frist. ").repeat(2);
-    let service = json!({
-        "kind": "service", "title": { "de": format!("Wegweiser {name}"), "en": format!("Guide {name}") }, "state": "operation",
-        "summary": { "de": "Welches Amt hilft, und was mitzubringen ist." }, "description": { "de": text.trim() }, "topics": ["administration"],
-        "body": {
-            "since": "2024-01-01", "audience": ["citizens"], "operating_model": "saas",
-            "channels": [{ "type": "online", "url": format!("https://{slug}.example/") }],
-        },
-    });
     vec![
         put("county", &profile),
-        put("wegweiser", &service),
         asset("wegweiser-software", &format!("Wegweiser aus {name}"), "1"),
     ]
 }
@@ -566,14 +460,11 @@ fn exports_of_all_counties_pass_shacl_validation() {
     for (ags, county) in &counties {
         world.publish(ags, county_entries(county));
     }
-    for (profile, shape, class) in [
-        ("de3", "de3", "a dcat:Dataset"),
-        ("de3", "eubase", "a dcat:Dataset"),
-        ("cpsv", "cpsv", "a cpsv:PublicService"),
-    ] {
-        let text = export(&world, with_profile(profile));
-        assert_eq!(text.matches(class).count(), counties.len(), "{profile}");
-        let (ok, printed) = validate(shape, &[(format!("{profile}.ttl"), text)]);
+    let text = export(&world, CatalogueRequest::default());
+    assert_eq!(text.matches("a dcat:Dataset").count(), counties.len());
+    let files = [("catalog.ttl".to_owned(), text)];
+    for shape in ["de3", "eubase"] {
+        let (ok, printed) = validate(shape, &files);
         assert!(
             ok && printed.contains(" 0 violations, 0 warnings"),
             "{shape}: {printed}"
@@ -584,7 +475,7 @@ fn exports_of_all_counties_pass_shacl_validation() {
 #[test]
 #[ignore = "needs Python and test data"]
 fn missing_title_fails_shacl_validation() {
-    let text = export(&world(), with_profile("de3"));
+    let text = export(&world(), CatalogueRequest::default());
     let broken: String = text
         .lines()
         .filter(|line| !line.trim_start().starts_with("dct:title"))

@@ -1,5 +1,5 @@
-//! Serves the county's own catalog as RDF: paginated datasets and services, and individual entries
-//! with their files.
+//! Serves the county's own catalog as RDF: paginated datasets, and individual ones with
+//! their files.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use kreisnetz_api::CatalogueRequest;
 use kreisnetz_api::endpoint::{Cbor, Rdf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
-use kreisnetz_interop::dcat::{Format, Profile};
+use kreisnetz_interop::dcat::Format;
 
 use super::SharedState;
 use crate::http::download;
@@ -21,7 +21,7 @@ const OWN: &str = "self";
 /// File extension in an entry's URL that requests its cryptographic proof.
 const PROOF: &str = "proof";
 
-/// Serves the county's catalog of datasets or services as RDF. The format is taken from the file
+/// Serves the county's catalog as RDF. The format is taken from the file
 /// extension, or from the `Accept` header if there is no extension.
 pub(super) async fn catalogue(
     State(shared): SharedState,
@@ -30,7 +30,7 @@ pub(super) async fn catalogue(
     headers: HeaderMap,
 ) -> Response {
     let (name, extension) = split_extension(&document);
-    let (Some(profile), Some(format)) = (profile(name), format(extension, &headers)) else {
+    let ("catalog", Some(format)) = (name, format(extension, &headers)) else {
         return reply::error(&not_found(&document));
     };
     let result = async {
@@ -39,7 +39,7 @@ pub(super) async fn catalogue(
             .node
             .query(CatalogueRequest {
                 after,
-                ..own_catalog_request(profile, format)
+                ..own_catalog_request(format)
             })
             .await
     };
@@ -58,7 +58,7 @@ pub(super) async fn catalogue(
     rdf_response(result, format)
 }
 
-/// Serves one entry as RDF, or its proof file.
+/// Serves one dataset as RDF, or its proof file.
 pub(super) async fn entry(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -84,7 +84,7 @@ pub(super) async fn entry(
     };
     let request = CatalogueRequest {
         slug: Some(slug.to_string()),
-        ..own_catalog_request(Profile::Full, format)
+        ..own_catalog_request(format)
     };
     rdf_response(shared.node.query(request).await, format)
 }
@@ -111,9 +111,8 @@ pub(super) async fn file(
     }
 }
 
-fn own_catalog_request(profile: Profile, format: Format) -> CatalogueRequest {
+fn own_catalog_request(format: Format) -> CatalogueRequest {
     CatalogueRequest {
-        profile: Some(profile.name().to_owned()),
         format: Some(format.name().to_owned()),
         publisher: vec![OWN.to_owned()],
         ..CatalogueRequest::default()
@@ -136,12 +135,6 @@ fn not_found(document: &str) -> Failure {
     Failure::new(ErrorCode::NotFound)
         .detail("route")
         .with("route", format!("GET /dcat/{document}"))
-}
-
-fn profile(document: &str) -> Option<Profile> {
-    Profile::ALL
-        .into_iter()
-        .find(|profile| profile.file_stem() == Some(document))
 }
 
 /// Splits a document name into stem and extension.
@@ -223,23 +216,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn profile_and_format_are_derived_from_the_file_name() {
-        let format = |extension| format(Some(extension), &HeaderMap::new());
-        assert_eq!(
-            (profile("catalog"), format("ttl")),
-            (Some(Profile::De3), Some(Format::Turtle))
-        );
-        assert_eq!(
-            (profile("services"), format("rdf").unwrap().media_type()),
-            (Some(Profile::Cpsv), "application/rdf+xml")
-        );
-        assert!(profile("other").is_none() && format("exe").is_none());
-    }
-
-    #[test]
     fn negotiates_format() {
         for (accept, format) in [
-            ("application/ld+json", Format::JsonLd),
             (
                 "text/html, application/rdf+xml;q=0.9, */*;q=0.1",
                 Format::RdfXml,
