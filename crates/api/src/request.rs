@@ -39,8 +39,7 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Returns an asset's publiccode.yml. This is the imported file if the entry still has the
-        /// values imported from it. Otherwise, the file is generated from the entry.
+        /// Generates a publiccode.yml from an asset.
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
@@ -358,8 +357,6 @@ pub struct PubliccodeRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Whether to ignore an imported publiccode.yml and generate the file from the entry instead.
-    pub native: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

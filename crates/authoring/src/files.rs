@@ -10,7 +10,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{FileListing, FilesError, contains_secret, is_excluded};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
-use kreisnetz_interop::publiccode::{self, BYTES_MAX};
+use kreisnetz_interop::publiccode::{BYTES_MAX, has_personal_data};
 
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
@@ -79,8 +79,6 @@ impl FileLister {
         };
         let (mut files, mut left_out) = (Vec::new(), left_out);
         for scanned in scanned {
-            // The copy written by an import is anonymised, but a project's own publiccode.yml may
-            // contain personal data.
             let is_named = scanned.path() == path.as_str();
             if is_publiccode(scanned.path()) && self.contains_personal_data(&folder, scanned.path())
             {
@@ -132,13 +130,7 @@ impl FileLister {
         let mut bytes = Vec::new();
         let read = kreisnetz_blobs::open_beneath(folder, path)
             .map(|file| file.take(BYTES_MAX as u64).read_to_end(&mut bytes));
-        let imported = publiccode::import(
-            &bytes,
-            &publiccode::Origin::default(),
-            &publiccode::Context::default(),
-        );
-        matches!(read, Ok(Ok(_)))
-            && imported.is_ok_and(|imported| imported.replica != publiccode::Replica::Verbatim)
+        matches!(read, Ok(Ok(_))) && has_personal_data(&bytes)
     }
 }
 

@@ -102,7 +102,7 @@ impl QueryView {
             .any(|seen| (seen.publisher, seen.manifest) == (publisher, manifest.digest())))
     }
 
-    pub(super) fn check_file_access(
+    fn check_file_access(
         &self,
         known: &KnownPublisher,
         entry: &Entry,

@@ -226,7 +226,7 @@ impl QueryView {
     }
 
     /// Returns an asset's manifest, if it is stored locally.
-    pub fn stored_manifest(
+    fn stored_manifest(
         &self,
         publisher: PublisherId,
         entry: &Entry,

@@ -415,8 +415,7 @@ help-command-export =
       --kind ART           nur diese Arten
       --programme REF      nur von diesem Programm gefördert
 
-      export publiccode REF   die importierte publiccode.yml; nach einer Änderung
-                           oder mit --native wird sie aus dem Eintrag erzeugt
+      export publiccode REF   eine Software als publiccode.yml
 
       export csv           Treffer einer Suche; mit allen Optionen von search
       --topic --land --licence --adopted-by --min-adopters --has --where --since

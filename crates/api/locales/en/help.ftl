@@ -405,8 +405,7 @@ help-command-export =
       --kind KIND          only these kinds
       --programme REF      only entries funded by this programme
 
-      export publiccode REF   the imported publiccode.yml. Generated from the entry
-                           instead if that was edited, or with --native
+      export publiccode REF   software as publiccode.yml
 
       export csv           search hits; accepts all flags of search
       --topic --land --licence --adopted-by --min-adopters --has --where --since

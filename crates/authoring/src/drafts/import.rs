@@ -1,8 +1,6 @@
 //! `draft import`: converts a publiccode.yml into an asset draft. Nothing is fetched or published.
 //!
-//! The original file is saved next to the draft. It becomes part of the asset only if it names no
-//! person. Otherwise the asset may get an anonymised copy, in which role mailboxes replace the
-//! personal contacts. Re-importing a file updates its draft.
+//! Importing a file again updates its draft.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,24 +11,20 @@ use kreisnetz_entries::json_schema::directive;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::Ags;
 use kreisnetz_interop::publiccode::{
-    BYTES_MAX, Context, Finding, Imported, Level, LocalFile, Mailbox, Origin, ParseError, Replica,
-    import as read, lint,
+    Context, Finding, Imported, Level, LocalFile, Origin, ParseError, import as read,
 };
 
 use super::{DraftsFolder, checkout, folder, images, schema_files, update};
 use kreisnetz_home::system::clock::moment_of;
-use kreisnetz_home::{
-    FOLDER_MODE, PLAIN_MODE, create_folder, decode, io_failure, read_prefix, replace, write_new,
-};
+use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, decode, replace, write_new};
 
-/// Name of the imported file in the asset's folder.
-const PUBLICCODE: &str = "publiccode.yml";
+/// Hidden file in the asset's folder with the draft as last imported. It is the base for merging
+/// the next import with manual edits.
+const BASE: &str = ".imported.toml";
 /// Maximum number of files to list from the folder of a publiccode.yml.
 const SIBLINGS_MAX: usize = 2_000;
 /// Maximum depth when scanning the folder that contains a publiccode.yml.
 const SCAN_DEPTH_MAX: usize = 4;
-/// Contact name that replaces personal names in the anonymised publiccode.yml.
-const ROLE: &str = "Digitalisierung";
 
 /// Creates a draft from a publiccode.yml, or updates the draft from an earlier import. Manual edits
 /// are preserved.
@@ -54,9 +48,6 @@ pub fn import(
         // For a partner, `config.county` contains a short name instead of an AGS.
         ags: config.county.parse::<Ags>().ok().map(|ags| ags.to_string()),
         slug: None,
-        mailbox: Some(&config.contact)
-            .filter(|contact| !contact.is_empty())
-            .map(|contact| Mailbox::new(ROLE, contact)),
     };
     // The standard requires UTF-8, but an editor may have used another encoding.
     let decoded = std::str::from_utf8(&request.bytes)
@@ -85,14 +76,12 @@ pub fn import(
     let mut output = ImportFiles::new(workspace, &imported, images);
     let home = workspace.home();
     let mut updated = None;
-    if let Some(bytes) = output.previous_original()? {
-        let before = read(&bytes, &imported.origin, &context)
-            .map_err(|refused| import_error(&request.name, &refused))?;
-        let draft = folder::read_draft(&output.draft.0)?;
-        if update::is_same_origin(&draft, &before, &imported) {
+    if output.draft.0.is_file() && output.base.0.is_file() {
+        let before = folder::read_draft(&output.base.0)?;
+        if update::is_same_origin(&before, &imported.draft) {
             updated = Some(update::update(
                 &home.display_path(&output.draft.0),
-                &draft,
+                &folder::read_draft(&output.draft.0)?,
                 &before,
                 &imported,
             )?);
@@ -109,7 +98,7 @@ pub fn import(
         // Keep existing images, since the user may have chosen them.
         output
             .files
-            .retain(|(path, _)| is_publiccode_copy(path) || path.symlink_metadata().is_err());
+            .retain(|(path, _)| path.symlink_metadata().is_err());
     }
     if !request.dry_run {
         output.write(workspace, updated.is_some())?;
@@ -152,12 +141,6 @@ pub fn import(
     ))
 }
 
-/// Whether `path` is a saved copy of the imported publiccode.yml.
-fn is_publiccode_copy(path: &Path) -> bool {
-    path.file_name()
-        .is_some_and(|name| name.as_encoded_bytes().ends_with(PUBLICCODE.as_bytes()))
-}
-
 fn open_key(missing: &kreisnetz_interop::publiccode::Missing) -> String {
     match missing.language {
         Some(language) => format!("{}.{language}", missing.key),
@@ -182,12 +165,12 @@ pub fn imported_images(draft: &DraftData) -> impl Iterator<Item = &str> {
         .files
         .iter()
         .filter_map(move |path| path.strip_prefix(&asset_folder))
-        .filter(|path| *path != PUBLICCODE)
 }
 
 /// The files that an import writes.
 struct ImportFiles {
     draft: (PathBuf, Vec<u8>),
+    base: (PathBuf, Vec<u8>),
     files: Vec<(PathBuf, Vec<u8>)>,
 }
 
@@ -199,22 +182,11 @@ impl ImportFiles {
     ) -> Self {
         let drafts = workspace.drafts();
         let asset_folder = drafts.join(&imported.slug);
-        let mut files = Vec::new();
-        if let Some(bytes) = imported.replicated() {
-            files.push((asset_folder.join(PUBLICCODE), bytes.to_vec()));
-        }
-        if imported.replica != Replica::Verbatim {
-            // Store the original outside the asset's folder, so that personal data in it is never
-            // published.
-            let verbatim = drafts.join(format!("{}.{PUBLICCODE}", imported.slug));
-            files.push((verbatim, imported.verbatim.clone()));
-        }
-        files.extend(
-            images
-                .into_iter()
-                .map(|(path, bytes)| (asset_folder.join(path), bytes)),
-        );
-        // The first line must remain the `# from` comment, which a later import reads.
+        let files = images
+            .into_iter()
+            .map(|(path, bytes)| (asset_folder.join(path), bytes))
+            .collect();
+        // The first line must remain the `# from` comment, which a later import replaces.
         let draft = imported
             .draft
             .replacen('\n', &format!("\n{}", directive(Kind::Asset)), 1);
@@ -223,28 +195,16 @@ impl ImportFiles {
                 drafts.join(format!("{}.toml", imported.slug)),
                 draft.into_bytes(),
             ),
+            base: (asset_folder.join(BASE), imported.draft.clone().into_bytes()),
             files,
         }
     }
 
     fn paths(&self) -> impl Iterator<Item = &Path> {
-        std::iter::once(self.draft.0.as_path())
-            .chain(self.files.iter().map(|(path, _)| path.as_path()))
-    }
-
-    /// Returns the publiccode.yml that the existing draft was imported from, if any.
-    fn previous_original(&self) -> Result<Option<Vec<u8>>, Failure> {
-        let beside = self.draft.0.with_extension(PUBLICCODE);
-        let copy = self.draft.0.with_extension("").join(PUBLICCODE);
-        let Some(path) = [beside, copy]
+        [&self.draft, &self.base]
             .into_iter()
-            .find(|path| self.draft.0.is_file() && path.is_file())
-        else {
-            return Ok(None);
-        };
-        read_prefix(&path, BYTES_MAX as u64 + 1)
-            .map(Some)
-            .map_err(|error| io_failure(&path, &error))
+            .chain(&self.files)
+            .map(|(path, _)| path.as_path())
     }
 
     /// Writes all files. The draft comes last, so that it never exists without the others.
@@ -252,7 +212,7 @@ impl ImportFiles {
         let write = if may_replace { replace } else { write_new };
         create_folder(&workspace.drafts(), FOLDER_MODE)?;
         schema_files::refresh(&workspace.drafts());
-        for (path, bytes) in &self.files {
+        for (path, bytes) in self.files.iter().chain([&self.base]) {
             if let Some(folder) = path.parent() {
                 create_folder(folder, FOLDER_MODE)?;
             }
@@ -289,21 +249,6 @@ fn list_siblings(folder: &Path) -> Vec<String> {
     found
 }
 
-/// Strictly validates a publiccode.yml against the version of the standard that it declares.
-///
-/// # Errors
-///
-/// `import_invalid`, with line and column, if the file cannot be parsed.
-pub(super) fn lint_publiccode(display_path: &str, path: &Path) -> Result<Vec<Problem>, Failure> {
-    let bytes =
-        read_prefix(path, BYTES_MAX as u64 + 1).map_err(|error| io_failure(path, &error))?;
-    let findings = lint(&bytes).map_err(|refused| import_error(display_path, &refused))?;
-    Ok(findings
-        .into_iter()
-        .map(|finding| problem(display_path, finding))
-        .collect())
-}
-
 fn import_error(name: &str, refused: &ParseError) -> Failure {
     let failure = Failure::new(ErrorCode::ImportInvalid)
         .with("file", name)
@@ -316,7 +261,6 @@ fn import_error(name: &str, refused: &ParseError) -> Failure {
 
 fn problem(file: &str, finding: Finding) -> Problem {
     let level = match finding.level {
-        Level::Error => ProblemLevel::Error,
         Level::Warning => ProblemLevel::Warning,
         Level::Note => ProblemLevel::Note,
     };

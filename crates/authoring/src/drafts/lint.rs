@@ -20,32 +20,16 @@ pub fn lint(
     workspace: &DraftsFolder<'_>,
     request: &LintRequest,
 ) -> Result<ApiResponse<LintData>, Failure> {
-    let (publiccode_files, draft_paths): (Vec<_>, Vec<_>) = request
-        .paths
-        .iter()
-        .cloned()
-        .partition(|path| is_publiccode(path));
-    // If only publiccode.yml files were given, do not fall back to linting all drafts.
-    let files = if draft_paths.is_empty() && !publiccode_files.is_empty() {
-        Vec::new()
-    } else {
-        folder::read(&workspace.home(), &workspace.drafts(), &draft_paths)?
-    };
+    let files = folder::read(&workspace.home(), &workspace.drafts(), &request.paths)?;
     let texts: Vec<(&str, &str)> = files
         .iter()
         .map(|file| (file.display_path.as_str(), file.text.as_str()))
         .collect();
-    let mut problems = problems_with(workspace, &texts, |draft| {
+    let problems = problems_with(workspace, &texts, |draft| {
         let file = files.iter().find(|file| file.display_path == draft.file());
         file.and_then(|file| file.path.parent())
             .map_or_else(|| workspace.drafts(), Path::to_owned)
     });
-    for path in &publiccode_files {
-        problems.extend(super::import::lint_publiccode(
-            &workspace.home().display_path(path),
-            path,
-        )?);
-    }
     let count = |level| {
         problems
             .iter()
@@ -53,7 +37,7 @@ pub fn lint(
             .count() as u64
     };
     let data = LintData {
-        drafts: (files.len() + publiccode_files.len()) as u64,
+        drafts: files.len() as u64,
         errors: count(ProblemLevel::Error),
         warnings: count(ProblemLevel::Warning),
         problems,
@@ -63,12 +47,6 @@ pub fn lint(
         moment_of(workspace.clock.now()),
         Source::Files,
     ))
-}
-
-/// Whether `path` has a YAML extension and is therefore treated as a publiccode.yml.
-fn is_publiccode(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| extension == "yml" || extension == "yaml")
 }
 
 /// Returns all problems in the given drafts, sorted by file and line.

@@ -172,7 +172,7 @@ fn create_rejects_invalid_kind_or_slug() {
 }
 
 #[test]
-fn import_anonymises_only_the_public_copy() {
+fn import_stores_no_personal_data() {
     let uelzen = uelzen();
     let beside = uelzen.folder.path().join("repository");
     fs::create_dir(&beside).unwrap();
@@ -194,14 +194,11 @@ fn import_anonymises_only_the_public_copy() {
         "{:?}",
         draft.open
     );
-    let kept = fs::read(uelzen.home().join("drafts/kuubu-portal.publiccode.yml")).unwrap();
-    assert_eq!(kept, PUBLICCODE.as_bytes());
-    let replicated =
-        fs::read_to_string(uelzen.home().join("drafts/kuubu-portal/publiccode.yml")).unwrap();
-    assert!(
-        !replicated.contains("Muster") && !replicated.contains("muster"),
-        "{replicated}"
-    );
+    assert_eq!(draft.files, ["drafts/kuubu-portal/logo.svg"]);
+    for path in [draft.path.as_str(), "drafts/kuubu-portal/.imported.toml"] {
+        let text = fs::read_to_string(uelzen.home().join(path)).unwrap();
+        assert!(!text.to_lowercase().contains("muster"), "{text}");
+    }
     assert!(uelzen.home().join("drafts/kuubu-portal/logo.svg").is_file());
 }
 
@@ -227,10 +224,7 @@ fn import_copies_only_images() {
     .unwrap();
     let text = "name: Falle\nlogo: .netrc\ndescription: {de: {screenshots: [id_rsa, karte.png]}}\n";
     let (draft, written) = import_text(&uelzen, "repository", text);
-    assert_eq!(
-        draft.files,
-        ["drafts/falle/publiccode.yml", "drafts/falle/karte.png"]
-    );
+    assert_eq!(draft.files, ["drafts/falle/karte.png"]);
     let left: Vec<_> = draft
         .problems
         .iter()

@@ -22,8 +22,8 @@ impl MergeResult {
     }
 }
 
-/// Whether `before` and `after` were imported from the same repository or file.
-pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -> bool {
+/// Whether the drafts `before` and `after` were imported from the same repository or file.
+pub(super) fn is_same_origin(before: &str, after: &str) -> bool {
     let from = |draft: &str| {
         draft
             .lines()
@@ -31,10 +31,10 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
             .and_then(|line| line.strip_prefix("# from ")?.rsplit_once(", SHA-256 "))
             .map(|(from, _)| from.to_owned())
     };
-    let repository = |imported: &Imported| parse_values(&imported.draft).ok()?.remove("repository");
+    let repository = |draft: &str| parse_values(draft).ok()?.remove("repository");
     match (repository(before), repository(after)) {
         (Some(before), Some(after)) => before == after,
-        _ => from(draft).is_some() && from(draft) == from(&after.draft),
+        _ => from(before).is_some() && from(before) == from(after),
     }
 }
 
@@ -47,13 +47,13 @@ pub(super) fn is_same_origin(draft: &str, before: &Imported, after: &Imported) -
 pub(super) fn update(
     display_path: &str,
     draft: &str,
-    before: &Imported,
+    before: &str,
     after: &Imported,
 ) -> Result<MergeResult, Failure> {
     merge(
         display_path,
         &remove_filled_placeholders(draft, after),
-        &before.draft,
+        before,
         &after.draft,
     )
 }

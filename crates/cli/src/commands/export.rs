@@ -6,14 +6,10 @@ use std::path::PathBuf;
 
 use kreisnetz_api::endpoint::{Rdf, Yaml};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    CatalogueRequest, ExportRequest, FetchRequest, PubliccodeRequest, ShowRequest, Warning,
-};
-use serde_json::{Map, Value};
+use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest, Warning};
 
 use super::search;
-use crate::asset_files::fetch;
-use crate::connect::{Backend, open};
+use crate::connect::open;
 use crate::output_file;
 use crate::session::Session;
 
@@ -41,8 +37,6 @@ enum ExportAction {
     Publiccode {
         #[arg(value_name = "REF")]
         reference: String,
-        #[arg(long)]
-        native: bool,
         #[arg(short = 'o', value_name = "FILE")]
         file: Option<PathBuf>,
     },
@@ -80,11 +74,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u
             bundle::run(session, request, file).await
         }
         ExportAction::Dcat(args) => dcat(session, args).await,
-        ExportAction::Publiccode {
-            reference,
-            native,
-            file,
-        } => publiccode(session, &reference, native, file).await,
+        ExportAction::Publiccode { reference, file } => publiccode(session, &reference, file).await,
         ExportAction::Csv(query) => search::table::run(session, query).await,
     }
 }
@@ -121,48 +111,15 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
     output_file::write(session, file, bytes, &format, (source, warning))
 }
 
-/// Exports an asset as `publiccode.yml`. Generates the file if the original is unavailable.
+/// Exports an asset as `publiccode.yml`.
 async fn publiccode(
     session: &mut Session<'_>,
     reference: &str,
-    native: bool,
     file: Option<PathBuf>,
 ) -> Result<u8, Failure> {
     let reference = session.reference(reference)?;
     let backend = open(session).await?;
     let source = backend.source();
-    let shown = backend
-        .call(&ShowRequest {
-            reference,
-            diff: false,
-            lang: None,
-        })
-        .await?
-        .data;
-    let reference = shown.entry.reference;
-    let original = if native {
-        None
-    } else {
-        publiccode_path(&shown.body)
-    };
-    if let (Backend::Node(client), Some(path)) = (&backend, original) {
-        let request = FetchRequest {
-            reference: reference.clone(),
-            entry: None,
-            path: Some(path),
-            dry_run: false,
-        };
-        let _ = fetch(session, client, &request).await;
-    }
-    let Yaml(bytes) = backend
-        .call(&PubliccodeRequest { reference, native })
-        .await?;
+    let Yaml(bytes) = backend.call(&PubliccodeRequest { reference }).await?;
     output_file::write(session, file, bytes, "publiccode", (source, None))
-}
-
-/// Returns the path of the asset's original `publiccode.yml`, if any.
-fn publiccode_path(body: &Map<String, Value>) -> Option<String> {
-    let files = body.get("files")?.as_array()?;
-    let original = files.iter().find(|file| file["role"] == "publiccode")?;
-    original["path"].as_str().map(str::to_owned)
 }

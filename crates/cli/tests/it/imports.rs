@@ -1,7 +1,6 @@
 //! Real publiccode.yml files are imported as drafts, completed, published and found on another
 //! node.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -128,7 +127,6 @@ fn imports_real_publiccode_files() {
     files.sort();
     assert_eq!(files.len(), 29);
     let (mut drafts, mut refused) = (Vec::new(), Vec::new());
-    let mut originals: BTreeMap<String, PathBuf> = BTreeMap::new();
     for file in &files {
         let ran = uelzen.run(&["draft", "import", file.to_str().unwrap(), "--json"]);
         match ran.code {
@@ -141,7 +139,7 @@ fn imports_real_publiccode_files() {
                 // Two files describe the same software, so the second updates the draft of the
                 // first.
                 assert_eq!(
-                    originals.insert(slug.clone(), file.clone()).is_some(),
+                    drafts.contains(&slug),
                     answer["data"]["changes"].is_array(),
                     "{answer}"
                 );
@@ -192,32 +190,6 @@ fn imports_real_publiccode_files() {
             "personal email address leaked: {shown}"
         );
     }
-    // Export reproduces the imported file byte for byte, even if fields were added to the draft. If
-    // the file contained a person's name, export reproduces the redacted copy instead.
-    let (mut verbatim, mut written) = (0, Vec::new());
-    for slug in &drafts {
-        let copy = fs::read(uelzen.home.join("drafts").join(slug).join("publiccode.yml")).unwrap();
-        let file = town.folder().join(format!("{slug}.yml"));
-        luechow
-            .run(&[
-                "export",
-                "publiccode",
-                &format!("uelzen/{slug}"),
-                "-o",
-                file.to_str().unwrap(),
-            ])
-            .ok();
-        if fs::read(&file).unwrap() != copy {
-            written.push(slug.as_str());
-        }
-        verbatim += usize::from(fs::read(&originals[slug]).unwrap() == copy);
-    }
-    assert_eq!(verbatim, 24, "two files contain a person's name");
-    assert_eq!(
-        written,
-        ["boschettissimo"],
-        "its summary was too short and has been replaced"
-    );
 }
 
 const KUUBU: &str = "publiccodeYmlVersion: '0.4'
@@ -239,7 +211,7 @@ localisation: {localisationReady: true, availableLanguages: [de]}
 ";
 
 #[test]
-fn unedited_publiccode_file_round_trips() {
+fn imported_software_can_be_exported() {
     let mut town = Town::started(1);
     let uelzen = &town.nodes[0];
     let file = town.folder().join("publiccode.yml");
@@ -250,41 +222,17 @@ fn unedited_publiccode_file_round_trips() {
     let draft = uelzen.home.join("drafts/kuubu.toml");
     complete_draft(uelzen, &draft);
     uelzen.publish();
-    let export_all_ways = |node: &Node| {
-        let by_socket = crate::interop::curl(node, "/v1/entries/uelzen/kuubu/publiccode");
-        let by_command = node
-            .run(&["export", "publiccode", "uelzen/kuubu"])
-            .ok()
-            .stdout;
-        [by_command, String::from_utf8(by_socket).unwrap()]
-    };
-    assert_eq!(export_all_ways(uelzen), [KUUBU; 2]);
-    let native = uelzen
-        .run(&["export", "publiccode", "uelzen/kuubu", "--native"])
-        .ok()
-        .stdout;
-    assert!(native.contains("publiccodeYmlVersion: \"0.5\""), "{native}");
-
-    let text = fs::read_to_string(&draft).unwrap();
-    fs::write(
-        &draft,
-        text.replace("version = \"2.4\"", "version = \"3.0\""),
-    )
-    .unwrap();
-    uelzen.publish();
-    let [written, others @ ..] = export_all_ways(uelzen);
+    let export = ["export", "publiccode", "uelzen/kuubu"];
+    let exported = uelzen.run(&export).ok().stdout;
     assert!(
-        written.contains("softwareVersion: \"3.0\"")
-            && others.iter().all(|other| *other == written),
-        "{written}\n{others:?}"
+        exported.contains("publiccodeYmlVersion: \"0.5\"")
+            && exported.contains("softwareVersion: \"2.4\""),
+        "{exported}"
     );
+    let by_socket = crate::interop::curl(uelzen, "/v1/entries/uelzen/kuubu/publiccode");
+    assert_eq!(by_socket, exported.as_bytes());
 
-    fs::write(&draft, text).unwrap();
-    uelzen.publish();
     assert_eq!(town.nodes[0].stop(), 0);
-    let stopped = town.nodes[0]
-        .run(&["export", "publiccode", "uelzen/kuubu"])
-        .ok()
-        .stdout;
-    assert_eq!(stopped, KUUBU, "export works while the node is stopped");
+    let stopped = town.nodes[0].run(&export).ok().stdout;
+    assert_eq!(stopped, exported, "export works while the node is stopped");
 }

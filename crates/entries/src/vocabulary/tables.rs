@@ -149,7 +149,6 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
         term("documentation", "Dokumentation", "documentation"),
         term("screenshot", "Bildschirmfoto", "screenshot"),
         term("logo", "Logo", "logo"),
-        term("publiccode", "publiccode.yml", "publiccode.yml"),
         term("sbom", "Software-Stückliste", "SBOM"),
         term("licence", "Lizenztext", "licence text"),
         term("report", "Bericht", "report"),

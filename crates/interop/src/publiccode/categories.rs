@@ -3,7 +3,7 @@
 use kreisnetz_entries::vocabulary::publiccode;
 
 /// Valid values of `softwareType`.
-pub(crate) const SOFTWARE_TYPES: &[&str] = &[
+const SOFTWARE_TYPES: &[&str] = &[
     "standalone/mobile",
     "standalone/iot",
     "standalone/desktop",

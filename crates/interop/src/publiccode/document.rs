@@ -1,10 +1,9 @@
 //! Parses YAML into a tree that records source positions.
 //!
-//! Scalars keep their source text (`1.10` stays `1.10`) and quoting style. The parser accepts a
+//! Scalars keep their source text (`1.10` stays `1.10`) and whether they were quoted. The parser accepts a
 //! single document without anchors, ignores tags, and limits size and nesting depth.
 
 use std::collections::BTreeSet;
-use std::ops::Range;
 
 use granit_parser::{ErrorKind, Event, Marker, Parser, ScalarStyle, ScanError, Span};
 
@@ -12,27 +11,16 @@ use super::error::{BYTES_MAX, DEPTH_MAX, Mark, ParseError, ParseErrorKind};
 
 /// A YAML value and its source position.
 #[derive(Clone, Debug)]
-pub struct Node {
+pub(crate) struct Node {
     pub(crate) at: Mark,
-    /// Byte range in the source. Includes quotes, but not the header of a block scalar.
-    pub(crate) bytes: Range<usize>,
     pub(crate) value: Value,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) enum Value {
-    Scalar { text: String, style: Style },
+    Scalar { text: String, is_plain: bool },
     List(Vec<Node>),
     Map(Vec<Pair>),
-}
-
-/// YAML scalar style.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Style {
-    Plain,
-    Quoted,
-    /// Literal (`|`) or folded (`>`) block scalar.
-    Block,
 }
 
 /// A key-value pair of a mapping.
@@ -45,13 +33,8 @@ pub(crate) struct Pair {
 }
 
 impl Node {
-    /// Parses a file, returning the root node and the source text.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file exceeds the size or depth limit, is not valid UTF-8 or YAML, contains
-    /// anchors or multiple documents, or is not a mapping.
-    pub fn parse(bytes: &[u8]) -> Result<(Self, &str), ParseError> {
+    /// Parses a file whose root is a mapping.
+    pub(crate) fn parse(bytes: &[u8]) -> Result<Self, ParseError> {
         if bytes.len() > BYTES_MAX {
             return Err(ParseError::at(
                 Mark::START,
@@ -64,7 +47,7 @@ impl Node {
         })?;
         let root = Builder::default().build(source)?;
         match root.value {
-            Value::Map(_) => Ok((root, source)),
+            Value::Map(_) => Ok(root),
             _ => Err(ParseError::at(root.at, ParseErrorKind::NotMapping)),
         }
     }
@@ -72,15 +55,13 @@ impl Node {
     /// Returns the text of a non-null scalar.
     pub(crate) fn text(&self) -> Option<&str> {
         match &self.value {
-            Value::Scalar { text, style } if !(*style == Style::Plain && is_null(text)) => {
-                Some(text)
-            }
+            Value::Scalar { text, is_plain } if !(*is_plain && is_null(text)) => Some(text),
             _ => None,
         }
     }
 
     pub(crate) fn is_null(&self) -> bool {
-        matches!(&self.value, Value::Scalar { text, style: Style::Plain } if is_null(text))
+        matches!(&self.value, Value::Scalar { text, is_plain: true } if is_null(text))
     }
 
     pub(crate) fn pairs(&self) -> &[Pair] {
@@ -141,7 +122,6 @@ fn mark_from_marker(marker: &Marker) -> Mark {
 /// A collection that is still being parsed.
 struct OpenCollection {
     at: Mark,
-    start: usize,
     value: Value,
     /// Mapping key whose value has not been parsed yet.
     key: Option<Node>,
@@ -181,46 +161,39 @@ impl Builder {
             Event::Scalar(text, style, ..) => {
                 let value = Value::Scalar {
                     text: text.into_owned(),
-                    style: convert_style(style),
+                    is_plain: style == ScalarStyle::Plain,
                 };
-                self.close(Node {
-                    at,
-                    bytes: range(span),
-                    value,
-                });
+                self.close(Node { at, value });
             }
-            Event::SequenceStart(..) => self.descend(at, span, Value::List(Vec::new()))?,
-            Event::MappingStart(..) => self.descend(at, span, Value::Map(Vec::new()))?,
-            Event::SequenceEnd | Event::MappingEnd => self.ascend(span),
+            Event::SequenceStart(..) => self.descend(at, Value::List(Vec::new()))?,
+            Event::MappingStart(..) => self.descend(at, Value::Map(Vec::new()))?,
+            Event::SequenceEnd | Event::MappingEnd => self.ascend(),
             _ => {}
         }
         Ok(())
     }
 
-    fn descend(&mut self, at: Mark, span: &Span, value: Value) -> Result<(), ParseError> {
+    fn descend(&mut self, at: Mark, value: Value) -> Result<(), ParseError> {
         if self.open.len() >= DEPTH_MAX {
             return Err(ParseError::at(at, ParseErrorKind::TooDeep));
         }
         self.open.push(OpenCollection {
             at,
-            start: range(span).start,
             value,
             key: None,
         });
         Ok(())
     }
 
-    fn ascend(&mut self, span: &Span) {
+    fn ascend(&mut self) {
         let Some(mut open) = self.open.pop() else {
             return;
         };
         if let Value::Map(pairs) = &mut open.value {
             mark_duplicates(pairs);
         }
-        let end = range(span).end.max(open.start);
         self.close(Node {
             at: open.at,
-            bytes: open.start..end,
             value: open.value,
         });
     }
@@ -255,18 +228,6 @@ fn mark_duplicates(pairs: &mut [Pair]) {
     }
 }
 
-const fn convert_style(style: ScalarStyle) -> Style {
-    match style {
-        ScalarStyle::Plain => Style::Plain,
-        ScalarStyle::SingleQuoted | ScalarStyle::DoubleQuoted => Style::Quoted,
-        ScalarStyle::Literal | ScalarStyle::Folded => Style::Block,
-    }
-}
-
-fn range(span: &Span) -> Range<usize> {
-    span.byte_range().unwrap_or_default()
-}
-
 fn convert_error(error: &ScanError) -> ParseError {
     let reason = match error.kind() {
         ErrorKind::RecursionLimitExceeded => ParseErrorKind::TooDeep,
@@ -287,7 +248,7 @@ mod tests {
 
     #[test]
     fn parsed_value_keeps_its_source_text_and_position() {
-        let (root, _) = Node::parse("name: kuubu\nsoftwareVersion: 1.10\n".as_bytes()).unwrap();
+        let root = Node::parse("name: kuubu\nsoftwareVersion: 1.10\n".as_bytes()).unwrap();
         let version = root.child("softwareVersion").unwrap();
         assert_eq!(version.text(), Some("1.10"));
         assert_eq!(
@@ -301,7 +262,7 @@ mod tests {
 
     #[test]
     fn first_value_is_used_when_a_key_is_repeated() {
-        let (root, _) = Node::parse(b"name: Uelzen\nname: Coesfeld\n").unwrap();
+        let root = Node::parse(b"name: Uelzen\nname: Coesfeld\n").unwrap();
         assert_eq!(root.child("name").and_then(Node::text), Some("Uelzen"));
         assert!(root.pairs()[1].is_duplicate);
     }
@@ -309,12 +270,12 @@ mod tests {
     #[test]
     fn distinguishes_null_from_quoted_string() {
         for spelling in ["", "~", "null", "Null", "NULL"] {
-            let (root, _) = Node::parse(format!("a: {spelling}\n").as_bytes()).unwrap();
+            let root = Node::parse(format!("a: {spelling}\n").as_bytes()).unwrap();
             assert!(root.child("a").unwrap().is_null(), "{spelling:?}");
         }
         let file = b"a: 'null'\n";
         assert_eq!(
-            Node::parse(file).unwrap().0.child("a").unwrap().text(),
+            Node::parse(file).unwrap().child("a").unwrap().text(),
             Some("null")
         );
     }

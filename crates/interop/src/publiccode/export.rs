@@ -3,9 +3,6 @@
 //! The output round-trips through [`import`](super::import()). Fields without an equivalent in the
 //! standard are omitted. So are dependencies, because entries do not record which ones are open
 //! source.
-//!
-//! This module is not used while an imported file [still matches](super::matches_file()) its entry.
-//! In that case the original file is exported.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Diagnostics from import and lint. The caller turns them into localized messages.
+//! Diagnostics from an import. The caller turns them into localized messages.
 
 use std::collections::BTreeMap;
 
@@ -17,8 +17,6 @@ pub enum Level {
     Note,
     /// A value was dropped, changed or is doubtful. The draft should be reviewed.
     Warning,
-    /// A violation of the standard. Only strict linting reports this level.
-    Error,
 }
 
 /// A diagnostic for one position in the file.
@@ -33,8 +31,8 @@ pub struct Finding {
     pub key: String,
     /// Identifier of the type of finding. It is one of [`FINDING_SLUGS`].
     pub slug: &'static str,
-    /// Arguments for the localized message. Values from the file are truncated to 80 characters. An
-    /// import also removes control characters and personal data from them.
+    /// Arguments for the localized message. Values from the file are truncated to 80 characters. Control
+    /// characters and personal data are removed.
     pub args: BTreeMap<&'static str, String>,
 }
 
@@ -52,11 +50,11 @@ macro_rules! slugs {
 slugs! {
     /// Note: the key has no value.
     EMPTY_VALUE = "empty_value",
-    /// Warning (error in strict mode): expected a string.
+    /// Warning: expected a string.
     NOT_TEXT = "not_text",
-    /// Warning (error in strict mode): expected a list.
+    /// Warning: expected a list.
     NOT_LIST = "not_list",
-    /// Warning (error in strict mode): expected a mapping.
+    /// Warning: expected a mapping.
     NOT_MAPPING = "not_mapping",
     /// Warning: expected a boolean. Args: `value`.
     NOT_BOOLEAN = "not_boolean",
@@ -67,7 +65,7 @@ slugs! {
     /// Warning: the key is not a string.
     KEY_NOT_TEXT = "key_not_text",
     /// Warning: a key was not imported, because assets have no corresponding field.
-    KEY_KEPT = "key_kept",
+    KEY_DROPPED = "key_dropped",
     /// Warning: an unknown key was not imported. Args: `nearest` (a similar known key, or empty).
     KEY_UNKNOWN = "key_unknown",
     /// Warning: `publiccodeYmlVersion` is missing.
@@ -99,7 +97,7 @@ slugs! {
     /// Note: an `intendedAudience` scope has no corresponding topic. Args: `value`.
     SCOPE_UNKNOWN = "scope_unknown",
     /// Note: texts in an unsupported language were not imported. Args: `language`.
-    LANGUAGE_KEPT = "language_kept",
+    LANGUAGE_DROPPED = "language_dropped",
     /// Warning: dropped an invalid language tag. Args: `value`.
     LANGUAGE_INVALID = "language_invalid",
     /// Warning: two sections have the same language, such as `de` and `de-CH`. Args: `language`.
@@ -171,49 +169,6 @@ slugs! {
     LEIKA_INVALID = "leika_invalid",
     /// Warning: a public service id (LeiKa) does not start with 99. Args: `value`.
     LEIKA_PREFIX = "leika_prefix",
-    /// Warning: personal data was redacted in the published copy of the file.
-    COPY_REDACTED = "copy_redacted",
-    /// Warning: the copy of the imported file is withheld from publication.
-    COPY_WITHHELD = "copy_withheld",
-    /// Error: a required key is missing or empty.
-    MANDATORY_MISSING = "mandatory_missing",
-    /// Error: the standard does not allow this value. Args: `value`, `allowed`.
-    VALUE_NOT_LISTED = "value_not_listed",
-    /// Error: `publiccodeYmlVersion` is not quoted. Args: `value`.
-    VERSION_UNQUOTED = "version_unquoted",
-    /// Error: a text is too short or too long. Args: `length`, `least`, `limit` (in grapheme
-    /// clusters).
-    TEXT_LENGTH = "text_length",
-    /// Error: not an ISO 8601 date. Args: `value`.
-    DATE_NOT_ISO = "date_not_iso",
-    /// Error: not an absolute URL. Args: `value`.
-    URL_NOT_ABSOLUTE = "url_not_absolute",
-    /// Error: invalid URI. Args: `value`.
-    IDENTIFIER_INVALID = "identifier_invalid",
-    /// Error: a file reference must be a relative path or an HTTP(S) URL. Args: `value`.
-    FILE_NOT_RELATIVE = "file_not_relative",
-    /// Error: unsupported file format. Args: `value`, `allowed`.
-    FILE_FORMAT = "file_format",
-    /// Error: invalid media type. Args: `value`.
-    MEDIA_TYPE_INVALID = "media_type_invalid",
-    /// Error: invalid email address. The value is omitted because it may be personal data.
-    EMAIL_INVALID = "email_invalid",
-    /// Error: an unquoted phone number, which YAML parses as a number.
-    PHONE_UNQUOTED = "phone_unquoted",
-    /// Error: invalid SPDX expression. Args: `value`.
-    LICENCE_INVALID = "licence_invalid",
-    /// Warning: the key is deprecated. Args: `since`.
-    KEY_DEPRECATED = "key_deprecated",
-    /// Error: the key requires a newer version of the standard. Args: `since`.
-    KEY_NEWER = "key_newer",
-    /// Warning (strict mode only): the key is an extension to the standard.
-    KEY_EXTENSION = "key_extension",
-    /// Error: the key is not allowed here. Args: `condition`.
-    KEY_UNWANTED = "key_unwanted",
-    /// Error: the value requires a newer version of the standard. Args: `value`, `since`.
-    VALUE_NEWER = "value_newer",
-    /// Warning: the value is deprecated. Args: `value`, `used` (its replacement).
-    VALUE_DEPRECATED = "value_deprecated",
     /// Warning: further findings were omitted. Args: `count`.
     FINDINGS_MORE = "findings_more",
 }

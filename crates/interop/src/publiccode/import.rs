@@ -5,15 +5,14 @@ use kreisnetz_identity::Digest;
 
 use super::document::Node;
 use super::draft::{Draft, File};
-use super::error::{Mark, ParseError};
-use super::finding::{Finding, Level, slug};
+use super::error::ParseError;
+use super::finding::{Finding, slug};
 use super::mapping::audience::OrganisationMatch;
 use super::mapping::identity::Lineage;
 use super::mapping::{self, Mapped};
 use super::origin::{Context, LocalFile, Origin};
 use super::persons::PersonalData;
 use super::reader::Reader;
-use super::redact::{self, Replica};
 use super::render::{self, Missing};
 
 /// Result of importing a file.
@@ -27,33 +26,14 @@ pub struct Imported {
     pub missing: Vec<Missing>,
     /// Diagnostics, sorted by position.
     pub findings: Vec<Finding>,
-    /// The original file.
-    pub verbatim: Vec<u8>,
     /// Number of users listed in `usedBy`. They are unverified and do not count as adopters.
     pub used_by_count: usize,
-    /// The copy of the file to publish with the asset. The caller stores it as `publiccode.yml` in
-    /// the draft's folder.
-    pub replica: Replica,
     /// Referenced files to copy into the draft folder, keeping their relative paths.
     pub local_files: Vec<LocalFile>,
     /// Whether the file's organisation matches the publisher.
     pub organisation: OrganisationMatch,
     /// Whether the software is an original, a fork or a variant.
     pub lineage: Lineage,
-    /// Where the file came from, as stated by the caller.
-    pub origin: Origin,
-}
-
-impl Imported {
-    /// Returns the publishable copy of the file, if there is one.
-    #[must_use]
-    pub fn replicated(&self) -> Option<&[u8]> {
-        match &self.replica {
-            Replica::Verbatim => Some(&self.verbatim),
-            Replica::Redacted(bytes) => Some(bytes),
-            Replica::Withheld => None,
-        }
-    }
 }
 
 /// Imports a publiccode.yml of version 0 or 0.2 to 0.7.
@@ -63,42 +43,25 @@ impl Imported {
 /// Fails if the file is not a UTF-8 YAML mapping, exceeds 256 KiB or 16 nesting levels, or uses
 /// anchors. All other problems are reported as findings.
 pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Imported, ParseError> {
-    let (root, source) = Node::parse(bytes)?;
-    let persons = PersonalData::find(&root, context.mailbox.as_ref());
+    let root = Node::parse(bytes)?;
+    let persons = PersonalData::find(&root);
     let mut reader = Reader {
         personal_data: &persons,
         findings: Default::default(),
     };
     let mut mapped = mapping::map(&mut reader, &root, origin, context);
-    let replica = if origin.is_mirrored() {
-        Replica::Withheld
-    } else {
-        redact::replica(&root, source, &persons)
-    };
-    let copy_finding = match &replica {
-        Replica::Verbatim => None,
-        Replica::Redacted(_) => Some(slug::COPY_REDACTED),
-        Replica::Withheld => Some(slug::COPY_WITHHELD),
-    };
-    if let Some(slug) = copy_finding {
-        reader
-            .findings
-            .push(Mark::START, Level::Warning, "", slug, &[]);
-    }
     let findings = reader.findings.into_sorted();
     if origin.is_mirrored() {
         drop_guesses(&mut mapped.draft, &findings);
     }
     let source = format!("from {origin}, SHA-256 {}", Digest::of(bytes));
-    let (draft, missing) = render::render(&mapped.draft, &source, replica != Replica::Withheld);
+    let (draft, missing) = render::render(&mapped.draft, &source);
     Ok(Imported {
         slug: derive_slug(&mapped, origin, context),
         draft,
         missing,
         findings,
-        verbatim: bytes.to_vec(),
         used_by_count: mapped.used_by,
-        replica,
         local_files: mapped
             .draft
             .files
@@ -108,7 +71,6 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
             .collect(),
         organisation: mapped.organisation,
         lineage: mapped.lineage,
-        origin: origin.clone(),
     })
 }
 

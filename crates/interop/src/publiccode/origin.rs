@@ -33,15 +33,6 @@ pub struct Context {
     pub ags: Option<String>,
     /// Suggested slug for the draft. If absent or invalid, it is derived from the software name.
     pub slug: Option<String>,
-    /// The office contact that replaces personal contacts in the file.
-    pub mailbox: Option<Mailbox>,
-}
-
-/// The name and email address of an office.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Mailbox {
-    role: String,
-    email: String,
 }
 
 impl Origin {
@@ -116,24 +107,5 @@ impl Origin {
 impl fmt::Display for Origin {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.repository.as_deref().unwrap_or(&self.label))
-    }
-}
-
-impl Mailbox {
-    /// Creates a mailbox from already validated values.
-    #[must_use]
-    pub fn new(role: &str, email: &str) -> Self {
-        Self {
-            role: role.to_owned(),
-            email: email.to_owned(),
-        }
-    }
-
-    pub(crate) fn role(&self) -> &str {
-        &self.role
-    }
-
-    pub(crate) fn email(&self) -> &str {
-        &self.email
     }
 }

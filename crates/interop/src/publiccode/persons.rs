@@ -4,13 +4,12 @@
 //! `contractors` and `authors`, then removed from all texts. Any other email address that looks
 //! personal is removed too.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use kreisnetz_entries::person::{self, Owner};
 
 use super::document::{Node, Value};
-use super::origin::Mailbox;
 
 /// YAML keys whose values list people.
 const PEOPLE_KEYS: &[&str] = &[
@@ -40,8 +39,8 @@ pub(crate) struct PersonalData {
     names: BTreeSet<String>,
     emails: BTreeSet<String>,
     phones: BTreeSet<String>,
-    /// Replacement values, keyed by the byte offset of the original value.
-    replacements: BTreeMap<usize, String>,
+    /// Whether a contact or owner is a person, even if the name is too short to search texts for.
+    has_person: bool,
 }
 
 /// A redacted text and the number of redactions.
@@ -51,26 +50,37 @@ pub(crate) struct Scrubbed {
     pub(crate) removed: usize,
 }
 
+/// Whether `bytes` are a publiccode.yml with personal data in a value or a comment.
+pub fn has_personal_data(bytes: &[u8]) -> bool {
+    let Ok(root) = Node::parse(bytes) else {
+        return false;
+    };
+    let personal_data = PersonalData::find(&root);
+    let is_personal = |text: &str| personal_data.scrub(text, "").removed > 0;
+    let mut found = personal_data.has_person || is_personal(&String::from_utf8_lossy(bytes));
+    // An escape can hide an address from the check of the source text.
+    root.walk(&mut |node| found |= node.text().is_some_and(is_personal));
+    found
+}
+
 impl PersonalData {
-    /// Finds the personal data in a file. `mailbox` is the replacement for personal contacts.
-    pub(crate) fn find(root: &Node, mailbox: Option<&Mailbox>) -> Self {
+    /// Finds the personal data in a file.
+    pub(crate) fn find(root: &Node) -> Self {
         let mut personal_data = Self::default();
         root.walk(&mut |node| {
             for pair in node.pairs() {
                 let key = pair.key.text().unwrap_or_default().to_lowercase();
                 if PEOPLE_KEYS.contains(&key.as_str()) {
-                    personal_data.collect_people(&pair.value, key == CONTRACTORS, mailbox);
+                    personal_data.collect_people(&pair.value, key == CONTRACTORS);
                 } else if matches!(key.as_str(), "maincopyrightowner" | "repoowner") {
-                    personal_data.collect_owner(&pair.value);
+                    // The owner could still be an organisation, so its name stays in other texts.
+                    personal_data.has_person |= pair.value.text().is_some_and(|name| {
+                        !name.trim().is_empty() && strip_persons(name).is_none()
+                    });
                 }
             }
         });
         personal_data
-    }
-
-    /// Returns the replacement for the value at byte offset `start`.
-    pub(crate) fn replacement(&self, start: usize) -> Option<&str> {
-        self.replacements.get(&start).map(String::as_str)
     }
 
     /// Replaces personal data in `text` with `marker`.
@@ -95,37 +105,34 @@ impl PersonalData {
         }
     }
 
-    fn collect_people(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
+    fn collect_people(&mut self, node: &Node, is_company: bool) {
         match &node.value {
             Value::List(items) => items
                 .iter()
-                .for_each(|item| self.collect_people(item, is_company, mailbox)),
+                .for_each(|item| self.collect_people(item, is_company)),
             Value::Map(pairs)
                 if pairs
                     .iter()
                     .any(|pair| matches!(pair.value.value, Value::Scalar { .. })) =>
             {
-                self.collect_contact(node, is_company, mailbox);
+                self.collect_contact(node, is_company);
             }
             Value::Map(pairs) => pairs
                 .iter()
-                .for_each(|pair| self.collect_people(&pair.value, is_company, mailbox)),
+                .for_each(|pair| self.collect_people(&pair.value, is_company)),
             Value::Scalar { text, .. } => {
                 let organisation_name = strip_persons(text);
                 if organisation_name.as_deref() != Some(text.trim()) && !text.trim().is_empty() {
                     self.names
                         .extend(names_in(text, organisation_name.is_none()));
-                    self.replacements.insert(
-                        node.bytes.start,
-                        organisation_name.unwrap_or_else(|| role(mailbox)),
-                    );
+                    self.has_person = true;
                 }
             }
         }
     }
 
-    /// Marks the personal data in one contact or contractor for redaction.
-    fn collect_contact(&mut self, node: &Node, is_company: bool, mailbox: Option<&Mailbox>) {
+    /// Collects the personal data of one contact or contractor.
+    fn collect_contact(&mut self, node: &Node, is_company: bool) {
         let text = |name: &str| {
             node.child(name)
                 .and_then(Node::text)
@@ -145,48 +152,13 @@ impl PersonalData {
                 .into_iter()
                 .flat_map(|name| names_in(name, personal_name)),
         );
-        if let (Some(name), Some(organisation_name)) = (
-            node.child("name"),
-            organisation_name
-                .filter(|organisation_name| Some(organisation_name.as_str()) != text("name")),
-        ) {
-            self.replacements
-                .insert(name.bytes.start, organisation_name);
-        }
+        self.has_person |= personal_mail || organisation_name.as_deref() != text("name");
         if !personal_name && !personal_mail {
             return;
         }
         self.emails.extend(text("email").map(str::to_lowercase));
         self.phones
             .extend(text("phone").and_then(person::significant_digits));
-        for pair in node.pairs() {
-            let replacement = match pair.key.text() {
-                Some("name") if !personal_name => continue,
-                Some("name") => role(mailbox),
-                Some("email") => mailbox
-                    .map(|mailbox| mailbox.email().to_owned())
-                    .unwrap_or_default(),
-                Some("affiliation" | "website" | "until") => continue,
-                _ => String::new(),
-            };
-            pair.value.walk(&mut |node| {
-                if node.text().is_some() {
-                    self.replacements
-                        .insert(node.bytes.start, replacement.clone());
-                }
-            });
-        }
-    }
-
-    /// Marks this occurrence of the owner's name for redaction if it looks like a person's name.
-    /// Other occurrences are kept, because the owner could still be an organisation.
-    fn collect_owner(&mut self, node: &Node) {
-        if node
-            .text()
-            .is_some_and(|name| !name.trim().is_empty() && strip_persons(name).is_none())
-        {
-            self.replacements.insert(node.bytes.start, "…".to_owned());
-        }
     }
 
     fn phone_ranges(&self, text: &str) -> Vec<Range<usize>> {
@@ -272,13 +244,6 @@ fn full_name(name: &str) -> Option<String> {
     (words.len() >= 2).then(|| words.join(" "))
 }
 
-fn role(mailbox: Option<&Mailbox>) -> String {
-    mailbox.map_or_else(
-        || "Poststelle".to_owned(),
-        |mailbox| mailbox.role().to_owned(),
-    )
-}
-
 fn parts(name: &str) -> impl Iterator<Item = &str> {
     let separators = [
         " - ", " – ", " — ", ",", ";", "/", "(", ")", "<", ">", "|", " c/o ",
@@ -348,7 +313,7 @@ mod tests {
     use super::*;
 
     fn personal_data(file: &str) -> PersonalData {
-        PersonalData::find(&Node::parse(file.as_bytes()).unwrap().0, None)
+        PersonalData::find(&Node::parse(file.as_bytes()).unwrap())
     }
 
     fn scrub(personal_data: &PersonalData, text: &str) -> String {
@@ -406,24 +371,24 @@ mod tests {
     }
 
     #[test]
-    fn does_not_redact_a_company_name() {
-        assert!(
-            personal_data("contractors: [{name: Dataport, email: muster@dataport.example}]")
-                .replacement(21)
-                .is_none()
-        );
-        assert_eq!(
-            personal_data("contacts: [{name: Muster}]").replacement(18),
-            Some("Poststelle")
-        );
-    }
-
-    #[test]
-    fn office_contact_is_not_treated_as_personal_data() {
-        let personal_data = personal_data(
-            "contacts:\n  - {name: Team Digitales, email: digitalisierung@kreis.example}\n",
-        );
-        assert!(personal_data.replacements.is_empty());
+    fn tells_persons_from_offices_and_companies() {
+        for (file, is_personal) in [
+            (
+                "contractors: [{name: Dataport, email: info@dataport.example}]",
+                false,
+            ),
+            (
+                "contacts: [{name: Team Digitales, email: digitalisierung@kreis.example}]",
+                false,
+            ),
+            ("contacts: [{name: Muster}]", true),
+            ("contractors: [{name: 'Max Muster - Beispiel GmbH'}]", true),
+            ("legal: {mainCopyrightOwner: Erika Muster}", true),
+            ("name: kuubu # max.muster@kreis.example", true),
+            (r#"a: "max.muster\x40kreis.example""#, true),
+        ] {
+            assert_eq!(has_personal_data(file.as_bytes()), is_personal, "{file}");
+        }
     }
 
     #[test]

@@ -294,7 +294,7 @@ impl Reader<'_> {
             entry.key_at,
             Level::Warning,
             &entry.path,
-            slug::KEY_KEPT,
+            slug::KEY_DROPPED,
             &[],
         );
     }

@@ -27,7 +27,7 @@ const MAINTENANCE: &str = "internal, contract, community, none";
 const SOFTWARE: &str = "platforms, type, languages, localisation_ready";
 
 /// Renders the draft with `source` as a header comment. Also returns the missing fields.
-pub(crate) fn render(draft: &Draft, source: &str, with_copy: bool) -> (String, Vec<Missing>) {
+pub(crate) fn render(draft: &Draft, source: &str) -> (String, Vec<Missing>) {
     let mut writer = TomlWriter {
         text: format!("# {}\n", text::clean_line(source).text),
         ..TomlWriter::default()
@@ -54,7 +54,7 @@ pub(crate) fn render(draft: &Draft, source: &str, with_copy: bool) -> (String, V
     writer.missing_list("operating_models", OPERATING_MODELS);
     writer.missing_text("privacy", PRIVACY);
     writer.maintenance(draft.maintenance.as_ref());
-    writer.files(&draft.files, with_copy);
+    writer.files(&draft.files);
     writer.software(&draft.software);
     (writer.text, writer.missing)
 }
@@ -216,17 +216,8 @@ impl TomlWriter {
     }
 
     /// Writes the `files` field. Unavailable files are commented out.
-    fn files(&mut self, files: &[File], with_copy: bool) {
-        let own = File {
-            path: "publiccode.yml".to_owned(),
-            role: "publiccode",
-            available: true,
-        };
-        let (available, absent): (Vec<_>, Vec<_>) = with_copy
-            .then_some(&own)
-            .into_iter()
-            .chain(files)
-            .partition(|file| file.available);
+    fn files(&mut self, files: &[File]) {
+        let (available, absent): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.available);
         let entry = |file: &File| {
             inline([
                 ("path", file.path.as_str().into()),

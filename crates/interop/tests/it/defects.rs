@@ -1,7 +1,7 @@
 //! Tests of the lenient import, using synthetic files that reproduce real-world defects.
 
 use kreisnetz_interop::publiccode::{
-    Context, Finding, Imported, Level, Lineage, LocalFile, Mailbox, OrganisationMatch, Origin,
+    Context, Finding, Imported, Level, Lineage, LocalFile, OrganisationMatch, Origin,
     ParseErrorKind, import,
 };
 
@@ -178,7 +178,7 @@ fn each_extension_key_causes_one_warning() {
             .collect::<Vec<_>>()
     };
     assert_eq!(positions("key_unknown"), [(2, 1)]);
-    assert_eq!(positions("key_kept"), [(3, 1), (4, 1), (5, 1)]);
+    assert_eq!(positions("key_dropped"), [(3, 1), (4, 1), (5, 1)]);
     assert_eq!(
         expect_finding("landingUrl: https://kreis.example", "key_unknown").args["nearest"],
         "landingURL"
@@ -238,7 +238,10 @@ fn localised_name_overrides_name() {
     assert_eq!(text(line, "title.de").as_deref(), Some("Räume und Plätze"));
     assert_eq!(text(line, "title.en").as_deref(), Some("Rooms"));
     assert_eq!(text(line, "title.it"), None);
-    assert_eq!(expect_finding(line, "language_kept").args["language"], "it");
+    assert_eq!(
+        expect_finding(line, "language_dropped").args["language"],
+        "it"
+    );
 }
 
 #[test]
@@ -401,7 +404,7 @@ fn imports_only_local_files() {
         .iter()
         .map(|file| file["path"].as_str().unwrap())
         .collect();
-    assert_eq!(paths, ["publiccode.yml", "img/logo.svg"]);
+    assert_eq!(paths, ["img/logo.svg"]);
     assert_eq!(
         finding(&imported, "file_not_beside").args["value"],
         "img/fehlt.png"
@@ -512,34 +515,18 @@ fn maps_maintenance_types() {
 #[test]
 fn import_removes_personal_data() {
     let file = "name: Räume\ndescription: {de: {shortDescription: 'Fragen an Erika Muster oder max.muster@kreis.example.'}}\nmaintenance:\n  type: contract\n  contractors: [{name: Max Muster - Beispiel GmbH, until: 2027-12-31}]\n  contacts: [{name: Erika Muster, email: emuster@kreis.example, phone: 0581 8200123}]\n";
-    let mailbox = Some(Mailbox::new(
-        "Stabsstelle Digitalisierung",
-        "digitalisierung@lk-uelzen.example",
-    ));
-    let imported = import(
-        file.as_bytes(),
-        &Origin::default(),
-        &Context {
-            mailbox,
-            ..Context::default()
-        },
-    )
-    .unwrap();
-    let copy = String::from_utf8(imported.replicated().unwrap().to_vec()).unwrap();
-    for text in [&imported.draft, &copy] {
-        assert!(
-            !text.to_lowercase().contains("muster") && !text.contains("8200123"),
-            "{text}"
-        );
-    }
+    let imported = read(file);
+    let text = &imported.draft;
+    assert!(
+        !text.to_lowercase().contains("muster") && !text.contains("8200123"),
+        "{text}"
+    );
     assert_eq!(
         draft(&imported)["summary"].as_str(),
         Some("Fragen an […] oder […].")
     );
-    assert!(copy.contains("digitalisierung@lk-uelzen.example"), "{copy}");
-    assert_ne!(copy.as_bytes(), imported.verbatim);
     assert_eq!(finding(&imported, "person_removed").args["count"], "2");
-    assert!(has(&imported, "copy_redacted") && has(&imported, "contractor_unclear"));
+    assert!(has(&imported, "contractor_unclear"));
 }
 
 #[test]
@@ -759,7 +746,7 @@ fn reports_missing_required_fields() {
     );
     assert_eq!(
         draft(&imported).keys().collect::<Vec<_>>(),
-        ["files", "kind", "type"]
+        ["kind", "type"]
     );
     let english = read(
         "name: Rooms\ndescription: {en: {shortDescription: Find and book rooms in the county.}}\n",

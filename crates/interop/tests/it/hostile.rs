@@ -95,7 +95,6 @@ fn check(bytes: &[u8]) -> Option<Imported> {
         "{}",
         imported.draft
     );
-    assert_eq!(imported.verbatim, bytes);
     let is_slug_byte =
         |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     assert!(
@@ -103,15 +102,6 @@ fn check(bytes: &[u8]) -> Option<Imported> {
         "{}",
         imported.slug
     );
-    if let Some(copy) = imported.replicated() {
-        let again = import(copy, &imported.origin, &Context::default()).unwrap();
-        let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
-        assert_eq!(
-            again.replicated().map(text),
-            Some(text(copy)),
-            "redaction is not idempotent"
-        );
-    }
     Some(imported)
 }
 
@@ -123,10 +113,6 @@ fn import_strips_personal_data() {
             !imported.draft.contains(personal),
             "{personal}\n{}",
             imported.draft
-        );
-        assert!(
-            !String::from_utf8_lossy(imported.replicated().unwrap()).contains(personal),
-            "{personal} in the copy"
         );
         assert!(
             !format!("{:?}{:?}", imported.findings, imported.missing).contains(personal),
@@ -157,7 +143,7 @@ fn imports_a_file_that_lists_thousands_of_users() {
     let file = format!("name: Räume\nusedBy:\n{users}maintenance:\n  contacts:\n{contacts}");
     let imported = check(file.as_bytes()).unwrap();
     assert_eq!(imported.used_by_count, 5_000);
-    assert!(!String::from_utf8_lossy(imported.replicated().unwrap()).contains("Muster2999"));
+    assert!(!imported.draft.contains("Muster2999"));
 }
 
 proptest! {

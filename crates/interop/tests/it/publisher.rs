@@ -18,6 +18,7 @@ const EXPECTED_PROBLEMS: &[&str] = &[
     "missing_when",
     "text_too_short",
     "no_german",
+    "no_source",
     "files_not_found",
     "file_not_found",
 ];

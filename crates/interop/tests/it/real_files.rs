@@ -4,15 +4,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_interop::publiccode::{
-    Context, FINDING_SLUGS, Imported, Level, Origin, ParseError, ParseErrorKind, Replica, import,
-    lint,
+    Context, FINDING_SLUGS, Imported, Origin, ParseError, ParseErrorKind, import,
 };
 
 use crate::publisher::unexpected_problems;
 
 struct RealFile {
     file: String,
-    transcribed: bool,
     bytes: Vec<u8>,
 }
 
@@ -31,7 +29,6 @@ fn real_files() -> Vec<RealFile> {
     let rows = index.records().map(|row| row.unwrap());
     let read = |row: csv::StringRecord| RealFile {
         file: row[0].to_owned(),
-        transcribed: &row[3] == "transcribed",
         bytes: fs::read(folder.join(&row[0])).unwrap(),
     };
     let files: Vec<RealFile> = rows.map(read).collect();
@@ -141,33 +138,11 @@ fn drafts_are_valid_and_within_limits() {
 
 #[test]
 #[ignore = "needs test data"]
-fn preserves_original_bytes() {
-    for real in real_files().into_iter().filter(|real| !real.transcribed) {
-        let Ok(imported) = read(&real) else { continue };
-        assert_eq!(imported.verbatim, real.bytes, "{}", real.file);
-        if imported.replica == Replica::Verbatim {
-            assert_eq!(
-                imported.replicated(),
-                Some(real.bytes.as_slice()),
-                "{}",
-                real.file
-            );
-        }
-    }
-}
-
-#[test]
-#[ignore = "needs test data"]
 fn import_redacts_personal_data() {
     for real in real_files() {
         let Ok(imported) = read(&real) else { continue };
-        let copy = String::from_utf8(imported.replicated().unwrap().to_vec()).unwrap();
         for person in ["Ugo Basili", "Andrea Carrara"] {
-            assert!(
-                !imported.draft.contains(person) && !copy.contains(person),
-                "{}: {person}",
-                real.file
-            );
+            assert!(!imported.draft.contains(person), "{}: {person}", real.file);
         }
         assert!(
             !imported.draft.contains('@'),
@@ -192,24 +167,5 @@ fn findings_have_a_valid_code_and_position() {
                 real.file
             );
         }
-    }
-}
-
-/// Checks that the examples from the publiccode.yml standard have no lint errors.
-#[test]
-#[ignore = "needs test data"]
-fn spec_examples_pass_lint() {
-    let examples: Vec<_> = real_files()
-        .into_iter()
-        .filter(|real| real.file.contains("spec-example"))
-        .collect();
-    assert!(!examples.is_empty());
-    for real in examples {
-        let found = lint(&real.bytes).unwrap();
-        let errors: Vec<_> = found
-            .iter()
-            .filter(|found| found.level == Level::Error)
-            .collect();
-        assert!(errors.is_empty(), "{}: {errors:?}", real.file);
     }
 }

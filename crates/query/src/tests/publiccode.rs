@@ -20,7 +20,6 @@ fn generated_file_includes_the_referenced_contractor() {
         .view(3)
         .publiccode(&PubliccodeRequest {
             reference: "uelzen/kuubu".to_owned(),
-            native: false,
         })
         .unwrap();
     let text = String::from_utf8(written).unwrap();

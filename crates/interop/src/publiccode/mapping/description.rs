@@ -111,7 +111,7 @@ fn select_sections<'n>(
                     section.key_at,
                     Level::Note,
                     &section.path,
-                    slug::LANGUAGE_KEPT,
+                    slug::LANGUAGE_DROPPED,
                     &args,
                 );
             }

@@ -7,7 +7,7 @@ use super::super::finding::slug;
 use super::super::origin::Origin;
 use super::super::reader::{Entry, Reader};
 
-/// Maximum number of files per asset, including the publiccode.yml.
+/// Maximum number of files per asset.
 const FILES_MAX: usize = 64;
 
 /// Adds a local file, such as a logo, to `draft`.
@@ -34,7 +34,7 @@ pub(crate) fn file(
             .is_ok_and(|other| other.folded() == safe_path.folded())
     };
     let path = safe_path.as_str().to_owned();
-    if is_taken("publiccode.yml") || draft.files.iter().any(|file| is_taken(&file.path)) {
+    if draft.files.iter().any(|file| is_taken(&file.path)) {
         return;
     }
     let available = origin.has_local_file(&path) && !origin.excludes(&path);
@@ -43,7 +43,7 @@ pub(crate) fn file(
     } else if !available {
         reader.warn_value(entry, slug::FILE_NOT_BESIDE, &path);
     }
-    if draft.files.len() + 1 < FILES_MAX {
+    if draft.files.len() < FILES_MAX {
         draft.files.push(File {
             path,
             role,

@@ -5,13 +5,27 @@ use kreisnetz_entries::text;
 use super::super::draft::Draft;
 use super::super::finding::slug;
 use super::super::reader::{Entry, LengthLimits, Reader};
-use super::super::{standard, web};
+use super::super::web;
 use super::dedup;
 
 const STANDARD: LengthLimits = LengthLimits::max(40);
 const STANDARDS_MAX: usize = 20;
 const LEIKA_DIGITS: usize = 14;
 const LEIKA_MAX: usize = 20;
+
+/// The aliases allowed in the `supports` key of a publiccode.yml, each with the URL that it stands
+/// for.
+const ALIASES: &[(&str, &str)] = &[
+    ("gdpr", "https://eur-lex.europa.eu/eli/reg/2016/679/oj"),
+    ("eidas", "https://eur-lex.europa.eu/eli/reg/2014/910/oj"),
+    ("nis2", "https://eur-lex.europa.eu/eli/dir/2022/2555/oj"),
+    ("cra", "https://eur-lex.europa.eu/eli/reg/2024/2847/oj"),
+    ("spid", "https://www.spid.gov.it/"),
+    ("cie", "https://www.cartaidentita.interno.gov.it/"),
+    ("anpr", "https://www.anpr.interno.it/"),
+    ("pagopa", "https://www.pagopa.gov.it/"),
+    ("io", "https://io.italia.it/"),
+];
 
 /// Imports the `supports` list of standards.
 pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
@@ -33,7 +47,7 @@ pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry
 /// too long.
 fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     let raw = reader.raw(entry)?;
-    if let Some((alias, _)) = standard::ALIASES
+    if let Some((alias, _)) = ALIASES
         .iter()
         .find(|(_, resource)| web::same_location(resource, raw))
     {

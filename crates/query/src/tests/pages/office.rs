@@ -134,7 +134,6 @@ fn recalled_solution_is_marked_in_every_export_format() {
         let adoptions = view.adoptions(&Default::default()).unwrap().data;
         let publiccode = view.publiccode(&PubliccodeRequest {
             reference: "uelzen/bus".to_owned(),
-            native: false,
         });
         let dcat = view.catalogue(&CatalogueRequest::default()).unwrap();
         [
