@@ -1,5 +1,4 @@
-//! Writes exported data to a file or stdout. The file extension selects between workbook and CSV
-//! for tables.
+//! Writes exported data to a file or stdout.
 
 use std::path::{Path, PathBuf};
 
@@ -12,48 +11,24 @@ use kreisnetz_present::sheet::{self, Sheet};
 use crate::output::OutputFormat;
 use crate::session::Session;
 
-/// The format of a table.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Format {
-    /// Machine-readable CSV. Used for stdout, `.csv`, `.txt` and no extension.
-    Csv,
-    /// An Excel workbook in the user's language.
-    Workbook,
-}
-
-impl Format {
-    /// Selects the format by file extension.
-    ///
-    /// # Errors
-    ///
-    /// `usage` if the extension is unknown.
-    pub(crate) fn from_path(file: Option<&Path>) -> Result<Self, Failure> {
-        let extension = file
-            .and_then(Path::extension)
-            .map(|extension| extension.to_string_lossy().to_ascii_lowercase());
-        match extension.as_deref() {
-            Some("xlsx") => Ok(Self::Workbook),
-            None | Some("csv" | "txt") => Ok(Self::Csv),
-            Some(other) => Err(Failure::new(ErrorCode::Usage)
-                .detail("table_ending")
-                .with("value", format!(".{other}"))),
-        }
+/// Fails with `usage` unless `file` ends in `.xlsx`.
+pub(crate) fn require_xlsx(file: &Path) -> Result<(), Failure> {
+    match file.extension() {
+        Some(extension) if extension.eq_ignore_ascii_case("xlsx") => Ok(()),
+        _ => Err(Failure::new(ErrorCode::Usage).detail("table_ending")),
     }
 }
 
 /// Writes a table as a workbook. Fails with `usage` unless `file` ends in `.xlsx`.
 pub(crate) fn write_table(
     session: &mut Session<'_>,
-    file: Option<PathBuf>,
+    file: PathBuf,
     source: Source,
     sheet: &Sheet,
 ) -> Result<u8, Failure> {
-    if Format::from_path(file.as_deref())? != Format::Workbook {
-        let failure = Failure::new(ErrorCode::Usage).detail("xlsx_only");
-        return Err(failure.hint("xlsx_only"));
-    }
+    require_xlsx(&file)?;
     let bytes = sheet::xlsx(std::slice::from_ref(sheet), session.output.language)?;
-    write(session, file, bytes, "xlsx", (source, None))
+    write(session, Some(file), bytes, "xlsx", (source, None))
 }
 
 /// Writes `bytes` to stdout, or to `file` with a confirmation message.
@@ -129,22 +104,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn output_format_is_chosen_by_file_extension() {
-        let format_for = |name: &str| Format::from_path(Some(Path::new(name)));
-        assert_eq!(format_for("Treffer Uelzen.XLSX").unwrap(), Format::Workbook);
-        assert_eq!(
-            (
-                format_for("treffer.csv").unwrap(),
-                format_for("treffer").unwrap(),
-                Format::from_path(None).unwrap()
-            ),
-            (Format::Csv, Format::Csv, Format::Csv)
-        );
-        for name in ["treffer.ods", "treffer.pdf", "treffer.html"] {
-            assert_eq!(
-                format_for(name).unwrap_err().context()["detail"],
-                "table_ending"
-            );
+    fn tables_are_written_only_as_xlsx() {
+        assert!(require_xlsx(Path::new("Treffer Uelzen.XLSX")).is_ok());
+        for name in ["treffer.ods", "treffer.csv", "treffer", "-"] {
+            let failure = require_xlsx(Path::new(name)).unwrap_err();
+            assert_eq!(failure.context()["detail"], "table_ending");
         }
     }
 }

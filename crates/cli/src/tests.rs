@@ -466,10 +466,6 @@ fn empty_search_result_can_be_made_an_error() {
         error_code_in(&home, &["search", "gibtesnicht", "--fail-empty"]),
         ("no_hits".to_owned(), 4)
     );
-    assert_eq!(
-        error_code_in(&home, &["export", "csv", "gibtesnicht", "--fail-empty"]),
-        ("no_hits".to_owned(), 4)
-    );
 }
 
 #[test]
@@ -684,35 +680,6 @@ fn closed_pipe_exits_silently() {
     };
     assert_eq!(run_process(&mut process), 0);
     assert!(err.is_empty());
-}
-
-#[test]
-fn comparison_csv_escapes_formulas() {
-    let home = mock_node();
-    let output = piped_in(
-        &home,
-        &["compare", "uelzen/kuubu", "coesfeld/hilfe", "--csv"],
-    );
-    assert_eq!(
-        (output.exit, output.out.as_str()),
-        (0, "row\r\nlicence,EUPL-1.2,\"'=MIT, or so\"\r\n"),
-        "{}",
-        output.err
-    );
-    assert_eq!(
-        piped_in(
-            &home,
-            &[
-                "vergleiche",
-                "uelzen/kuubu",
-                "coesfeld/hilfe",
-                "--csv",
-                "--json"
-            ]
-        )
-        .exit,
-        2
-    );
 }
 
 #[test]

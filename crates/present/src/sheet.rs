@@ -1,12 +1,10 @@
 //! Lists and comparisons as tables.
 //!
-//! A [`Sheet`] is localised and has typed cells, and [`xlsx`] encodes it. The `csv` functions in
-//! the submodules produce machine-readable output with the same names and values as JSON.
+//! A [`Sheet`] is localised and has typed cells, and [`xlsx`] encodes it.
 
 pub mod adopters;
 pub mod adoptions;
 pub mod comparison;
-mod csv;
 pub mod hits;
 mod table;
 mod xlsx;

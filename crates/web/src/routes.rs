@@ -61,7 +61,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         (["" | "about" | "accessibility" | "easy"] | ["publishers", _], "")
-        | (["entries"], "" | "xlsx" | "csv" | "json")
+        | (["entries"], "" | "xlsx" | "json")
         | (["entries", _, _], "" | "json" | "proof")
         | (["compare" | "map"], "" | "xlsx")
         | (["record"], "" | "docx")
@@ -120,7 +120,6 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         ([""], "") => start::page(ui),
         (["entries"], "") => search::page(ui),
         (["entries"], "xlsx") => search::workbook(ui),
-        (["entries"], "csv") => search::csv(ui),
         (["entries"], "json") => search::json(ui),
         (["entries", county, slug], "") => entry::page(ui, &format!("{county}/{slug}")),
         (["entries", county, slug], "json") => Response::json(

@@ -107,7 +107,7 @@ help-examples-peers =
 
 help-examples-export =
     kreisnetz exportieren bundle -o kataloge.bundle
-    kreisnetz exportieren csv --topic Verkehr -o verkehr.xlsx
+    kreisnetz exportieren dcat -o katalog.ttl
 
 help-examples-import =
     kreisnetz importieren kataloge.bundle --check

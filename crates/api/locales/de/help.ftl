@@ -267,7 +267,6 @@ help-command-compare =
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
       --only-diff          nur Zeilen, die sich unterscheiden
       -o vergleich.xlsx    für Excel und LibreOffice
-      --csv                nach stdout mit Kommas (RFC 4180), für Programme
 
 help-command-inbox =
     kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
@@ -416,14 +415,6 @@ help-command-export =
       --programme REF      nur von diesem Programm gefördert
 
       export publiccode REF   eine Software als publiccode.yml
-
-      export csv           Treffer einer Suche; mit allen Optionen von search
-      --topic --land --licence --adopted-by --min-adopters --has --where --since
-      --all --sort --limit --offset --fail-empty
-
-      -o treffer.xlsx      für Excel und LibreOffice; ohne -o oder als .csv
-                           mit Kommas (RFC 4180), für Programme. Über 10.000
-                           Treffer stehen nach Anbietern geordnet.
 
 help-command-import =
     kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels

@@ -10,8 +10,6 @@ office-recall-affected = Version zurückgerufen
 office-recall-possible = möglicherweise vom Rückruf betroffen
 office-sheet-hits = Treffer
 office-sheet-comparison = Vergleich
-error-usage-xlsx_only = Diese Liste wird nur als .xlsx-Datei geschrieben
-hint-usage-xlsx_only = nehmen Sie -o tabelle.xlsx, oder --json für Programme
 
 ours-title = Unsere Einträge
 ours-lead = Was wir anbieten und nutzen, wer unsere Lösungen nachnutzt und was zu tun ist.

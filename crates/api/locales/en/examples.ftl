@@ -107,7 +107,7 @@ help-examples-peers =
 
 help-examples-export =
     kreisnetz export bundle -o catalogs.bundle
-    kreisnetz export csv --topic mobility -o mobility.xlsx
+    kreisnetz export dcat -o catalog.ttl
 
 help-examples-import =
     kreisnetz import catalogs.bundle --check

@@ -258,7 +258,6 @@ help-command-compare =
       --all                show all rows, even if they do not fit the window
       --only-diff          show only rows that differ
       -o comparison.xlsx   save for Excel or LibreOffice
-      --csv                print machine-readable CSV (RFC 4180)
 
 help-command-inbox =
     kreisnetz inbox: show news that concerns your county
@@ -406,14 +405,6 @@ help-command-export =
       --programme REF      only entries funded by this programme
 
       export publiccode REF   software as publiccode.yml
-
-      export csv           search hits; accepts all flags of search
-      --topic --land --licence --adopted-by --min-adopters --has --where --since
-      --all --sort --limit --offset --fail-empty
-
-      -o hits.xlsx         save for Excel or LibreOffice. With .csv or no -o,
-                           writes machine-readable CSV (RFC 4180). More than
-                           10,000 hits are ordered by publisher.
 
 help-command-import =
     kreisnetz import FILE: import the valid catalogs of a bundle

@@ -10,8 +10,6 @@ office-recall-affected = version recalled
 office-recall-possible = possibly affected by the recall
 office-sheet-hits = Hits
 office-sheet-comparison = Comparison
-error-usage-xlsx_only = this list is only written as an .xlsx file
-hint-usage-xlsx_only = use -o table.xlsx, or --json for programs
 
 ours-title = Our entries
 ours-lead = What we offer and use, who has adopted our solutions, and what needs doing.

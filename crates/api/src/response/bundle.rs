@@ -30,7 +30,7 @@ pub struct DerivedData {
     /// Output path; `null` for stdout.
     pub file: Option<String>,
     pub bytes: u64,
-    /// `ttl`, `rdfxml` or `csv`.
+    /// The format, such as `ttl` or `xlsx`.
     pub format: String,
     /// The exported text, if no file was given.
     pub content: Option<String>,

@@ -34,9 +34,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptersArgs) -> Result
         lang: session.lang(),
     };
     let response = open(session).await?.call(&request).await?;
-    if args.file.is_some() {
+    if let Some(file) = args.file.clone() {
         let table = sheet::adopters::sheet(&response.data, session.output.language);
-        return output_file::write_table(session, args.file.clone(), response.source, &table);
+        return output_file::write_table(session, file, response.source, &table);
     }
     session.print(&response, render)?;
     Ok(0)

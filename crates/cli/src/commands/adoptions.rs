@@ -37,9 +37,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
         stage: args.stage.clone(),
     };
     let response = open(session).await?.call(&request).await?;
-    if args.file.is_some() {
+    if let Some(file) = args.file.clone() {
         let table = sheet::adoptions::sheet(&response.data, session.output.language);
-        return output_file::write_table(session, args.file.clone(), response.source, &table);
+        return output_file::write_table(session, file, response.source, &table);
     }
     session.remember_rows(
         "adoptions",

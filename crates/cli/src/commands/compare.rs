@@ -9,14 +9,13 @@ use kreisnetz_api::{ApiResponse, CompareData, CompareRequest, Entry};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_present::sheet;
-use kreisnetz_present::sheet::comparison::plain;
 use kreisnetz_present::wording::comparison::Row;
 use kreisnetz_present::wording::entry::age_notes;
 use kreisnetz_present::wording::text::join_nonempty;
 use kreisnetz_present::wording::{comparison, costs};
 
 use crate::connect::open;
-use crate::output_file::{self, Format};
+use crate::output_file;
 use crate::render::layout::{hanging, message_line, next_hints, sources};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
@@ -61,14 +60,11 @@ pub(super) struct CompareArgs {
     only_diff: bool,
     #[arg(long)]
     all: bool,
-    #[arg(long, conflicts_with_all = ["json", "jsonl"])]
-    csv: bool,
-    #[arg(short = 'o', value_name = "FILE", conflicts_with = "csv")]
+    #[arg(short = 'o', value_name = "FILE")]
     file: Option<PathBuf>,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<u8, Failure> {
-    let format = Format::from_path(args.file.as_deref())?;
     session.start("compare")?;
     let references = session.references(&args.references)?;
     let are_counties = references
@@ -101,24 +97,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
                 failure
             }
         })?;
-    if format == Format::Workbook {
+    if let Some(file) = args.file {
         let table = sheet::comparison::sheet(&response.data, session.output.language);
-        return output_file::write_table(session, args.file, response.source, &table);
-    }
-    if args.file.is_some() {
-        let bytes = sheet::comparison::csv(&response.data).into_bytes();
-        return output_file::write(session, args.file, bytes, "csv", (response.source, None));
+        return output_file::write_table(session, file, response.source, &table);
     }
     let mut screen = *session.screen;
     screen.height = screen.height.filter(|_| !args.all);
     session
         .output
         .write_response(&response, &session.global.fields, || {
-            if args.csv {
-                sheet::comparison::csv(&response.data)
-            } else {
-                render(&response, &screen)
-            }
+            render(&response, &screen)
         })?;
     Ok(0)
 }
@@ -127,20 +115,19 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
 #[must_use]
 pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     let data = &response.data;
+    let mut rows = comparison::rows(screen.language, data);
     if screen.layout() == Layout::Pipe {
         let mut table = empty_table(data, screen);
-        for row in &data.rows {
-            let values = row.cells.iter().map(|cell| plain(cell.as_ref()));
+        for row in rows {
             table.row(
-                once(row.key.clone())
-                    .chain(values)
+                once(row.key.to_owned())
+                    .chain(row.texts)
                     .map(Cell::literal)
                     .collect(),
             );
         }
         return table.render();
     }
-    let mut rows = comparison::rows(screen.language, data);
     if screen.layout() == Layout::Terminal && data.items.iter().all(Entry::is_solution) {
         rows.retain(|row| !WIDE_ROWS.contains(&row.key));
     }

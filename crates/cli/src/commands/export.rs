@@ -8,7 +8,6 @@ use kreisnetz_api::endpoint::{Rdf, Yaml};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest, Warning};
 
-use super::search;
 use crate::connect::open;
 use crate::output_file;
 use crate::session::Session;
@@ -40,7 +39,6 @@ enum ExportAction {
         #[arg(short = 'o', value_name = "FILE")]
         file: Option<PathBuf>,
     },
-    Csv(search::Query),
 }
 
 #[derive(clap::Args, Debug)]
@@ -75,7 +73,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u
         }
         ExportAction::Dcat(args) => dcat(session, args).await,
         ExportAction::Publiccode { reference, file } => publiccode(session, &reference, file).await,
-        ExportAction::Csv(query) => search::table::run(session, query).await,
     }
 }
 

@@ -281,8 +281,8 @@ async fn entries(
 ) -> Result<u8, Failure> {
     query.sort.get_or_insert(sort);
     let query = offers_and_products(query);
-    if query.file.is_some() {
-        return search::table::run(session, query).await;
+    if let Some(file) = query.file.clone() {
+        return search::table::run(session, query, file).await;
     }
     let fail_empty = query.fail_empty;
     let request = search::request(session, query);

@@ -107,8 +107,8 @@ pub(super) async fn run(
     SearchArgs { query: args }: SearchArgs,
 ) -> Result<u8, Failure> {
     session.start("search")?;
-    if args.file.is_some() {
-        return table::run(session, args).await;
+    if let Some(file) = args.file.clone() {
+        return table::run(session, args, file).await;
     }
     let fail_empty = args.fail_empty;
     // An explicit `--limit` overrides the terminal height.

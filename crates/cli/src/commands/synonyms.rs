@@ -114,7 +114,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("contact|ask|message|kontakt|ansprechpartner|fragen", Hint("contact")),
     ("report|print|bericht|drucken|beschlussvorlage", Use("paper REF -o FILE")),
     ("export|exportieren json", Use("search --json")),
-    ("export|exportieren xlsx|excel", Use("export csv -o FILE.xlsx")),
+    ("export|exportieren xlsx|excel|csv", Use("search -o FILE.xlsx")),
     // Getting data
     ("update|pull|fetch|refresh|synchronize|synchronise|aktualisieren|synchronisieren|abgleich $", Run("sync")),
     ("update|refresh|aktualisieren", Hint("update")),

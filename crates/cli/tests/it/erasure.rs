@@ -120,7 +120,7 @@ impl MarkedAsset {
              compare {reference} luechow-dannenberg/bericht
              paper {reference}
              proof {reference} -o OUT/proof
-             export csv
+             search --kind asset --json
              export dcat --all
              export publiccode {reference}
              export bundle -o OUT/bundle
@@ -152,7 +152,7 @@ impl MarkedAsset {
         let (name, reference, digest) = (self.name, self.reference, &self.digest);
         let county = reference.split('/').next().unwrap();
         let pages = format!(
-            "/ /entries /entries.csv /entries?kind=adoption /entries/{reference} /entries/{reference}.proof \
+            "/ /entries /entries.json /entries?kind=adoption /entries/{reference} /entries/{reference}.proof \
              /entries/{reference}/files /entries/luechow-dannenberg/nachnutzung-kuubu \
              /entries/luechow-dannenberg/bericht /publishers/{county} /publishers/luechow-dannenberg \
              /new /new.atom /map?ref={reference} /paper?ref={reference} /dcat/entry/kuubu.ttl"

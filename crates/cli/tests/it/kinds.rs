@@ -487,7 +487,7 @@ fn check_office_files(node: &Node) {
     for (command, name, expected) in [
         (&paper[..], "a.docx", "word/document.xml"),
         (&paper, "a.md", "## Beschlussvorschlag"),
-        (&["suche", "Querformat"], "a.csv", ",Fahrtenheft,"),
+        (&["suche", "Querformat"], "hits.xlsx", "xl/workbook.xml"),
         (&adopters, "a.xlsx", "xl/workbook.xml"),
     ] {
         assert!(written(command, name).unwrap().contains(expected), "{name}");
@@ -547,10 +547,17 @@ fn check_both_languages(node: &Node, reference: &str, [german, english]: [&str; 
     }
 }
 
-/// Checks the CSV and bundle exports.
+/// Checks the complete list of hits and the bundle export.
 fn check_exports(node: &Node) {
     let rows = node
-        .run(&["export", "csv", "--publisher", "uelzen", "--limit", "100"])
+        .run(&[
+            "search",
+            "--publisher",
+            "uelzen",
+            "--limit",
+            "100",
+            "--json",
+        ])
         .ok()
         .stdout;
     for example in &EXAMPLES {

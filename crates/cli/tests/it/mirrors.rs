@@ -112,7 +112,7 @@ fn user_can_switch_from_mirrored_to_original_entry() {
         (&["show", MIRROR][..], "maker did not sign"),
         (&["paper", MIRROR], "mirrored from a public directory"),
         (&["search", "Rufbus"], "mirrored"),
-        (&["export", "csv", "Rufbus"], "openCode"),
+        (&["search", "Rufbus", "--json"], "openCode"),
         (&["compare", MIRROR, "uelzen/kitaplatz"], "openCode"),
         (
             &["export", "dcat", "--publisher", "uelzen"],

@@ -4,9 +4,8 @@ use std::iter::once;
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareData, FactValue, Freshness, terminal};
-use serde_json::Value;
 
-use super::{Cell, Sheet, csv};
+use super::{Cell, Sheet};
 use crate::wording::{comparison, costs, labels};
 
 /// Converts a comparison to a localised sheet.
@@ -54,26 +53,4 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
         headings,
         rows,
     }
-}
-
-/// Returns all rows as machine-readable CSV.
-#[must_use]
-pub fn csv(data: &CompareData) -> String {
-    let references = data.items.iter().map(|item| item.reference.clone());
-    let mut text = csv::line(once("row".to_owned()).chain(references));
-    if data.items.iter().any(|item| item.recalled) {
-        let cells = data.items.iter().map(|item| item.recalled.to_string());
-        text += &csv::line(once("recalled".to_owned()).chain(cells));
-    }
-    for row in &data.rows {
-        let cells = row.cells.iter().map(|cell| plain(cell.as_ref()));
-        text += &csv::line(once(row.key.clone()).chain(cells));
-    }
-    text
-}
-
-/// Formats a cell for machine-readable output. List items are separated by semicolons.
-#[must_use]
-pub fn plain(cell: Option<&FactValue>) -> String {
-    csv::plain(&cell.map_or(Value::Null, FactValue::to_json))
 }

@@ -409,8 +409,6 @@ fn queries_warn_about_recalled_entries() {
     };
     let compared = catalogs.compare(&request).unwrap();
     assert_eq!(compared.warnings[0].slug, "recalled");
-    let csv = kreisnetz_present::sheet::comparison::csv(&compared.data);
-    assert!(csv.contains("\nrecalled,true,false\r"), "{csv}");
 }
 
 #[test]

@@ -122,13 +122,6 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::xlsx(&name, &[sheet], ui.language)
 }
 
-/// Returns the search hits as a CSV download, with the same columns as `kreisnetz export csv`.
-pub(crate) fn csv(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let text = sheet::hits::csv(&table_rows(ui)?);
-    let name = format!("{}.csv", ui.say("web-file-hits"));
-    Ok(Response::new("text/csv; charset=utf-8", text).attachment(name))
-}
-
 fn table_rows(ui: &Ui<'_>) -> Result<Vec<kreisnetz_api::SearchHit>, Failure> {
     let request = SearchRequest {
         limit: Some(TABLE_ROWS_MAX),

@@ -32,8 +32,8 @@ pub(super) async fn run(
     if !text.is_empty() && !add_filter(&mut query, &text) {
         query.words = vec![text];
     }
-    if query.file.is_some() {
-        return search::table::run(session, query).await;
+    if let Some(file) = query.file.clone() {
+        return search::table::run(session, query, file).await;
     }
     query.limit.get_or_insert(ROWS);
     let fail_empty = query.fail_empty;

@@ -1,6 +1,7 @@
-//! `search -o` and `export csv`: writes all hits as a table.
+//! `search -o`: writes all hits as a table.
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{SearchData, SearchRequest};
@@ -9,16 +10,19 @@ use kreisnetz_search::limits::{FACET_VALUES_MAX, OFFSET_MAX};
 
 use super::Query;
 use crate::connect::open;
-use crate::output_file::{self, Format};
+use crate::output_file;
 use crate::session::Session;
 
 /// Page size for search requests.
 const PAGE_SIZE: u64 = 1000;
 
 /// Exports search hits as a table. Includes all hits unless `--limit` is given.
-pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Failure> {
-    let file = args.file.clone();
-    Format::from_path(file.as_deref())?;
+pub(crate) async fn run(
+    session: &mut Session<'_>,
+    args: Query,
+    file: PathBuf,
+) -> Result<u8, Failure> {
+    output_file::require_xlsx(&file)?;
     let (limit, fail_empty) = (args.limit, args.fail_empty);
     let request = super::request(session, args);
     let backend = open(session).await?;
@@ -55,15 +59,6 @@ pub(crate) async fn run(session: &mut Session<'_>, args: Query) -> Result<u8, Fa
     }
     if fail_empty && hits.is_empty() {
         return Err(Failure::new(ErrorCode::NoHits).with("query", &request.q));
-    }
-    if Format::from_path(file.as_deref())? == Format::Csv {
-        return output_file::write(
-            session,
-            file,
-            sheet::hits::csv(&hits).into_bytes(),
-            "csv",
-            (source, None),
-        );
     }
     let table = sheet::hits::sheet(&hits, session.output.language);
     output_file::write_table(session, file, source, &table)

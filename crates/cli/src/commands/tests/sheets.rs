@@ -160,10 +160,3 @@ fn comparison_spreadsheet_preserves_cell_types() {
         ]
     );
 }
-
-#[test]
-fn plain_csv_is_not_localised() {
-    let text = hits::csv(&[kuubu()]);
-    assert!(text.starts_with("ref,kind,title,"), "{text}");
-    assert!(text.contains(",Uelzen,03360,,current,2026-11-11T09:00:00Z,2.1.0,EUPL-1.2,community,4,0,390000,510050,2,,,,,,,,,390000,510050,,,,false\r\n"), "{text}");
-}

@@ -148,7 +148,6 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
             "/new",
             "/new.atom",
             "/entries?q=evil&all=yes",
-            "/entries.csv?all=yes",
             "/entries.xlsx?all=yes",
             "/ours",
             "/ours.xlsx",

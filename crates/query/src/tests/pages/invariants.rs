@@ -35,29 +35,10 @@ pub(super) fn check(response: &Response) -> Element {
         "application/atom+xml" => return parse_inert(text()),
         _ if name.ends_with(".docx") => check_text(&office::docx_text(&response.body)),
         _ if name.ends_with(".xlsx") => check_text(&office::xlsx_text(&response.body)),
-        "text/csv" => {
-            for cell in csv_rows(response).iter().flatten() {
-                assert!(
-                    !cell.trim_start().starts_with(['=', '+', '-', '@']),
-                    "a formula: {cell}"
-                );
-                check_text(cell);
-            }
-        }
         "application/json" => drop(serde_json::from_str::<serde_json::Value>(text()).unwrap()),
         _ => assert!(!response.body.is_empty()),
     }
     Element::default()
-}
-
-/// Parses a CSV response, including the header row. Panics if the rows differ in length.
-fn csv_rows(response: &Response) -> Vec<csv::StringRecord> {
-    csv::ReaderBuilder::new()
-        .has_headers(false)
-        .from_reader(&response.body[..])
-        .records()
-        .map(Result::unwrap)
-        .collect()
 }
 
 /// Parses markup and asserts that it has no scripts, external resources or invisible characters.

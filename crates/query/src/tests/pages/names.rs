@@ -9,6 +9,9 @@ use crate::tests::world::{BEVENSEN, COESFELD, UELZEN, UELZEN_RIVAL, World};
 fn body(site: &Site, address: &str) -> String {
     let response = site.respond(address, "de");
     assert_eq!(response.status, 200, "{address}");
+    if address.ends_with(".xlsx") {
+        return super::office::xlsx_text(&response.body);
+    }
     String::from_utf8_lossy(&response.body).into_owned()
 }
 
@@ -32,7 +35,7 @@ fn municipality_is_always_shown_with_its_type_and_county() {
     let (site, slug) = (Site::new(&world, 3), "gemeinde-probe-03360025-03360025");
     for address in [
         "/entries",
-        "/entries.csv",
+        "/entries.xlsx",
         "/map",
         "/entries/coesfeld/kuubu",
         &format!("/entries/{slug}/hilfe"),
@@ -66,7 +69,7 @@ fn members_claiming_the_same_county_are_marked_as_disputed() {
     let id = &world.id(UELZEN).to_string()[..8];
     for address in [
         "/entries",
-        "/entries.csv",
+        "/entries.xlsx",
         "/entries?publisher=uelzen",
         &format!("/entries/uelzen-{id}/hilfe"),
         &format!("/publishers/uelzen-{id}"),
