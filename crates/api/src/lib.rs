@@ -71,7 +71,6 @@ pub use response::publisher::*;
 pub use response::reach::*;
 pub use response::recall::*;
 pub use response::recover::*;
-pub use response::reported::*;
 pub use response::search::*;
 pub use response::show::*;
 pub use response::solution::*;

@@ -37,7 +37,6 @@ pub(super) mod publisher;
 pub(super) mod reach;
 pub(super) mod recall;
 pub(super) mod recover;
-pub(super) mod reported;
 pub(super) mod search;
 pub(super) mod show;
 pub(super) mod solution;

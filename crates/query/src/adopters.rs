@@ -54,7 +54,6 @@ impl QueryView {
             items.push(self.adopter_item(&subject, known, adoption, population, lang)?);
         }
         let counts = self.adoption_counts(&subject);
-        let stated = self.reported_costs(&subject);
         let leaf = self
             .reader
             .leaf(&subject.0, &subject.1)
@@ -66,7 +65,6 @@ impl QueryView {
             reference: reference.clone(),
             items,
             counts,
-            stated,
             costs,
         });
         Ok(if is_recalled {

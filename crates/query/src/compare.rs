@@ -13,12 +13,12 @@ use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, CostDoubt, CostSummary,
-    FactValue, JudgementInfo, ReportedRange, UntrustedText,
+    FactValue, JudgementInfo, UntrustedText,
 };
 use kreisnetz_entries::entry::{CountyView, Entry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, OPERATING_MODEL, RURAL_TYPE, TOPIC, Vocabulary};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::resolve::ResolvedEntry;
 use super::{QueryView, evidence_of};
@@ -201,11 +201,6 @@ impl QueryView {
             .filter(|(_, _, class)| *class != AdoptionClass::Ended)
             .filter_map(|(_, adoption, _)| adoption.since)
             .max();
-        let reported = self.reported_costs(&subject);
-        let reported_year = reported.and_then(|reported| reported.year_cents_range);
-        let reported_once = reported.and_then(|reported| reported.once_cents_range);
-        let reported_effort = reported.and_then(|reported| reported.effort_days_range);
-        let untyped = |range: ReportedRange| Json(json!(range));
         let (asset, service) = (asset.as_ref(), service.as_ref());
         let asset_type = asset.and_then(|asset| asset.asset_type());
         let licence = asset.and_then(|asset| asset.licence());
@@ -284,9 +279,6 @@ impl QueryView {
             ("operating_models", terms(&OPERATING_MODEL, models)),
             ("year_cents", complete_year.map(|year| Cents(year.cents))),
             ("effort_days", effort_days.map(Number)),
-            ("adopters_year_cents", reported_year.map(untyped)),
-            ("adopters_once_cents", reported_once.map(untyped)),
-            ("adopters_effort_days", reported_effort.map(Effort)),
             ("privacy", privacy.map(|value| Json(value.into()))),
             ("accessibility", accessibility.map(|it| Json(it.into()))),
             ("standards", texts(standards)),

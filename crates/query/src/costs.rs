@@ -13,9 +13,9 @@ use kreisnetz_replica::derived::{Effort, KnownPublisher};
 /// Factor by which two figures must differ before one can count as an outlier.
 const OUTLIER_FACTOR: u64 = 3;
 /// Tolerance for outlier detection, in cents. Cost differences up to this amount are ignored.
-pub(super) const TOLERANCE_CENTS: u64 = 50_000;
+const TOLERANCE_CENTS: u64 = 50_000;
 /// An effort within this many person-days of the median is never an outlier.
-pub(super) const TOLERANCE_DAYS: u64 = 5;
+const TOLERANCE_DAYS: u64 = 5;
 const MEDIAN_SOURCES: usize = CostRange::MEDIAN_SOURCES as usize;
 const UNIT_BASES: [&str; 3] = ["per-inhabitant-year", "per-user-year", "per-site-year"];
 
@@ -101,20 +101,6 @@ pub(super) fn summarise(
         effort_days,
         remarks,
     }
-}
-
-/// Returns the range of `sorted` without its outliers.
-pub(super) fn range_without_outliers(sorted: &[u64], tolerance: u64) -> Option<ReportedRange> {
-    let median = *sorted.get(sorted.len() / 2)?;
-    let accepted = || {
-        let values = sorted.iter().copied();
-        values.filter(|it| sorted.len() < MEDIAN_SOURCES || !is_far(*it, median, tolerance))
-    };
-    Some(ReportedRange {
-        min: accepted().min()?,
-        max: accepted().max()?,
-        counties: accepted().count() as u64,
-    })
 }
 
 fn is_far(a: u64, b: u64, tolerance: u64) -> bool {

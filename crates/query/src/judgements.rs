@@ -1,18 +1,16 @@
-//! Collects the judgements of an entry (evaluations, pilots, feedback) and the effort its adopters
-//! report.
+//! Collects the judgements of an entry (evaluations, pilots, feedback).
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{EvaluationInfo, JudgementInfo, ReplyInfo, ReportedCosts, UntrustedText};
+use kreisnetz_api::{EvaluationInfo, JudgementInfo, ReplyInfo, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use serde_json::{Map, Value};
 
-use super::costs::{TOLERANCE_CENTS, TOLERANCE_DAYS, range_without_outliers};
 use super::{QueryView, fair_share};
 use kreisnetz_home::system::clock::moment_of;
-use kreisnetz_replica::derived::{AdoptionClass, Effort, Judgement, KnownPublisher, Subject};
+use kreisnetz_replica::derived::{Judgement, KnownPublisher, Subject};
 
 /// Maximum number of entries loaded when looking for services that use an asset.
 const SERVICES_MAX: usize = 200;
@@ -190,44 +188,6 @@ impl QueryView {
         }
         Ok(replies)
     }
-
-    /// Summarises the costs and effort reported by current adopters, counting each county once.
-    pub(super) fn reported_costs(&self, subject: &Subject) -> Option<ReportedCosts> {
-        let counted = self
-            .derived
-            .counted_adoptions(subject, &self.membership, self.today());
-        let used = counted
-            .into_iter()
-            .filter(|(_, _, class)| *class != AdoptionClass::Ended);
-        let efforts: Vec<Effort> = used
-            .map(|(_, adoption, _)| adoption.effort)
-            .filter(|effort| *effort != Effort::default())
-            .collect();
-        let sorted = |field: fn(&Effort) -> Option<u64>| {
-            let mut values: Vec<u64> = efforts.iter().filter_map(field).collect();
-            values.sort_unstable();
-            values
-        };
-        let (days, once, year) = (
-            sorted(|effort| effort.days),
-            sorted(Effort::once_cents),
-            sorted(Effort::year_cents),
-        );
-        (!efforts.is_empty()).then(|| ReportedCosts {
-            effort_days: lower_median(&days),
-            once_cents: lower_median(&once),
-            year_cents: lower_median(&year),
-            adopters: efforts.len() as u64,
-            effort_days_range: range_without_outliers(&days, TOLERANCE_DAYS),
-            once_cents_range: range_without_outliers(&once, TOLERANCE_CENTS),
-            year_cents_range: range_without_outliers(&year, TOLERANCE_CENTS),
-        })
-    }
-}
-
-/// Returns the lower median of `sorted`.
-fn lower_median(sorted: &[u64]) -> Option<u64> {
-    sorted.get(sorted.len().checked_sub(1)? / 2).copied()
 }
 
 /// Summarises the evaluations in `infos`.

@@ -198,10 +198,7 @@ impl QueryView {
             // The index may still contain an entry that was just withdrawn.
             let live = self.live_entry(&(PublisherId::from_bytes(hit.publisher), slug))?;
             if let Some(entry) = live {
-                let (stated, same_list) = (
-                    self.reported_costs(&entry.subject()),
-                    self.confirmed_duplicates(&entry)?,
-                );
+                let same_list = self.confirmed_duplicates(&entry)?;
                 let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
                 let usage = self.usage(&entry, population, request.lang.as_deref())?;
                 let subject = entry.subject();
@@ -219,7 +216,6 @@ impl QueryView {
                     score: hit.score,
                     snippet: snippet(hit),
                     why,
-                    stated,
                     usage,
                     same_list,
                 });

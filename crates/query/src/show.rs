@@ -77,7 +77,6 @@ impl QueryView {
                 .into_iter()
                 .map(str::to_owned)
                 .collect(),
-            stated: self.reported_costs(&subject),
             similar_list: if is_county {
                 self.similar(found.known)?
             } else {

@@ -4,10 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{
-    AdoptionCost, AdoptionCounts, CostSummary, Day, Experience, Publisher, ReportedCosts,
-    UntrustedText,
-};
+use crate::{AdoptionCost, AdoptionCounts, CostSummary, Day, Experience, Publisher, UntrustedText};
 
 /// The counts of [`AdoptersData`].
 pub type AdopterCounts = AdoptionCounts;
@@ -22,9 +19,6 @@ pub struct AdoptersData {
     pub items: Vec<AdopterItem>,
     /// Number of counties in each state of adoption, including those not listed in `items`.
     pub counts: AdopterCounts,
-    /// Cost and effort reported by adopters, if any.
-    #[serde(default)]
-    pub stated: Option<ReportedCosts>,
     /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,

@@ -142,7 +142,7 @@ fn decode(key: &str, json: &Value) -> Option<FactValue> {
         "five_years" | "once" | "year" => parse(json).map(FactValue::Amount),
         "five_years_range" | "once_range" | "year_range" => parse(json).map(FactValue::CostRange),
         "unit_prices" => parse(json).map(FactValue::UnitPrice),
-        "effort_days_range" | "adopters_effort_days" => parse(json).map(FactValue::Effort),
+        "effort_days_range" => parse(json).map(FactValue::Effort),
         "in_use" => parse(json).map(FactValue::Adoptions),
         "same" => pair(':').map(|(why, reference)| FactValue::Equivalent {
             why: why.to_owned(),

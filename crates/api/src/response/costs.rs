@@ -3,7 +3,6 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::reported::ReportedRange;
 use crate::UntrustedText;
 
 /// Reliability of an amount, from most to least reliable.
@@ -155,6 +154,15 @@ impl From<Amount> for CostRange {
             is_total: false,
         }
     }
+}
+
+/// The range of the values reported by several counties, excluding outliers.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct ReportedRange {
+    pub min: u64,
+    pub max: u64,
+    /// Number of counties that reported a value.
+    pub counties: u64,
 }
 
 /// Whether a reported cost comes from the publisher or from an adopter.

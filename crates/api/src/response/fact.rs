@@ -4,8 +4,7 @@ use kreisnetz_entries::vocabulary::Vocabulary;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::costs::{Amount, CostRange, CostRemark, UnitPrice};
-use super::reported::ReportedRange;
+use super::costs::{Amount, CostRange, CostRemark, ReportedRange, UnitPrice};
 use crate::{AdoptionCounts, Day, Moment, UntrustedText};
 
 /// The typed value of one property of an entry. All strings are untrusted.

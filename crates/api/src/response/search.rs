@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::Document;
 use crate::i18n::{Language, args};
-use crate::{Entry, Equivalence, RefInfo, ReportedCosts, UntrustedText, Usage, terminal};
+use crate::{Entry, Equivalence, RefInfo, UntrustedText, Usage, terminal};
 use crate::{PeerGroup, PeerUse, Solution};
 
 /// The result of a search.
@@ -71,9 +71,6 @@ pub struct SearchHit {
     pub snippet: Option<UntrustedText>,
     #[serde(default)]
     pub why: HitReason,
-    /// Cost and effort reported by adopters, if any.
-    #[serde(default)]
-    pub stated: Option<ReportedCosts>,
     #[serde(flatten)]
     pub usage: Usage,
     /// Other publishers' entries that describe the same asset.

@@ -6,8 +6,8 @@ use serde_json::{Map, Value};
 
 use super::Document;
 use crate::{
-    Admission, Contract, CostSummary, Costs, Day, Entry, File, Moment, Publisher, ReportedCosts,
-    Sourcing, UntrustedText,
+    Admission, Contract, CostSummary, Costs, Day, Entry, File, Moment, Publisher, Sourcing,
+    UntrustedText,
 };
 
 /// One entry in full.
@@ -51,8 +51,6 @@ pub struct ShowData {
     /// The kinds of evidence that the solution works: any of `own-operation`, `piloted`, `adopted`
     /// and `evaluated`.
     pub evidence: Vec<String>,
-    /// Cost and effort reported by adopters, if any.
-    pub stated: Option<ReportedCosts>,
     /// The most similar counties and their adoptions, if the entry is a county profile.
     pub similar_list: Vec<SimilarCounty>,
     /// Size of the county relative to this node's county. Only set for county profiles.

@@ -7,7 +7,7 @@ use kreisnetz_entries::vocabulary::{STATE, TOPIC};
 use super::{fields, labels, value};
 
 /// Keys of the rows that appear only in machine-readable output.
-const MACHINE_ONLY: [&str; 11] = [
+const MACHINE_ONLY: [&str; 8] = [
     "confirmed",
     "unconfirmed",
     "on_the_way",
@@ -15,9 +15,6 @@ const MACHINE_ONLY: [&str; 11] = [
     "latest_adoption",
     "year_cents",
     "effort_days",
-    "adopters_year_cents",
-    "adopters_once_cents",
-    "adopters_effort_days",
     "maintained_until",
 ];
 

@@ -1,7 +1,7 @@
 //! Adopters' costs in all views that show them.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptersRequest, CompareRequest, ReportedRange, ShowRequest};
+use kreisnetz_api::{AdoptersRequest, CompareRequest, CostRange, ShowRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_cli::commands;
 use kreisnetz_cli::render::screen::Screen;
@@ -16,6 +16,10 @@ fn cost(basis: &str, eur: u64, confidence: &str) -> Value {
 
 fn with_costs(adoption: Change, costs: &Value) -> Change {
     with_field(adoption, "costs", tree(costs))
+}
+
+fn bounds(range: Option<CostRange>) -> Option<(u64, u64)> {
+    range.map(|range| (range.min_cents, range.max_cents))
 }
 
 /// Creates a network with two adopters that report different costs.
@@ -90,24 +94,14 @@ fn cost_range_is_shown_in_all_views() {
     for text in texts {
         assert!(text.contains(both), "{text}");
     }
-    let stated = shown.data.stated.unwrap();
+    assert_eq!(bounds(shown.data.costs.year), Some((390_000, 510_000)));
     assert_eq!(
-        stated.year_cents_range,
-        Some(ReportedRange {
-            min: 390_000,
-            max: 510_000,
-            counties: 2
-        })
-    );
-    assert_eq!(
-        stated.once_cents_range,
-        Some(ReportedRange {
-            min: 400_000,
-            max: 400_000,
-            counties: 1
-        }),
+        bounds(shown.data.costs.once),
+        Some((400_000, 400_000)),
         "actual costs override estimates"
     );
+    assert_eq!(adopters.data.costs, shown.data.costs);
+    assert_eq!(found.data.items[0].usage.costs, shown.data.costs);
 
     let references = vec![reference, "uelzen/hilfe".to_owned()];
     let compared = catalogs
@@ -117,16 +111,6 @@ fn cost_range_is_shown_in_all_views() {
             lang: None,
         })
         .unwrap();
-    let row = compared
-        .data
-        .rows
-        .iter()
-        .find(|row| row.key == "adopters_year_cents")
-        .unwrap();
-    assert_eq!(
-        json!(row.cells),
-        json!([{ "min": 390_000, "max": 510_000, "counties": 2 }, null])
-    );
     let text = commands::compare::render(&compared, &screen);
     assert!(text.contains("3.900–5.100\u{a0}€ (abgerechnet)"), "{text}");
 }
@@ -148,16 +132,8 @@ fn cost_range_counts_each_county_once() {
         COESFELD,
         vec![with_costs(adoption("zweite", &about, "operation"), &again)],
     );
-    let stated = world
-        .view(3)
-        .reported_costs(&(world.id(UELZEN), "kuubu".parse().unwrap()))
-        .unwrap();
-    assert_eq!(
-        stated.year_cents_range,
-        Some(ReportedRange {
-            min: 420_000,
-            max: 510_000,
-            counties: 2
-        })
-    );
+    let found = search(&world.view(3), "kuubu");
+    let year = found.data.items[0].usage.costs.year;
+    assert_eq!(bounds(year), Some((420_000, 510_000)));
+    assert_eq!(year.unwrap().sources, 2);
 }

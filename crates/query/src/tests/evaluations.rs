@@ -283,7 +283,7 @@ fn builds_comparison_table_for_two_entries() {
     assert_eq!(row("confirmed"), Some(vec![json!(1), json!(0)]));
     assert_eq!(row("year_cents"), None, "neither publisher states it");
     assert_eq!(
-        row("adopters_effort_days"),
+        row("effort_days_range"),
         Some(vec![
             json!({ "min": 15, "max": 15, "counties": 1 }),
             Value::Null

@@ -42,7 +42,6 @@ fn search_response() -> ApiResponse<SearchData> {
         score: 1.0,
         snippet: None,
         usage: Default::default(),
-        stated: None,
         same_list: Vec::new(),
         solution: None,
         peer_uses: Vec::new(),
@@ -122,7 +121,6 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         evaluations_list: Vec::new(),
         judgements_list: Vec::new(),
         evidence: Vec::new(),
-        stated: None,
         similar_list: Vec::new(),
         measures_list: vec![],
         matches_list: vec![],
@@ -400,7 +398,6 @@ fn renders_user_list_in_english_and_german() {
             on_the_way: 1,
             ended: 2,
         },
-        stated: None,
         costs: Default::default(),
     });
     assert_snapshot!(adopters::render(&adopters, &screen(Language::English)));

@@ -4,9 +4,7 @@ use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{
-    CompareData, CostConfidence, CostRange, ReportedCosts, ReportedRange, SearchHit, Usage,
-};
+use kreisnetz_api::{CompareData, CostConfidence, CostRange, SearchHit, Usage};
 
 use super::{county, entry, wrap_response};
 use kreisnetz_present::sheet::{Sheet, comparison, hits, xlsx};
@@ -22,20 +20,6 @@ fn kuubu() -> SearchHit {
     entry.title = "=HYPERLINK(\"https://boese.example\")".into();
     entry.summary = Some("Für Dörfer, Größe 1-2".into());
     entry.version = Some("2.1.0".into());
-    let year = Some(ReportedRange {
-        min: 390_000,
-        max: 510_050,
-        counties: 2,
-    });
-    let stated = ReportedCosts {
-        effort_days: None,
-        once_cents: None,
-        year_cents: Some(390_000),
-        adopters: 2,
-        effort_days_range: None,
-        once_cents_range: None,
-        year_cents_range: year,
-    };
     let mut usage = Usage::default();
     usage.costs.year = Some(CostRange {
         median_cents: 510_050,
@@ -56,7 +40,6 @@ fn kuubu() -> SearchHit {
         score: 1.0,
         snippet: None,
         usage,
-        stated: Some(stated),
         same_list: Vec::new(),
         solution: None,
         peer_uses: Vec::new(),
