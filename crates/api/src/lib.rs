@@ -48,6 +48,7 @@ pub use response::charter::*;
 pub use response::compare::*;
 pub use response::config::*;
 pub use response::costs::*;
+pub use response::difference::*;
 pub use response::doctor::*;
 pub use response::draft::*;
 pub use response::events::*;

@@ -13,7 +13,7 @@ pub(super) mod charter;
 pub(super) mod compare;
 pub(super) mod config;
 pub(super) mod costs;
-mod difference;
+pub(super) mod difference;
 pub(super) mod doctor;
 pub(super) mod draft;
 pub(super) mod events;

@@ -64,10 +64,8 @@ fn respond(uri: &str) -> String {
     let (status, body) = match path {
         "/v1/compare" => {
             assert_eq!(query.matches("ref=").count(), 2);
-            let row =
-                json!({"key": "licence", "cells": ["EUPL-1.2", "=MIT, or so"], "differs": true});
             let data: CompareData =
-                from_value(json!({"items": [], "rows": [row], "equal": 0})).unwrap();
+                from_value(json!({"items": [], "rows": [], "equal": 0})).unwrap();
             (200, document(&ApiResponse::new(data, now(), Source::Node)))
         }
         "/v1/inbox" => {

@@ -6,8 +6,8 @@ mod plans;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::FactValue::{
-    Adoptions, Amount, Cents, CostRange, Counties, Day, Decimal, Effort, Equivalent, Evidence,
-    Json, Number, State, Term, Time, UnitPrice,
+    Adoptions, Amount, Bool, CostRange, Counties, Day, Decimal, Effort, Equivalent, Evidence, Json,
+    Number, State, Term, Time, UnitPrice,
 };
 use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -196,18 +196,11 @@ impl QueryView {
         let like_mine = in_use
             .filter(|(known, _, _)| is_similar(known.identity.publisher()))
             .count();
-        let latest = counted
-            .iter()
-            .filter(|(_, _, class)| *class != AdoptionClass::Ended)
-            .filter_map(|(_, adoption, _)| adoption.since)
-            .max();
         let (asset, service) = (asset.as_ref(), service.as_ref());
         let asset_type = asset.and_then(|asset| asset.asset_type());
         let licence = asset.and_then(|asset| asset.licence());
-        let effort_days = asset.and_then(|asset| asset.effort_days());
         let privacy = asset.and_then(|asset| asset.privacy());
         let standards = asset.into_iter().flat_map(|asset| asset.standards());
-        let until = asset.and_then(|asset| asset.maintenance()?.1);
         let models = match asset {
             Some(asset) => asset.operating_models(),
             None => Vec::from_iter(service.and_then(|service| service.operating_model())),
@@ -218,7 +211,6 @@ impl QueryView {
         let maintenance = maintenance.map(|fields| Json(self.body(fields).into()));
         let usage = self.usage(found, self.population()?, Some(&item.lang))?;
         let (costs, offered) = (&usage.costs, &usage.costs.publisher);
-        let complete_year = offered.year.filter(|year| !year.at_least);
         let unit_prices = costs.unit_prices.iter().cloned().map(UnitPrice);
         let evidence = evidence_of(self, &subject).into_iter();
         let evidence = evidence.map(|name| Evidence(name.to_owned()));
@@ -256,20 +248,15 @@ impl QueryView {
             ("evidence", FactValue::list(evidence)),
             ("in_use", Some(Adoptions(item.adopters))),
             ("used_by", texts(usage.used_by.iter().cloned())),
-            ("confirmed", Some(Number(item.adopters.confirmed))),
-            ("unconfirmed", Some(Number(item.adopters.unconfirmed))),
-            ("on_the_way", Some(Number(item.adopters.on_the_way))),
-            ("ended", Some(Number(item.adopters.ended))),
             (
                 "like_mine",
                 (!self.is_reader()).then_some(Counties(like_mine as u64)),
             ),
-            ("latest_adoption", latest.map(|on| Day(on.into()))),
             ("five_years", offered.five_years.map(Amount)),
             ("once", offered.once.map(Amount)),
             ("year", offered.year.map(Amount)),
             ("unit_prices", FactValue::list(unit_prices)),
-            ("free", costs.is_free.then_some(Json(true.into()))),
+            ("free", costs.is_free.then_some(Bool(true))),
             ("five_years_range", costs.five_years.map(CostRange)),
             ("once_range", costs.once.map(CostRange)),
             ("year_range", costs.year.map(CostRange)),
@@ -277,12 +264,9 @@ impl QueryView {
             ("effort_days_range", costs.effort_days.map(Effort)),
             ("licence", licence.map(FactValue::text)),
             ("operating_models", terms(&OPERATING_MODEL, models)),
-            ("year_cents", complete_year.map(|year| Cents(year.cents))),
-            ("effort_days", effort_days.map(Number)),
             ("privacy", privacy.map(|value| Json(value.into()))),
             ("accessibility", accessibility.map(|it| Json(it.into()))),
             ("standards", texts(standards)),
-            ("maintained_until", until.map(|on| Day(on.into()))),
             ("maintenance", maintenance),
             ("contact", usage.contact.as_ref().map(|it| text(&it.email))),
             ("updated", Some(Time(item.updated))),
@@ -429,13 +413,20 @@ fn texts(values: impl IntoIterator<Item: Into<UntrustedText>>) -> Option<FactVal
     FactValue::list(values.into_iter().map(FactValue::text))
 }
 
-fn term(vocabulary: &'static Vocabulary, value: Option<&str>) -> Option<FactValue> {
-    Some(Term(vocabulary, value?.to_owned()))
+fn term(vocabulary: &Vocabulary, value: Option<&str>) -> Option<FactValue> {
+    Some(Term {
+        vocabulary: vocabulary.name.to_owned(),
+        term: value?.to_owned(),
+    })
 }
 
 fn terms(
-    vocabulary: &'static Vocabulary,
-    values: impl IntoIterator<Item: Into<String>>,
+    vocabulary: &Vocabulary,
+    values: impl IntoIterator<Item: AsRef<str>>,
 ) -> Option<FactValue> {
-    FactValue::list(values.into_iter().map(|it| Term(vocabulary, it.into())))
+    FactValue::list(
+        values
+            .into_iter()
+            .filter_map(|it| term(vocabulary, Some(it.as_ref()))),
+    )
 }

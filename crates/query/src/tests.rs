@@ -5,7 +5,6 @@
 mod adopter_counts;
 mod catalogue;
 mod charter;
-mod compare;
 #[allow(unreachable_pub)]
 mod contacts;
 mod costs;

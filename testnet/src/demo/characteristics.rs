@@ -180,13 +180,18 @@ fn check_support(output: &Value) -> Result<(), String> {
 fn check_funding(output: &Value) -> Result<(), String> {
     let rows = output["rows"].as_array().map_or(&[][..], Vec::as_slice);
     let row = |key: &str| {
-        rows.iter()
-            .find(|row| row["key"] == key)
-            .map_or(&Value::Null, |row| &row["cells"])
+        let row = rows.iter().find(|row| row["key"] == key);
+        let cells = row.and_then(|row| row["cells"].as_array());
+        Value::from_iter(
+            cells
+                .into_iter()
+                .flatten()
+                .map(|cell| cell["value"].clone()),
+        )
     };
     let (projects, months) = (row("projects"), row("max_months"));
     let matches =
-        *projects == serde_json::json!([7, 13, 16]) && *months == serde_json::json!([48, null, 36]);
+        projects == serde_json::json!([7, 13, 16]) && months == serde_json::json!([48, null, 36]);
     if matches {
         Ok(())
     } else {

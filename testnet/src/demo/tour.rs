@@ -108,10 +108,7 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
     let changes: Value = (changes.iter())
         .map(|change| json!([change["field"], change["before"], change["after"]]))
         .collect();
-    let expected = json!([
-        ["version", VERSION, NEXT_VERSION],
-        ["effort_days", "15", "12"]
-    ]);
+    let expected = json!([["version", VERSION, NEXT_VERSION], ["effort_days", 15, 12]]);
     expect_eq(&changes, expected).map_err(|actual| unexpected("two changes", actual))?;
     story.show(READER, &diff)?;
     Ok(story.text(

@@ -1,15 +1,21 @@
-//! Computes [`Difference`]s, and converts their values to and from the text form used in JSON
-//! documents.
+//! The differences between two versions of an entry or a draft.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_entries::schema::Shape;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::show::Difference;
-use crate::UntrustedText;
-
-const LIST_SEPARATOR: &str = ", ";
+/// A field that differs between two versions. Strings in the values are untrusted.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Difference {
+    /// The field, such as `version` or `costs[0].eur`.
+    pub field: String,
+    /// The old value; `null` if the field was added.
+    pub before: Option<Value>,
+    /// The new value; `null` if the field was removed.
+    pub after: Option<Value>,
+}
 
 impl Difference {
     /// Returns the fields that differ between `before` and `after`.
@@ -29,20 +35,13 @@ impl Difference {
             .into_iter()
             .map(|path| Self {
                 field: path.clone(),
-                before: before.get(path).map(|value| encode(value).into()),
-                after: after.get(path).map(|value| encode(value).into()),
+                before: before.get(path).copied().cloned(),
+                after: after.get(path).copied().cloned(),
             })
             .filter(|change| change.before != change.after)
             .collect();
         changes.sort_by_key(|change| change.field != "version");
         changes
-    }
-
-    /// Returns the old and the new value, typed according to the field's `shape`.
-    #[must_use]
-    pub fn values(&self, shape: &Shape) -> [Option<Value>; 2] {
-        let typed = |text: &UntrustedText| decode(shape, text.as_untrusted());
-        [&self.before, &self.after].map(|text| text.as_ref().map(typed))
     }
 }
 
@@ -59,25 +58,5 @@ fn collect_leaves<'a>(path: String, value: &'a Value, leaves: &mut BTreeMap<Stri
             }
         }
         _ => drop(leaves.insert(path, value)),
-    }
-}
-
-fn encode(value: &Value) -> String {
-    match value {
-        Value::Array(items) => Vec::from_iter(items.iter().map(encode)).join(LIST_SEPARATOR),
-        Value::String(text) => text.clone(),
-        other => other.to_string(),
-    }
-}
-
-fn decode(shape: &Shape, text: &str) -> Value {
-    match shape {
-        Shape::List { element: of, .. } => (text.split(LIST_SEPARATOR))
-            .map(|item| decode(of, item))
-            .collect(),
-        Shape::Uint { .. } | Shape::Euro | Shape::Bool => {
-            serde_json::from_str(text).unwrap_or_else(|_| text.into())
-        }
-        _ => text.into(),
     }
 }

@@ -6,8 +6,8 @@ use serde_json::{Map, Value};
 
 use super::Document;
 use crate::{
-    Admission, Contract, CostSummary, Costs, Day, Entry, File, Moment, Publisher, Sourcing,
-    UntrustedText,
+    Admission, Contract, CostSummary, Costs, Day, Difference, Entry, File, Moment, Publisher,
+    Sourcing, UntrustedText,
 };
 
 /// One entry in full.
@@ -423,17 +423,6 @@ pub struct DistanceComponents {
     /// Distance due to the difference in rural area type; `null` if the counties' types cannot be
     /// compared.
     pub rural_type: Option<f64>,
-}
-
-/// A field that differs between the adopted version and the current one.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct Difference {
-    /// The field, such as `version` or `costs[0].eur`.
-    pub field: String,
-    /// The old value; `null` if the field was added.
-    pub before: Option<UntrustedText>,
-    /// The new value; `null` if the field was removed.
-    pub after: Option<UntrustedText>,
 }
 
 /// A version of an entry.

@@ -14,9 +14,10 @@ mod writing;
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Admission, AdoptionCounts, ApiResponse, Document, Entry, Freshness, Moment, Publisher,
-    PublisherKind, Source, UntrustedText,
+    Admission, AdoptionCounts, Amount, ApiResponse, CompareRow, CostConfidence, Document, Entry,
+    FactValue, Freshness, Moment, Publisher, PublisherKind, Source, UntrustedText,
 };
+use kreisnetz_entries::vocabulary::Vocabulary;
 
 use crate::render::screen::Screen;
 
@@ -81,4 +82,29 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         evaluations: 0,
         files: None,
     }
+}
+
+fn compare_row(key: &str, cells: impl IntoIterator<Item = Option<FactValue>>) -> CompareRow {
+    CompareRow {
+        key: key.to_owned(),
+        cells: cells.into_iter().collect(),
+        differs: true,
+    }
+}
+
+fn terms(vocabulary: &Vocabulary, terms: &[&str]) -> Option<FactValue> {
+    FactValue::list(terms.iter().map(|term| FactValue::Term {
+        vocabulary: vocabulary.name.to_owned(),
+        term: (*term).to_owned(),
+    }))
+}
+
+/// An amount of 3,900 euros from a quote.
+fn quote(at_least: bool) -> Option<FactValue> {
+    Some(FactValue::Amount(Amount {
+        cents: 390_000,
+        sureness: CostConfidence::Offer,
+        at_least,
+        missing: Default::default(),
+    }))
 }

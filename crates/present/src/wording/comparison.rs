@@ -6,18 +6,6 @@ use kreisnetz_entries::vocabulary::{STATE, TOPIC};
 
 use super::{fields, labels, value};
 
-/// Keys of the rows that appear only in machine-readable output.
-const MACHINE_ONLY: [&str; 8] = [
-    "confirmed",
-    "unconfirmed",
-    "on_the_way",
-    "ended",
-    "latest_adoption",
-    "year_cents",
-    "effort_days",
-    "maintained_until",
-];
-
 /// A localised row of the comparison table, with one value and one display text per compared entry.
 #[derive(Clone, Debug)]
 pub struct Row<'a> {
@@ -29,12 +17,12 @@ pub struct Row<'a> {
     pub common: Option<String>,
 }
 
-/// Returns the rows to show in human-readable output.
+/// Returns the localised rows.
 #[must_use]
 pub fn rows(language: Language, data: &CompareData) -> Vec<Row<'_>> {
     let are_solutions = data.items.iter().all(Entry::is_solution);
-    let rows = data.rows.iter();
-    rows.filter(|row| !(are_solutions && MACHINE_ONLY.contains(&row.key.as_str())))
+    data.rows
+        .iter()
         .map(|row| {
             let mut localised = Row::new(language, data, row);
             if are_solutions && !row.differs {
@@ -64,7 +52,6 @@ impl<'a> Row<'a> {
             (None, _) if key == "used_by" => language.say("use-nobody"),
             (None, _) if is_cost && is_free(entry) => language.say("cost-free"),
             (None, _) => language.say("not-stated"),
-            (Some(_), _) if key == "free" => language.say("yes"),
             (Some(FactValue::Json(json)), Some((_, field))) if key == "maintenance" => {
                 fields::phrase(language, key, field, &fields::maintenance(entry, json))
             }

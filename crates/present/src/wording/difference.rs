@@ -30,14 +30,14 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
         _ => {}
     }
     let (label, shape) = resolve(language, kind, path).unwrap_or_else(|| (path.to_owned(), TEXT));
-    let text = |value: Value| match fields::find(kind, path) {
+    let text = |value: &Value| match fields::find(kind, path) {
         // The phrase adds the unit.
         Some(field) if matches!(shape, Shape::Uint { .. }) => {
-            fields::phrase(language, path, field, &value)
+            fields::phrase(language, path, field, value)
         }
-        _ => fields::value(language, "", &shape, &value),
+        _ => fields::value(language, "", &shape, value),
     };
-    let described = match change.values(&shape).map(|value| value.map(text)) {
+    let described = match [&change.before, &change.after].map(|value| value.as_ref().map(text)) {
         [Some(before), Some(after)] => {
             let [before, after] = elide_common([before, after]);
             format!("{label}: {before} → {after}")
@@ -131,20 +131,20 @@ fn elide_common(texts: [String; 2]) -> [String; 2] {
 
 #[cfg(test)]
 mod tests {
-    use kreisnetz_api::UntrustedText;
+    use serde_json::json;
 
     use super::*;
 
     fn describe(
         kind: &str,
         field: &str,
-        before: Option<&str>,
-        after: Option<&str>,
+        before: Option<Value>,
+        after: Option<Value>,
     ) -> Option<String> {
         let change = Difference {
             field: field.into(),
-            before: before.map(UntrustedText::from),
-            after: after.map(UntrustedText::from),
+            before,
+            after,
         };
         change_text(kind, &change, Language::German)
     }
@@ -156,8 +156,8 @@ mod tests {
             describe(
                 "asset",
                 "description.de",
-                Some(&text("alt")),
-                Some(&text("neu"))
+                Some(json!(text("alt"))),
+                Some(json!(text("neu")))
             )
             .as_deref(),
             Some("Beschreibung: … c d e f g alt h i j k l … → … c d e f g neu h i j k l …")
@@ -169,30 +169,35 @@ mod tests {
         let cases = [
             (
                 "costs[0].eur",
-                "480000",
-                "520000",
+                json!(480_000),
+                json!(520_000),
                 ": 4.800\u{a0}€ → 5.200\u{a0}€",
             ),
             (
                 "costs.per-year",
-                "480000",
-                "520000",
+                json!(480_000),
+                json!(520_000),
                 ", je Jahr: 4.800\u{a0}€ → 5.200\u{a0}€",
             ),
-            ("costs[0].year", "2025", "2026", ": 2025 → 2026"),
+            ("costs[0].year", json!(2025), json!(2026), ": 2025 → 2026"),
             (
                 "state",
-                "development",
-                "operation",
+                json!("development"),
+                json!("operation"),
                 "Zustand: Entwicklung → Betrieb",
             ),
             (
                 "topics",
-                "community, mobility",
-                "community",
+                json!(["community", "mobility"]),
+                json!(["community"]),
                 ": Gemeinschaft und Ehrenamt, Mobilität und Verkehr → Gemeinschaft und Ehrenamt",
             ),
-            ("title.de", "kuubu", "kuubu 2", "Titel: kuubu → kuubu 2"),
+            (
+                "title.de",
+                json!("kuubu"),
+                json!("kuubu 2"),
+                "Titel: kuubu → kuubu 2",
+            ),
         ];
         for (field, before, after, expected) in cases {
             let text = describe("asset", field, Some(before), Some(after)).unwrap_or_default();
@@ -203,23 +208,28 @@ mod tests {
     #[test]
     fn describes_changes_to_references_and_unknown_fields() {
         assert_eq!(
-            describe("asset", "based_on[0].digest", Some("aa"), Some("bb")),
+            describe(
+                "asset",
+                "based_on[0].digest",
+                Some(json!("aa")),
+                Some(json!("bb"))
+            ),
             None
         );
         assert!(
-            describe("asset", "based_on[0].seq", Some("17"), Some("21"))
+            describe("asset", "based_on[0].seq", Some(json!(17)), Some(json!(21)))
                 .is_some_and(|text| text.ends_with(": 17 → 21"))
         );
         assert_eq!(
-            describe("asset", "moon[0].phase", None, Some("full")).as_deref(),
+            describe("asset", "moon[0].phase", None, Some(json!("full"))).as_deref(),
             Some("moon[0].phase ergänzt: full")
         );
         assert_eq!(
-            describe("horoscope", "sign", Some("a\u{1b}b"), None).as_deref(),
+            describe("horoscope", "sign", Some(json!("a\u{1b}b")), None).as_deref(),
             Some("sign entfernt: ab")
         );
         assert_eq!(
-            describe("asset", "title.d\u{1b}e", None, Some("kuubu")).as_deref(),
+            describe("asset", "title.d\u{1b}e", None, Some(json!("kuubu"))).as_deref(),
             Some("Titel (Deutsch) ergänzt: kuubu")
         );
     }

@@ -110,7 +110,10 @@ fn topic_tallies(topic: &str, goals: &[&TreeMap], measures: &[&TreeMap]) -> Opti
         .into_iter()
         .chain(states.map(|state| (state, count_in_state(&measures, state))))
         .filter(|(_, count)| *count > 0);
-    FactValue::list(tallies.map(|(category, count)| Tally(category.to_owned(), count as u64)))
+    FactValue::list(tallies.map(|(what, count)| Tally {
+        what: what.to_owned(),
+        count: count as u64,
+    }))
 }
 
 fn count_in_state(measures: &[&TreeMap], state: &str) -> usize {
@@ -146,5 +149,8 @@ fn date(table: Option<&TreeMap>, key: &str) -> Option<kreisnetz_api::Day> {
 }
 
 fn period(table: Option<&TreeMap>, from: &str, until: &str) -> Option<FactValue> {
-    table.map(|_| Period(date(table, from), date(table, until)))
+    table.map(|_| Period {
+        from: date(table, from),
+        until: date(table, until),
+    })
 }

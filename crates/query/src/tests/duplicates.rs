@@ -137,7 +137,12 @@ fn entries_with_the_same_repository_are_linked() {
         .unwrap();
     assert_eq!(
         json!(row.cells),
-        json!([["source:luechow-dannenberg/kuubu"], null])
+        json!([
+            { "type": "list", "value": [
+                { "type": "equivalent", "value": { "why": "source", "reference": "luechow-dannenberg/kuubu" } }
+            ] },
+            null
+        ])
     );
     let text = commands::compare::render(&compared, &screen);
     assert!(text.contains("luechow-dannenberg (nennt"), "{text}");

@@ -226,12 +226,9 @@ fn comparison_shows_latest_annual_cost_ignoring_estimates() {
         })
         .unwrap()
         .data;
-    let row = data
-        .rows
-        .iter()
-        .find(|row| row.key == "year_cents")
-        .unwrap();
-    assert_eq!(json!(row.cells), json!([500_000, null]));
+    let row = data.rows.iter().find(|row| row.key == "year").unwrap();
+    assert_eq!(json!(row.cells[0])["value"]["cents"], 500_000);
+    assert_eq!(row.cells[1], None);
 }
 
 #[test]
@@ -278,10 +275,11 @@ fn builds_comparison_table_for_two_entries() {
         data.rows
             .iter()
             .find(|row| row.key == key)
-            .map(|row| Vec::from_iter(row.cells.iter().map(|cell| json!(cell))))
+            .map(|row| Vec::from_iter(row.cells.iter().map(|cell| json!(cell)["value"].take())))
     };
-    assert_eq!(row("confirmed"), Some(vec![json!(1), json!(0)]));
-    assert_eq!(row("year_cents"), None, "neither publisher states it");
+    let in_use = row("in_use").unwrap();
+    assert_eq!([&in_use[0]["confirmed"], &in_use[1]["confirmed"]], [1, 0]);
+    assert_eq!(row("year"), None, "neither publisher states it");
     assert_eq!(
         row("effort_days_range"),
         Some(vec![

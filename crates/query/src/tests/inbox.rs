@@ -38,11 +38,7 @@ fn diff(world: &World) -> Result<Vec<(String, String, String)>, ErrorCode> {
         .show(&request)
         .map_err(|failure| failure.code())?
         .data;
-    let text = |value: Option<kreisnetz_api::UntrustedText>| {
-        value
-            .map(|text| text.as_untrusted().to_owned())
-            .unwrap_or_default()
-    };
+    let text = |value: Option<serde_json::Value>| value.unwrap().as_str().unwrap().to_owned();
     Ok(data
         .diff
         .unwrap()

@@ -482,27 +482,15 @@ fn compares_strategy_documents_by_topic() {
             lang: None,
         })
         .unwrap();
-    let row = |key: &str| {
-        response
-            .data
-            .rows
-            .iter()
-            .find(|row| row.key == key)
-            .map(|row| Vec::from_iter(row.cells.iter().map(|cell| json!(cell))))
-    };
+    let rows = kreisnetz_present::wording::comparison::rows(Language::German, &response.data);
+    let row = |key: &str| Some(rows.iter().find(|row| row.key == key)?.texts.clone());
     assert_eq!(
-        row("mobility"),
-        Some(vec![
-            json!(["goals:2", "running:2", "done:1"]),
-            json!(["goals:2", "planned:1"])
-        ])
+        row("mobility").unwrap(),
+        ["Ziele 2, in Umsetzung 2, umgesetzt 1", "Ziele 2, geplant 1"]
     );
     assert_eq!(
-        row("health-care"),
-        Some(vec![
-            json!(["goals:1", "running:1", "done:1"]),
-            json!(["goals:1"])
-        ])
+        row("health-care").unwrap(),
+        ["Ziele 1, in Umsetzung 1, umgesetzt 1", "Ziele 1"]
     );
     assert_eq!(row("agriculture"), None, "unused topics have no row");
     let text = kreisnetz_cli::commands::compare::render(&response, &screen(Language::German));
@@ -614,7 +602,7 @@ fn comparison_includes_the_funding_terms_of_programmes() {
             .unwrap()
             .cells
             .iter()
-            .map(|cell| json!(cell))
+            .map(|cell| json!(cell)["value"].take())
             .collect::<Vec<_>>()
     };
     assert_eq!(row("projects"), [7, 13, 11, 16, 73, 13].map(Value::from));

@@ -3,8 +3,9 @@
 use insta::assert_snapshot;
 use kreisnetz_api::CompareData;
 use kreisnetz_api::i18n::Language;
+use kreisnetz_entries::vocabulary::{OPERATING_MODEL, TOPIC};
 
-use super::{county, entry, screen, wrap_response};
+use super::{compare_row, county, entry, screen, terms, wrap_response};
 use crate::commands::compare;
 use crate::render::screen::Screen;
 
@@ -32,35 +33,35 @@ fn render_comparison(count: usize, width: usize) -> String {
             )
         })
         .collect();
-    let row = |key: &str, cells: [serde_json::Value; 3]| {
-        let cells: Vec<_> = cells.into_iter().take(count).collect();
-        serde_json::json!({ "key": key, "cells": cells, "differs": true })
+    let row = |key, vocabulary, cells: [&[&str]; 3]| {
+        compare_row(
+            key,
+            cells[..count].iter().map(|cell| terms(vocabulary, cell)),
+        )
     };
     let rows = vec![
         row(
             "topics",
+            &TOPIC,
             [
-                ["community", "education-work"].into(),
-                ["mobility", "administration"].into(),
-                ["mobility"].into(),
+                &["community", "education-work"],
+                &["mobility", "administration"],
+                &["mobility"],
             ],
         ),
         row(
             "operating_models",
-            [
-                ["self-hosted", "it-provider"].into(),
-                ["it-provider"].into(),
-                serde_json::Value::Null,
-            ],
+            &OPERATING_MODEL,
+            [&["self-hosted", "it-provider"], &["it-provider"], &[]],
         ),
     ];
     let text = compare::render(
-        &wrap_response(
-            serde_json::from_value::<CompareData>(
-                serde_json::json!({ "items": items, "rows": rows, "equal": 0 }),
-            )
-            .unwrap(),
-        ),
+        &wrap_response(CompareData {
+            items,
+            rows,
+            equal: 0,
+            population: None,
+        }),
         &Screen {
             width,
             ..screen(Language::German)

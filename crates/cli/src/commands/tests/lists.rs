@@ -3,11 +3,13 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdopterItem, AdoptersData, AdoptionCounts, ApiResponse, CompareData, FacetValue, FileCounts,
-    InboxData, InboxItem, InboxKind, SearchData, SearchHit, ShowData, SigningHead, UntrustedText,
+    AdopterItem, AdoptersData, AdoptionCounts, ApiResponse, CompareData, FacetValue, FactValue,
+    FileCounts, InboxData, InboxItem, InboxKind, SearchData, SearchHit, ShowData, SigningHead,
+    UntrustedText,
 };
+use kreisnetz_entries::vocabulary::TOPIC;
 
-use super::{county, entry, screen, wrap_response};
+use super::{compare_row, county, entry, quote, screen, terms, wrap_response};
 use crate::commands::{adopters, compare, inbox, search, show};
 use crate::render::screen::Screen;
 
@@ -472,33 +474,23 @@ fn comparison_table_matches_the_snapshot() {
             "2026-06-20T09:00:00Z",
         ),
     ];
-    let row = |key: &str, cells: [serde_json::Value; 2]| {
-        let cells: Vec<_> = cells.into();
-        serde_json::json!({ "key": key, "cells": cells, "differs": true })
-    };
     let rows = vec![
-        row("kind", ["asset".into(), "service".into()]),
-        row(
-            "year",
-            [
-                serde_json::json!({ "cents": 390_000, "sureness": "offer", "at_least": false }),
-                serde_json::Value::Null,
-            ],
+        compare_row(
+            "kind",
+            ["asset", "service"].map(|it| Some(FactValue::Kind(it.to_owned()))),
         ),
-        row(
+        compare_row("year", [quote(false), None]),
+        compare_row(
             "topics",
-            [
-                serde_json::json!(["community"]),
-                serde_json::json!(["mobility"]),
-            ],
+            [terms(&TOPIC, &["community"]), terms(&TOPIC, &["mobility"])],
         ),
     ];
-    let data = wrap_response(
-        serde_json::from_value::<CompareData>(
-            serde_json::json!({ "items": entries.to_vec(), "rows": rows, "equal": 7 }),
-        )
-        .unwrap(),
-    );
+    let data = wrap_response(CompareData {
+        items: entries.to_vec(),
+        rows,
+        equal: 7,
+        population: None,
+    });
     assert_snapshot!(compare::render(&data, &screen(Language::German)));
 }
 

@@ -4,9 +4,9 @@ use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, CostConfidence, CostRange, SearchHit, Usage};
+use kreisnetz_api::{CompareData, CostConfidence, CostRange, FactValue, SearchHit, Usage};
 
-use super::{county, entry, wrap_response};
+use super::{compare_row, county, entry, quote};
 use kreisnetz_present::sheet::{Sheet, comparison, hits, xlsx};
 
 fn kuubu() -> SearchHit {
@@ -89,20 +89,16 @@ fn workbook_preserves_cell_types() {
 
 #[test]
 fn comparison_spreadsheet_preserves_cell_types() {
-    let row = |key: &str, cells: [serde_json::Value; 2]| {
-        let cells: Vec<_> = cells.into();
-        serde_json::json!({ "key": key, "cells": cells, "differs": true })
-    };
     let rows = vec![
-        row("licence", ["EUPL-1.2".into(), "=MIT".into()]),
-        row("evaluations", [4.into(), 1_200.into()]),
-        row(
-            "year",
-            [
-                serde_json::json!({ "cents": 390_000, "sureness": "offer", "at_least": true }),
-                serde_json::Value::Null,
-            ],
+        compare_row(
+            "licence",
+            ["EUPL-1.2", "=MIT"].map(|it| Some(FactValue::text(it))),
         ),
+        compare_row(
+            "evaluations",
+            [4, 1_200].map(|it| Some(FactValue::Number(it))),
+        ),
+        compare_row("year", [quote(true), None]),
     ];
     let other = entry(
         county("coesfeld", "Coesfeld", "05558"),
@@ -111,13 +107,13 @@ fn comparison_spreadsheet_preserves_cell_types() {
         2,
         "2026-06-20T09:00:00Z",
     );
-    let data = wrap_response(
-        serde_json::from_value::<CompareData>(
-            serde_json::json!({ "items": vec![kuubu().entry, other], "rows": rows, "equal": 0 }),
-        )
-        .unwrap(),
-    );
-    let sheet = comparison::sheet(&data.data, Language::German);
+    let data = CompareData {
+        items: vec![kuubu().entry, other],
+        rows,
+        equal: 0,
+        population: None,
+    };
+    let sheet = comparison::sheet(&data, Language::German);
     assert_eq!(
         column(&sheet, "Verglichen"),
         [
