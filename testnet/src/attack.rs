@@ -216,11 +216,6 @@ const ATTACKS: &[Attack] = &[
         run: reading_socket::downloads,
     },
     Attack {
-        name: "long-polls",
-        description: "64 long polls for events over the read-only socket",
-        run: reading_socket::polls,
-    },
-    Attack {
         name: "sparse-backup",
         description: "a sparse 4 KiB backup that expands to 2 GiB",
         run: sparse_backup::run,

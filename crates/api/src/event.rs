@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::{EventItem, Moment, Warning};
+use super::{Moment, Warning};
 use crate::failure::Failure;
 
 /// The unit in which progress is counted.
@@ -45,14 +45,6 @@ pub enum Event {
         eta_s: Option<u64>,
         /// Number of nodes that are sending data.
         sources: Option<u64>,
-    },
-    /// A change reported by `watch`.
-    Item {
-        /// Time at which the event was emitted.
-        at: Moment,
-        /// The reported change.
-        #[serde(flatten)]
-        item: Box<EventItem>,
     },
     /// A warning attached to the response.
     Warning {

@@ -51,7 +51,6 @@ pub use response::costs::*;
 pub use response::difference::*;
 pub use response::doctor::*;
 pub use response::draft::*;
-pub use response::events::*;
 pub use response::fact::*;
 pub use response::fetch::*;
 pub use response::handover::*;

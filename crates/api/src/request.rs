@@ -18,10 +18,9 @@ use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
-    CharterOperation, CharterRequest, CompareData, EventsData, FetchData, HandoverData, ImportData,
-    InboxData, MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData,
-    PublisherData, ReachData, SearchData, ShowData, StatusData, SyncData, TrustData, VersionData,
-    VouchData,
+    CharterOperation, CharterRequest, CompareData, FetchData, HandoverData, ImportData, InboxData,
+    MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData,
+    ReachData, SearchData, ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -86,8 +85,6 @@ endpoints! {
         VersionRequest => ApiResponse<VersionData>, Route::get("/v1/version");
         /// Returns the OpenAPI description of this API.
         OpenApiRequest => Json, Route::get("/v1/openapi.json");
-        /// Lists changes to the catalogs, optionally waiting for the next one.
-        EventsRequest => ApiResponse<EventsData>, Route::get("/v1/events").long();
         /// Returns a proof file for `kreisnetz verify`.
         ProofRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/proof");
         /// Returns the encoded list of an asset's files.
@@ -281,26 +278,6 @@ pub struct ReadRequest {
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
     pub dry_run: bool,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct EventsRequest {
-    /// Only changes after this change number. By default, only future changes are returned.
-    pub after: Option<u64>,
-    /// Long-poll timeout in seconds, up to 60.
-    pub wait: u64,
-    /// Only changes by these publishers.
-    pub publisher: Vec<String>,
-    /// Only entries of these kinds.
-    #[schemars(transform = like("asset"))]
-    pub kind: Vec<String>,
-    /// Only changes to this entry.
-    #[serde(rename = "ref")]
-    #[schemars(transform = entry_ref)]
-    pub reference: Option<String>,
-    /// Only changes that concern this county's entries and adoptions.
-    pub mine: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

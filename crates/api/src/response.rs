@@ -16,7 +16,6 @@ pub(super) mod costs;
 pub(super) mod difference;
 pub(super) mod doctor;
 pub(super) mod draft;
-pub(super) mod events;
 pub(super) mod fact;
 pub(super) mod fetch;
 pub(super) mod handover;

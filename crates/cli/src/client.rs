@@ -63,7 +63,7 @@ impl Client {
         UnixStream::connect(&self.read).await.is_ok()
     }
 
-    /// Sends a request and returns its response. The timeout also applies to long polling.
+    /// Sends a request and returns its response.
     ///
     /// # Errors
     ///

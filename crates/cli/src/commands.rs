@@ -48,7 +48,6 @@ mod trust;
 mod verify;
 mod version;
 mod vouch;
-mod watch;
 mod web;
 mod withdraw;
 
@@ -88,7 +87,6 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(compare::run),
         Command::new(paper::run),
         Command::new(inbox::run),
-        Command::custom(watch::main),
         Command::new(publisher::run),
         Command::custom(charter::main),
         Command::new(vouch::run),

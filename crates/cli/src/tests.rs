@@ -252,7 +252,6 @@ fn rejects_flags_that_would_have_no_effect() {
         "export bundle --files none -o x",
         "run --dry-run",
         "run --fields state",
-        "watch --fields ref",
         "doctor --report --dry-run",
         "peers dial /ip4/203.0.113.10/tcp/4480 --dry-run",
     ] {
@@ -724,7 +723,6 @@ fn inbox_works_without_node() {
     let home = stopped_home();
     assert_eq!(piped_in(&home, &["inbox"]).exit, 0);
     assert_eq!(piped_in(&home, &["inbox", "clear"]).exit, 0);
-    assert_eq!(piped_in(&home, &["watch"]).exit, 11);
 }
 
 #[test]

@@ -23,7 +23,6 @@ mod copies;
 mod costs;
 mod difference;
 mod duplicates;
-mod events;
 mod experience;
 mod export;
 mod fair_share;

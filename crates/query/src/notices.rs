@@ -206,13 +206,13 @@ impl QueryView {
         Ok(mailboxes)
     }
 
-    /// Returns the unread notices for all our adoptions, each paired with the adopted entry.
-    pub(super) fn unread_notices(&self, lang: &str) -> Result<Vec<(Subject, InboxItem)>, Failure> {
+    /// Returns the unread notices for all our adoptions.
+    fn unread_notices(&self) -> Result<Vec<InboxItem>, Failure> {
         let (read, mut unread) = (self.stored_read_ids()?, Vec::new());
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
-            let mut items = self.notices(subject, adoption, lang)?;
+            let mut items = self.notices(subject, adoption, "en")?;
             items.retain(|item| !read.contains(&item.id));
-            unread.extend(items.into_iter().map(|item| (subject.clone(), item)));
+            unread.extend(items);
         }
         Ok(unread)
     }
@@ -240,11 +240,9 @@ impl QueryView {
     /// Warns about adopted entries that may become unsupported, and about our own outdated entries.
     pub(super) fn check_upkeep(&self, checks: &mut Checks, own: &KnownPublisher) {
         let language = checks.language();
-        let notices = self.unread_notices("en").unwrap_or_default();
-        let losses = notices
-            .iter()
-            .filter(|(_, item)| item.what.is_loss_of_support());
-        let losses = losses.map(|(_, item)| {
+        let notices = self.unread_notices().unwrap_or_default();
+        let losses = notices.iter().filter(|item| item.what.is_loss_of_support());
+        let losses = losses.map(|item| {
             let kind = language.say(&format!("inbox-what-{}", item.what.name()));
             format!("{} ({kind})", item.reference)
         });

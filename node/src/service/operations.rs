@@ -1,13 +1,13 @@
-//! Handlers for events, proofs, the inbox, peers and the process itself.
+//! Handlers for proofs, the inbox, peers and the process itself.
 
 use std::time::Duration;
 
 use kreisnetz_api::endpoint::{Cbor, Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, DialRequest, EventsData, EventsRequest, InboxData, InboxRequest,
-    Moment, OpenApiRequest, PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest,
-    ReadRequest, Source, StopRequest, VersionData, VersionRequest, openapi,
+    ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment, OpenApiRequest,
+    PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest, ReadRequest, Source,
+    StopRequest, VersionData, VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::READ_IDS_KEY;
@@ -15,8 +15,6 @@ use kreisnetz_query::READ_IDS_KEY;
 use super::{Handler, Node, dial_back, stopping};
 use crate::network_memory;
 
-/// Maximum duration of a long poll in seconds, as documented on `EventsRequest::wait`.
-const EVENTS_WAIT_MAX: u64 = 60;
 /// Timeout for collecting the peers' confirmations of a catalog.
 const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -33,34 +31,6 @@ impl Handler for VersionRequest {
 impl Handler for OpenApiRequest {
     async fn handle(self, _node: &Node) -> Result<Json, Failure> {
         Ok(openapi::json(&[Method::Get, Method::Post]))
-    }
-}
-
-impl Handler for EventsRequest {
-    async fn handle(self, node: &Node) -> ApiResult<EventsData> {
-        let deadline =
-            tokio::time::Instant::now() + Duration::from_secs(self.wait.min(EVENTS_WAIT_MAX));
-        let mut changed = node.store_view.changes();
-        let mut request = self;
-        loop {
-            let query = request.clone();
-            let response = node.read(move |catalogs| catalogs.events(&query)).await?;
-            let is_ready = request.after.is_none()
-                || !response.data.items.is_empty()
-                || !response.warnings.is_empty();
-            let advanced = request.after != Some(response.data.next);
-            if is_ready || tokio::time::Instant::now() >= deadline {
-                return Ok(response);
-            }
-            request.after = Some(response.data.next);
-            if !advanced
-                && tokio::time::timeout_at(deadline, changed.changed())
-                    .await
-                    .is_ok_and(|result| result.is_err())
-            {
-                return Ok(response);
-            }
-        }
     }
 }
 

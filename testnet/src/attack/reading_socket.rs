@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::UnixStream;
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 use super::observer::observe;
 use super::stage::{Count, Stage};
@@ -16,12 +16,9 @@ use crate::measurement::Measurement;
 use crate::{content, home};
 
 const DOWNLOADS: u64 = 700;
-const POLLS: u64 = 64;
 /// The asset whose file is downloaded.
 const ASSET: &str = "foerderprogramme";
 const FILE: &str = "foerderprogramme.csv";
-/// A response that takes longer than this is assumed to be a long poll.
-const LONG_POLL_THRESHOLD: Duration = Duration::from_secs(2);
 const FILE_BYTES: usize = 4 << 20;
 /// Maximum time to wait until the node has accepted the first request.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -46,33 +43,9 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         Duration::from_secs(30),
     )?;
     let path = format!("/v1/entries/self/{ASSET}/files/{FILE}");
-    saturate(stage, &victims, DOWNLOADS, ("downloads begun", path))
-}
-
-/// Fills all request slots with one-minute long polls for events.
-pub(super) fn polls(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let victims = Victims::start(stage)?;
-    // No evaluations are published here, so the polls run until they time out.
-    saturate(
-        stage,
-        &victims,
-        POLLS,
-        (
-            "long polls started",
-            "/v1/events?after=0&wait=60&kind=evaluation".to_owned(),
-        ),
-    )
-}
-
-fn saturate(
-    stage: &Stage,
-    victims: &Victims,
-    users: u64,
-    (what, path): (&'static str, String),
-) -> Result<Vec<Measurement>, Failure> {
-    let socket = victims.network.testnet.nodes[0].home.join("run/read.sock");
+    let socket = node.home.join("run/read.sock");
     let sent = Count::default();
-    let attackers = (0..users).map(|_| {
+    let attackers = (0..DOWNLOADS).map(|_| {
         let (socket, path, sent) = (socket.clone(), path.clone(), sent.clone());
         async move {
             loop {
@@ -83,8 +56,8 @@ fn saturate(
     });
     let _attackers = stage.attack(attackers);
     sent.wait_for(1, TIMEOUT);
-    let mut figures = observe(stage, victims)?;
-    figures.push(Measurement::non_zero(what, sent.get()));
+    let mut figures = observe(stage, &victims)?;
+    figures.push(Measurement::non_zero("downloads begun", sent.get()));
     Ok(figures)
 }
 
@@ -95,14 +68,7 @@ async fn send_request(socket: &Path, path: &str, sent: &Count) -> io::Result<()>
         .write_all(format!("GET {path} HTTP/1.1\r\nHost: node\r\n\r\n").as_bytes())
         .await?;
     let mut status = [0; 12];
-    match timeout(LONG_POLL_THRESHOLD, stream.read_exact(&mut status)).await {
-        Ok(responded) => responded?,
-        // A long poll: keep waiting for the response.
-        Err(_) => {
-            sent.add(1);
-            return stream.read_exact(&mut status).await.map(drop);
-        }
-    };
+    stream.read_exact(&mut status).await?;
     if status.ends_with(b"200") {
         sent.add(1);
         std::future::pending::<()>().await;

@@ -67,7 +67,6 @@ def valid_requests(url, peer):
         "GET /v1/compare": {"query": {"ref": ["uelzen/kuubu", "uelzen/software"]}},
         "GET /v1/entries/{county}/{slug}/files/{path}": {"path_parameters": kuubu | {"path": "daten/eins.txt"}},
         "GET /v1/entries/{county}/{slug}/publiccode": {"path_parameters": kuubu | {"slug": "software"}},
-        "GET /v1/events": {"query": {"after": 0}},
         "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},
         "POST /v1/charter/file": {"body": {"examine": charter}},
         "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}, "headers": {"Accept": "application/jsonl"}},

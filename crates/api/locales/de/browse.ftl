@@ -110,7 +110,7 @@ hint-unknown_command-check =
     Ihre Entwürfe prüfen: kreisnetz entwurf prüfen
     einen Nachweis prüfen: kreisnetz prüfen DATEI
 hint-unknown_command-follow =
-    Änderungen laufend verfolgen: kreisnetz beobachten --ref EINTRAG
+    die letzten Änderungen in den Katalogen: kreisnetz liste neueste
     für Nachrichten zu einem Eintrag Interesse bekunden: kreisnetz nachnutzen EINTRAG
 hint-unknown_command-contact = der Eintrag nennt die zuständige Stelle: kreisnetz zeige EINTRAG
 hint-unknown_command-rate = Erfahrungen veröffentlichen Sie als Evaluation: kreisnetz entwurf neu evaluation NAME
@@ -151,7 +151,6 @@ help-topic-all =
       nachnutzungen, adoptions       Ihre Nachnutzungen
       nachnutzer, adopters           wer einen Eintrag nutzt
       posteingang, inbox             Neues für Ihren Kreis
-      beobachten, watch              alle Änderungen verfolgen
     Veröffentlichen
       einrichten, init               mit Ihrem Kreis beitreten
       entwurf, draft                 Entwürfe anlegen, bearbeiten und prüfen

@@ -70,10 +70,6 @@ help-examples-inbox =
     kreisnetz posteingang
     kreisnetz posteingang clear
 
-help-examples-watch =
-    kreisnetz beobachten --mine
-    kreisnetz beobachten --ref uelzen/kuubu --jsonl
-
 help-examples-publisher =
     kreisnetz anbieter zeigen uelzen
 

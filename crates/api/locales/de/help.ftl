@@ -279,16 +279,6 @@ help-command-inbox =
       inbox read ID        diese als gelesen markieren
       inbox clear          alle als gelesen markieren
 
-help-command-watch =
-    kreisnetz beobachten: zeigt laufend Änderungen an Einträgen; Ende mit Strg+C
-
-      --ref EINTRAG        nur dieser Eintrag und was sich auf ihn bezieht
-      --publisher KREIS    nur dieser Kreis
-      --kind ART           nur Einträge dieser Art
-      --mine               nur zu eigenen Einträgen und Nachnutzungen
-      --since NR           ab dieser Änderung in der Liste des Knotens
-      --count N            nach N Änderungen beenden
-
 help-command-adoptions =
     kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
@@ -644,7 +634,6 @@ command-name =
         [adopters] nachnutzer
         [adoptions] nachnutzungen
         [inbox] posteingang
-        [watch] beobachten
         [help] hilfe
        *[other] {""}
     }

@@ -550,12 +550,6 @@ inbox-what-pilot = Erprobung
 inbox-what-feedback = Rückmeldung
 inbox-what-reply = Stellungnahme
 
-event-watch-entry_added = neu
-event-watch-entry_changed = geändert
-event-watch-entry_withdrawn = zurückgezogen
-event-watch-adoption = Nachnutzung
-event-watch-evaluation = Evaluation
-warning-events_lost = Ältere Änderungen sind nicht mehr gespeichert; die Anzeige beginnt beim aktuellen Stand
 warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Dateien werden nicht herausgegeben
 warning-files_not_listed = Die Dateiliste konnte nicht abgerufen werden: { $where }
 warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldungen

@@ -110,7 +110,7 @@ hint-unknown_command-check =
     your drafts: kreisnetz draft lint
     a proof file: kreisnetz verify FILE
 hint-unknown_command-follow =
-    to follow changes as they happen: kreisnetz watch --ref REF
+    latest changes to the catalogs: kreisnetz list newest
     to get news about an entry, declare your interest: kreisnetz adopt REF
 hint-unknown_command-contact = the entry names whom to ask: kreisnetz show REF
 hint-unknown_command-rate = experience is published as an evaluation: kreisnetz draft new evaluation NAME
@@ -144,7 +144,7 @@ help-topic-all =
     Reuse
       adopt                     declare that your county uses an entry
       adoptions · adopters      list your adoptions · list the users of an entry
-      inbox · watch             read news for your county · follow all changes
+      inbox                     read news for your county
     Publish
       init · draft              join with your county · create and edit drafts
       publish · withdraw        sign and publish drafts · withdraw an entry

@@ -70,10 +70,6 @@ help-examples-inbox =
     kreisnetz inbox
     kreisnetz inbox clear
 
-help-examples-watch =
-    kreisnetz watch --mine
-    kreisnetz watch --ref uelzen/kuubu --jsonl
-
 help-examples-publisher =
     kreisnetz publisher show uelzen
 

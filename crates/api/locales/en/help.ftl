@@ -270,16 +270,6 @@ help-command-inbox =
       inbox read ID        mark a message as read
       inbox clear          mark all messages as read
 
-help-command-watch =
-    kreisnetz watch: print changes to entries as they arrive, until Ctrl-C
-
-      --ref REF            only this entry and those that refer to it
-      --publisher COUNTY   only entries of this county
-      --kind K             only entries of this kind
-      --mine               only changes concerning your entries and adoptions
-      --since SEQ          start at this position in the node's change log
-      --count N            exit after N changes
-
 help-command-adoptions =
     kreisnetz adoptions: list your county's adoptions
 

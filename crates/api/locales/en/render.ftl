@@ -563,12 +563,6 @@ inbox-what-pilot = pilot
 inbox-what-feedback = feedback
 inbox-what-reply = reply
 
-event-watch-entry_added = new
-event-watch-entry_changed = changed
-event-watch-entry_withdrawn = withdrawn
-event-watch-adoption = adoption
-event-watch-evaluation = evaluation
-warning-events_lost = some events are no longer in this node's log; watching restarts
 warning-false_checksum = the list of files has an incorrect checksum; the files are refused
 warning-files_not_listed = the list of files could not be fetched: { $where }
 warning-inbox_full = only the { $where } most urgent messages are included

@@ -101,7 +101,7 @@ impl Client {
                     return serde_json::from_value(data).map_err(malformed_response);
                 }
                 Event::Error { failure, .. } => return Err(failure),
-                Event::Start { .. } | Event::Item { .. } | Event::Warning { .. } => {}
+                Event::Start { .. } | Event::Warning { .. } => {}
             }
         }
         Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))

@@ -210,7 +210,7 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
     }
 }
 
-pub(super) fn plain_detail(item: &InboxItem) -> String {
+fn plain_detail(item: &InboxItem) -> String {
     let versions = [&item.version_before, &item.version_after]
         .map(|version| version.as_ref().map(|version| version.as_untrusted()));
     let words = versions

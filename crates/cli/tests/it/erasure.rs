@@ -168,7 +168,6 @@ impl MarkedAsset {
             }
         }
         for path in [
-            "/v1/events?after=0".to_owned(),
             format!("/v1/bytes/{digest}"),
             format!("/v1/entries/{reference}/manifest"),
             format!("/v1/entries/{reference}/manifest?entry={digest}"),

@@ -2,10 +2,8 @@
 //! with the flag.
 
 use std::fs;
-use std::time::{Duration, Instant};
 
 use crate::assets::write_asset;
-use crate::interop::curl;
 use crate::town::{CommandOutput, Node, Town, service, wait_for};
 
 /// A test case: a command, a flag or `KREISNETZ_*` variable, and the expected effect.
@@ -38,10 +36,6 @@ const WITH_CATALOGS: &[Row] = &[
     ("adopters uelzen/raeume", "--all", "+luechow-dannenberg"),
     ("adopters uelzen/kuubu", "-o TMP/adopters.xlsx", "+adopters.xlsx"),
     ("adopt uelzen/kuubu -n --json", "--update", "+\"version\":\"2.2.0\""),
-    ("watch --count 1 --since 0", "--publisher luechow-dannenberg", "+luechow-dannenberg/"),
-    ("watch --count 1 --since 0", "--kind adoption", "+nachnutzung-"),
-    ("watch --count 1 --since 0", "--ref uelzen/lotse", "+uelzen/lotse"),
-    ("watch --count 1 --since 0", "--mine", "-uelzen/county"),
     ("export dcat --all", "--format rdfxml", "+<rdf:RDF"),
     ("export dcat --all", "--kind strategy", "-a dcat:Catalog"),
     ("export dcat --all", "--programme uelzen/foerderung", "-a dcat:Catalog"),
@@ -173,12 +167,4 @@ fn flags_take_effect_without_a_running_node() {
     let profile = town.nodes[0].home.join("drafts/county.toml");
     fs::copy(profile, empty.folder().join("county.toml")).unwrap();
     assert_effects(&empty, &empty.nodes[0], WITHOUT_HOME);
-}
-
-#[test]
-fn long_poll_can_last_more_than_twenty_seconds() {
-    let town = Town::started(1);
-    let started = Instant::now();
-    curl(&town.nodes[0], "/v1/events?after=0&wait=22");
-    assert!(started.elapsed() >= Duration::from_secs(22));
 }

@@ -5,6 +5,7 @@ use std::net::TcpStream;
 use std::os::unix::net::UnixStream;
 use std::time::{Duration, Instant};
 
+use crate::assets::write_asset;
 use crate::portals::get;
 use crate::town::{Town, free_port, service, wait_for};
 
@@ -56,17 +57,20 @@ fn overload_from_readers_does_not_block_publishing() {
     let node = &mut town.nodes[0];
     node.start();
     node.wait_ready();
+    // The file is larger than a socket's buffer, so an unread download keeps its request slot.
+    write_asset(node, 4, 8 << 20);
+    node.publish();
     let mut waiting: Vec<UnixStream> = (0..80)
         .map(|_| UnixStream::connect(node.home.join("run/read.sock")).unwrap())
         .collect();
     for stream in &mut waiting {
         stream
             .write_all(
-                b"GET /v1/events?after=0&wait=60&kind=evaluation HTTP/1.1\r\nHost: node\r\n\r\n",
+                b"GET /v1/entries/self/kuubu/files/daten/teile/003.bin HTTP/1.1\r\nHost: node\r\n\r\n",
             )
             .unwrap();
     }
-    // A 503 response shows that all request slots of the read socket are in use.
+    // A 503 response shows that the read socket's slots for downloads are in use.
     wait_for("a 503 response", || {
         waiting.iter_mut().any(|stream| {
             stream

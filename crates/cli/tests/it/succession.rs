@@ -117,11 +117,6 @@ fn one_county_absorbs_another() {
     assert_eq!(users.as_array().unwrap().len(), 1);
     assert_eq!(users[0]["publisher"]["slug"], "luechow-dannenberg");
     assert!(messages(adopter).contains(&"continued".into()));
-    let watched = adopter.run(&["watch", "--count", "1"]).ok().stdout;
-    assert!(
-        watched.contains("\tcontinued\tluechow-dannenberg/kuubu"),
-        "{watched}"
-    );
 
     // The adopter fetches the old version by its old reference, then updates to the successor's
     // version.

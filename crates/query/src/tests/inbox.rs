@@ -1,10 +1,9 @@
-//! Inbox and events: new versions, recalls, adopters and judgements.
+//! The inbox: new versions, recalls, adopters and judgements.
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdoptersRequest, AdoptionsRequest, EventKind, EventsRequest, Freshness, InboxItem, InboxKind,
-    InboxRequest, ShowRequest,
+    AdoptersRequest, AdoptionsRequest, Freshness, InboxItem, InboxKind, InboxRequest, ShowRequest,
 };
 use kreisnetz_present::wording::notices;
 use serde_json::json;
@@ -306,83 +305,6 @@ fn users_are_notified_of_new_evaluations() {
         ],
     );
     assert_eq!(kinds(&world, 3), [InboxKind::Evaluation]);
-}
-
-#[test]
-fn events_are_ordered_and_filtered() {
-    let world = adopted();
-    let events = |change: &dyn Fn(&mut EventsRequest)| {
-        let mut request = EventsRequest {
-            after: Some(0),
-            ..Default::default()
-        };
-        change(&mut request);
-        let data = world.view(3).events(&request).unwrap().data;
-        data.items
-            .into_iter()
-            .map(|item| (item.event, item.reference))
-            .collect::<Vec<_>>()
-    };
-    let (kuubu, nutzung) = ("uelzen/kuubu".to_owned(), "coesfeld/nutzung".to_owned());
-    let all = [
-        (EventKind::EntryAdded, kuubu.clone()),
-        (EventKind::Adoption, nutzung.clone()),
-    ];
-    assert_eq!(events(&|_| {}), all);
-    assert_eq!(
-        events(&|request| request.kind = vec!["adoption".to_owned()]),
-        all[1..]
-    );
-    assert_eq!(
-        events(&|request| request.publisher = vec!["uelzen".to_owned()]),
-        all[..1]
-    );
-    assert_eq!(
-        events(&|request| request.reference = Some("uelzen/kuubu".to_owned())),
-        all,
-        "the filter includes entries that refer to it"
-    );
-    assert_eq!(events(&|request| request.after = Some(1)), all[1..]);
-    let from_now = world
-        .view(3)
-        .events(&EventsRequest::default())
-        .unwrap()
-        .data;
-    assert_eq!((from_now.items.len(), from_now.next), (0, 2));
-}
-
-#[test]
-fn withdrawal_does_not_rewrite_event_history() {
-    let mut world = adopted();
-    world.publish(UELZEN, vec![kuubu("9.0")]);
-    let events = |world: &World| {
-        let request = EventsRequest {
-            after: Some(0),
-            publisher: vec!["uelzen".to_owned()],
-            ..Default::default()
-        };
-        world.view(3).events(&request).unwrap().data.items
-    };
-    let before = events(&world);
-    let versions: Vec<_> = before.iter().map(|item| item.version.clone()).collect();
-    assert_eq!(versions, [None, Some("9.0".into())]);
-
-    world.withdraw(UELZEN, "kuubu", "recall");
-    let after = events(&world);
-    let rows: Vec<_> = after
-        .iter()
-        .map(|item| (item.event, item.reason.as_deref(), item.version.is_some()))
-        .collect();
-    assert_eq!(
-        rows,
-        [
-            (EventKind::EntryAdded, None, false),
-            (EventKind::EntryChanged, None, false),
-            (EventKind::EntryWithdrawn, Some("recall"), false),
-        ]
-    );
-    assert!(after.is_sorted_by(|a, b| a.signed_at < b.signed_at));
-    assert_eq!(after[1].signed_at, before[1].signed_at);
 }
 
 #[test]

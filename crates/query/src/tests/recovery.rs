@@ -2,8 +2,8 @@
 
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{
-    Admission, AdmissionRule, EventKind, EventsRequest, HeadLink, InboxItem, InboxKind,
-    InboxRequest, NodeState, PublisherData, PublisherRequest, ShowRequest,
+    Admission, AdmissionRule, HeadLink, InboxItem, InboxKind, InboxRequest, NodeState,
+    PublisherData, PublisherRequest, ShowRequest,
 };
 use kreisnetz_identity::Timestamp;
 
@@ -109,23 +109,6 @@ fn recovery_preserves_message_ids() {
     world.recover(UELZEN, 10);
     let ids = |items: Vec<InboxItem>| Vec::from_iter(items.into_iter().map(|item| item.id));
     assert_eq!(ids(inbox(&world)), ids(before));
-}
-
-#[test]
-fn key_recovery_creates_no_events_for_unchanged_entries() {
-    let mut world = World::with_kuubu();
-    let request = EventsRequest {
-        after: Some(world.store.reader().sequence().unwrap()),
-        ..EventsRequest::default()
-    };
-    world.recover(UELZEN, 10);
-    world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
-    let events = world.view(20).events(&request).unwrap().data.items;
-    let events: Vec<_> = events
-        .iter()
-        .map(|item| (item.event, &*item.reference))
-        .collect();
-    assert_eq!(events, [(EventKind::EntryAdded, "uelzen/neues")]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::health::Checks;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptionsRequest, EventsRequest, InboxItem, InboxKind, InboxRequest};
+use kreisnetz_api::{AdoptionsRequest, InboxItem, InboxKind, InboxRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 
@@ -75,8 +75,6 @@ fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &st
         (adoptions[0].notices[0].what, adoptions[0].newer),
         (what, false)
     );
-    let events = catalogs.events(&EventsRequest::default()).unwrap().data;
-    assert_eq!(events.notices[0].notice.as_ref().unwrap().id, items[0].id);
     assert_eq!(failing_checks(world, day), ["support_ending"]);
     for path in ["/new", "/new.atom"] {
         let page = page(world, day, path);

@@ -127,7 +127,7 @@ impl KnownPublisher {
 
     /// Returns the `claimed` signing time of catalog version `seq`, or its arrival time if the
     /// version was dated in the future.
-    pub fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
+    fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
         postdated.map_or(claimed, |(postdated, epoch)| {
             postdated.correct(epoch, seq, claimed)
