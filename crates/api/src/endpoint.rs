@@ -133,8 +133,6 @@ pub struct Route {
     /// - `{county}/{slug}`: the field `ref`.
     pub path: &'static str,
     pub body: Body,
-    /// Whether the route supports `Idempotency-Key` and `Accept: application/jsonl`.
-    pub idempotent: bool,
     /// Whether the route supports the `If-Match` header. The header overrides the request's
     /// `expect` field.
     pub conditional: bool,
@@ -150,7 +148,6 @@ impl Route {
             method: Method::Get,
             path,
             body: Body::None,
-            idempotent: false,
             conditional: false,
             long: false,
         }
@@ -169,12 +166,6 @@ impl Route {
     #[must_use]
     pub const fn body(self, body: Body) -> Self {
         Self { body, ..self }
-    }
-
-    #[must_use]
-    pub const fn idempotent(mut self) -> Self {
-        self.idempotent = true;
-        self
     }
 
     #[must_use]

@@ -115,7 +115,7 @@ impl Builder<'_> {
         }
         parameters.extend(header_parameters(route, responses.get("206").is_some()));
 
-        if route.idempotent || route == FetchRequest::ROUTE {
+        if route == FetchRequest::ROUTE {
             let event = self.responses.subschema_for::<Event>();
             responses["200"]["content"]["application/jsonl"] =
                 json!({ "schema": { "type": "array", "items": event } });
@@ -201,18 +201,6 @@ fn query_parameters(request: &Value) -> impl Iterator<Item = Value> {
 
 fn header_parameters(route: Route, ranges: bool) -> impl Iterator<Item = Value> {
     let headers = [
-        (
-            route.idempotent,
-            "Idempotency-Key",
-            json!({
-                "description": "A repeated request with the same key gets the first successful \
-                    response again and signs nothing. A different request with that key fails. \
-                    The node remembers 256 keys for a day.",
-                "type": "string",
-                "pattern": "^[!-~]([\\t -~]*[!-~])?$",
-                "maxLength": 128,
-            }),
-        ),
         (
             route.conditional,
             "If-Match",

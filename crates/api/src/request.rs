@@ -90,20 +90,20 @@ endpoints! {
         /// Returns the encoded list of an asset's files.
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Signs and publishes drafts.
-        PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish").idempotent().conditional(),
+        PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish").conditional(),
             check: |request| unless_dry_run(request.dry_run, &["draft", "list"]);
         /// Withdraws one entry, or all entries copied from one software directory.
-        WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").idempotent().conditional(),
+        WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").conditional(),
             check: WithdrawRequest::check;
         /// Recalls versions of a local entry, or lifts an earlier recall.
-        RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall").idempotent(),
+        RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall"),
             check: RecallRequest::check;
         /// Adopts an entry and fetches its files. The adoption is published in this county's
         /// catalog.
-        AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt").idempotent(),
+        AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt"),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
         /// Vouches for a publisher.
-        VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").idempotent().conditional(),
+        VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").conditional(),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
         /// Clears the alarm about another machine using this county's key.
         AcknowledgeRequest => ApiResponse<AcknowledgeData>, Route::post("/v1/acknowledge"),

@@ -6,7 +6,6 @@
 //! `crates/api/src/request.rs`, so a new endpoint needs no change here unless it streams.
 
 mod call;
-mod idempotency;
 mod routes;
 mod sockets;
 mod streams;

@@ -70,7 +70,6 @@ error-usage-table_ending = Tabellen werden als .xlsx geschrieben, das auch Libre
 error-usage-compare_kinds = Einträge dieser Arten lassen sich nicht miteinander vergleichen: { TERM($kinds, of: "kind") }
 error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
-error-usage-idempotency_key = Dieser Idempotency-Key wurde bereits für eine andere Anfrage verwendet; wählen Sie einen neuen
 
 error-usage-header = Die Kopfzeile { $header } ist ungültig
 

@@ -53,7 +53,6 @@ error-usage-table_ending = Tables are written as .xlsx, which LibreOffice opens 
 error-usage-compare_kinds = these cannot be compared with each other: { TERM($kinds, of: "kind") }
 error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
 error-usage-body = the body of the request is not accepted: { $what }
-error-usage-idempotency_key = this Idempotency-Key was used for a different request; choose a new key
 
 error-usage-header = the header { $header } is not accepted
 

@@ -37,23 +37,3 @@ fn writes_are_refused_on_the_read_socket() {
         "200 application/json"
     );
 }
-
-#[test]
-fn retried_request_gets_the_original_response() {
-    let town = Town::started(1);
-    let node = &town.nodes[0];
-    node.publish_service("rufbus", "Rufbus");
-    let seq = || node.status()["catalog"]["seq"].as_u64().unwrap();
-    let before = seq();
-    let withdraw = |header| {
-        let body = r#"{"slug": "rufbus", "reason": "mistake"}"#;
-        let options = ["-H", header, "-H", "Accept: application/jsonl", "-d", body];
-        send(node, "control.sock", "/v1/withdraw", &options)
-    };
-    let (head, body) = withdraw("If-Match: \"1.999\"");
-    assert_eq!(head, "412 application/json", "{body}");
-    let first = withdraw("Idempotency-Key: one");
-    assert_eq!(first.0, "200 application/jsonl", "{}", first.1);
-    assert_eq!(withdraw("Idempotency-Key: one"), first);
-    assert_eq!(seq(), before + 1);
-}

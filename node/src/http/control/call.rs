@@ -7,13 +7,9 @@ use http_body_util::{BodyExt, LengthLimitError, Limited};
 use kreisnetz_api::ExpectedHead;
 use kreisnetz_api::endpoint::{self, Endpoint};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_identity::Digest;
 
-use super::idempotency::Key;
 use crate::http::reply::Reply;
 use crate::service::{BODY_BYTES_MAX, Node};
-
-const IDEMPOTENCY_KEY_BYTES_MAX: usize = 128;
 
 /// Serves an API endpoint over HTTP. Only streaming endpoints implement this directly.
 #[diagnostic::on_unimplemented(
@@ -88,25 +84,6 @@ impl Call {
         self.headers
             .get(header::ACCEPT)
             .is_some_and(|accept| accept == "application/jsonl")
-    }
-
-    pub(super) fn idempotency_key(&self) -> Result<Option<Key>, Failure> {
-        let Some(key) = self.headers.get("idempotency-key") else {
-            return Ok(None);
-        };
-        match key.to_str() {
-            Ok(key) if (1..=IDEMPOTENCY_KEY_BYTES_MAX).contains(&key.len()) => {
-                let condition = self.headers.get(header::IF_MATCH);
-                // Use NUL for an absent header. A header cannot contain NUL, so this distinguishes
-                // an absent header from an empty one.
-                let condition = condition.map_or(&b"\0"[..], |value| value.as_bytes());
-                Ok(Some(Key {
-                    header: key.to_owned(),
-                    fingerprint: Digest::of_parts(&[condition, b"\n", &self.json]),
-                }))
-            }
-            _ => Err(invalid_header("Idempotency-Key")),
-        }
     }
 }
 

@@ -14,7 +14,6 @@ use kreisnetz_query::Query;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use super::call::{Call, Serve};
-use super::idempotency::ResponseCache;
 use crate::http::reply::{self, IntoReply, Reply};
 use crate::http::with_permit;
 use crate::service::{Handler, Node};
@@ -29,13 +28,7 @@ impl<H: Handler<Response: IntoReply>> Serve<kind::Operation> for H {
     const BODY_BYTES_MAX: usize = <H as Handler>::BODY_BYTES_MAX;
 
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
-        let response = call.parse::<H>()?.handle(&node).await?;
-        Ok(match H::ROUTE.path.rsplit_once('/') {
-            Some((_, command)) if H::ROUTE.idempotent && call.wants_lines() => {
-                response.into_lines(command)
-            }
-            _ => response.into_reply(),
-        })
+        Ok(call.parse::<H>()?.handle(&node).await?.into_reply())
     }
 }
 
@@ -56,7 +49,6 @@ pub(super) fn router(node: Node, access: Access) -> Router {
     kreisnetz_api::visit_endpoints(&mut endpoints);
     let socket = Arc::new(Socket {
         node,
-        cache: ResponseCache::default(),
         slots: Arc::new(Semaphore::new(REQUESTS_MAX)),
         long_slots: Arc::new(Semaphore::new(REQUESTS_MAX / 2)),
     });
@@ -105,7 +97,6 @@ impl<E: Endpoint + Serve<<E as Endpoint>::Kind>> Visit<E> for Endpoints {
 
 struct Socket {
     node: Node,
-    cache: ResponseCache,
     slots: Arc<Semaphore>,
     /// Permits for long-running requests. They may use only half of all request slots, so they
     /// cannot starve short requests.
@@ -139,18 +130,8 @@ impl Socket {
     }
 
     async fn serve(&self, endpoint: ErasedEndpoint, request: Request) -> Result<Reply, Failure> {
-        let route = endpoint.route;
-        let call = Call::receive(request, route.body, endpoint.body_bytes_max).await?;
-        let key = if route.idempotent {
-            call.idempotency_key()?
-        } else {
-            None
-        };
-        let response = (endpoint.serve)(self.node.clone(), call);
-        match key {
-            Some(key) => self.cache.get_or_run(route.path, key, response).await,
-            None => response.await,
-        }
+        let call = Call::receive(request, endpoint.route.body, endpoint.body_bytes_max).await?;
+        (endpoint.serve)(self.node.clone(), call).await
     }
 }
 
