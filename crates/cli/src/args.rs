@@ -20,8 +20,6 @@ pub(crate) struct Global {
     pub(crate) json: bool,
     #[arg(long, global = true, conflicts_with = "json")]
     pub(crate) jsonl: bool,
-    #[arg(long, global = true, value_name = "a,b.c", value_delimiter = ',')]
-    pub(crate) fields: Vec<String>,
     #[arg(long, global = true, value_name = "de|en")]
     pub(crate) lang: Option<Language>,
     #[arg(short, long, global = true)]
@@ -42,11 +40,6 @@ impl Global {
     /// Fails if `--dry-run` is set.
     pub(crate) fn reject_dry_run(&self, command: &str) -> Result<(), Failure> {
         reject(self.dry_run, "--dry-run", command)
-    }
-
-    /// Fails if `--fields` is set.
-    pub(crate) fn reject_fields(&self, command: &str) -> Result<(), Failure> {
-        reject(!self.fields.is_empty(), "--fields", command)
     }
 }
 

@@ -19,7 +19,6 @@ mod connect;
 mod corrections;
 mod draft_paths;
 mod embedded;
-mod fields;
 mod fit;
 mod handover;
 mod interrupt;

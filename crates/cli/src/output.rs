@@ -14,10 +14,10 @@ use kreisnetz_home::Instance;
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::fit;
 use crate::process::Process;
 use crate::shell::shell_quote;
 use crate::style::{self, Widths};
-use crate::{fields, fit};
 
 /// Key that is added to a `Failure` to mark it as a broken pipe.
 const BROKEN_PIPE_KEY: &str = "closed_pipe";
@@ -92,28 +92,15 @@ impl<'a> Output<'a> {
     pub(super) fn write_response<T: Document + Serialize>(
         &mut self,
         response: &ApiResponse<T>,
-        selected_fields: &[String],
         text: impl FnOnce() -> String,
     ) -> WriteResult {
-        if self.format == OutputFormat::Text {
-            self.print_warnings(response.source, response.as_of, &response.warnings);
-            if selected_fields.is_empty() {
-                return self.wrapped_text(&text());
+        match self.format {
+            OutputFormat::Text => {
+                self.print_warnings(response.source, response.as_of, &response.warnings);
+                self.wrapped_text(&text())
             }
-            return self.text(&fields::columns(
-                &fields::select(to_value(response)?, selected_fields)?["data"],
-                selected_fields,
-            ));
-        }
-        // Serialise directly to preserve the field order.
-        if self.format == OutputFormat::Json && selected_fields.is_empty() {
-            return self.json(response);
-        }
-        let value = fields::select(to_value(response)?, selected_fields)?;
-        if self.format == OutputFormat::Json {
-            self.json(&value)
-        } else {
-            self.events(value, response.warnings.clone())
+            OutputFormat::Json => self.json(response),
+            OutputFormat::Events => self.events(to_value(response)?, response.warnings.clone()),
         }
     }
 

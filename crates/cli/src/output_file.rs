@@ -67,34 +67,27 @@ pub(crate) fn write(
     );
     response.warnings.extend(warning);
     let language = session.output.language;
-    let selected_fields = &session.global.fields;
-    if let (OutputFormat::Text, true, Some(content)) = (
-        session.output.format,
-        selected_fields.is_empty(),
-        &response.data.content,
-    ) {
+    if let (OutputFormat::Text, Some(content)) = (session.output.format, &response.data.content) {
         session.output.content(&response, content)?;
         return Ok(0);
     }
-    session
-        .output
-        .write_response(&response, selected_fields, || {
-            let key = if dry_run {
-                "derived-would"
-            } else {
-                "derived-done"
-            };
-            let file = response.data.file.as_deref().unwrap_or_default();
-            let message = language.text(
-                key,
-                &args!["file" => file, "size" => size(language, size_bytes)],
-            );
-            if format == "docx" && !dry_run {
-                format!("{message}\n{}", language.say("paper-written"))
-            } else {
-                message
-            }
-        })?;
+    session.output.write_response(&response, || {
+        let key = if dry_run {
+            "derived-would"
+        } else {
+            "derived-done"
+        };
+        let file = response.data.file.as_deref().unwrap_or_default();
+        let message = language.text(
+            key,
+            &args!["file" => file, "size" => size(language, size_bytes)],
+        );
+        if format == "docx" && !dry_run {
+            format!("{message}\n{}", language.say("paper-written"))
+        } else {
+            message
+        }
+    })?;
     Ok(0)
 }
 

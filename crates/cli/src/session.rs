@@ -86,13 +86,13 @@ impl<'a> Session<'a> {
     ) -> WriteResult {
         let screen = self.screen;
         self.output
-            .write_response(response, &self.global.fields, || render(response, screen))
+            .write_response(response, || render(response, screen))
     }
 
     /// Prints text that is meant to be forwarded, without wrapping it or adding `--home`. Prints
     /// nothing unless the output format is text.
     pub(super) fn print_for_others(&mut self, text: &str) -> WriteResult {
-        if self.output.format != OutputFormat::Text || !self.global.fields.is_empty() {
+        if self.output.format != OutputFormat::Text {
             return Ok(());
         }
         self.output.verbatim(text)

@@ -251,7 +251,6 @@ fn rejects_flags_that_would_have_no_effect() {
         "search bus -v",
         "export bundle --files none -o x",
         "run --dry-run",
-        "run --fields state",
         "doctor --report --dry-run",
         "peers dial /ip4/203.0.113.10/tcp/4480 --dry-run",
     ] {

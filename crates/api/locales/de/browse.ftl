@@ -87,7 +87,7 @@ hint-unknown_command-remove =
     einen eigenen Eintrag zurückziehen: kreisnetz zurückziehen NAME
     eine Nachnutzung beenden: kreisnetz nachnutzen EINTRAG --stage beendet
 hint-unknown_command-remove_draft =
-    ein Entwurf ist eine Datei, die Sie löschen können; ihr Pfad: kreisnetz entwurf liste --fields slug,path
+    ein Entwurf ist eine Datei, die Sie löschen können: drafts/NAME.toml im Datenordner
     einen veröffentlichten Eintrag zurückziehen: kreisnetz zurückziehen NAME
 hint-unknown_command-log =
     die letzten Änderungen in den Katalogen: kreisnetz liste neueste

@@ -27,7 +27,6 @@ help-global =
       --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
       --json               ein Dokument auf stdout, auch bei Fehlern
       --jsonl              Ereignisse, eines je Zeile
-      --fields a,b.c       nur diese Felder eines Eintrags
       --lang de|en         Sprache der Texte
       -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
       -n, --dry-run        nur eine Vorschau zeigen, nichts ändern

@@ -87,7 +87,7 @@ hint-unknown_command-remove =
     to withdraw one of your entries: kreisnetz withdraw NAME
     to end an adoption: kreisnetz adopt REF --stage ended
 hint-unknown_command-remove_draft =
-    a draft is a file that you can delete; its path: kreisnetz draft list --fields slug,path
+    a draft is a file that you can delete: drafts/NAME.toml in the data folder
     to withdraw a published entry: kreisnetz withdraw NAME
 hint-unknown_command-log =
     latest changes to the catalogs: kreisnetz list newest

@@ -27,7 +27,6 @@ help-global =
       --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
       --json               print one JSON document, also on error
       --jsonl              print one JSON event per line
-      --fields a,b.c       print only these fields of each item
       --lang de|en         output language
       -q, --quiet          suppress notes and progress
       -n, --dry-run        preview without changing anything

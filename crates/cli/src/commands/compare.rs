@@ -105,9 +105,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     screen.height = screen.height.filter(|_| !args.all);
     session
         .output
-        .write_response(&response, &session.global.fields, || {
-            render(&response, &screen)
-        })?;
+        .write_response(&response, || render(&response, &screen))?;
     Ok(0)
 }
 

@@ -349,7 +349,7 @@ fn note_omitted(session: &mut Session<'_>, shown: usize, total: u64) {
     if (shown as u64) < total && session.output.format == OutputFormat::Text {
         let note = (session.output.language)
             .text("list-shown", &args!["shown" => shown, "total" => total]);
-        if session.output.is_terminal && session.global.fields.is_empty() {
+        if session.output.is_terminal {
             // On stderr it would appear above the pager. A failed write has already been reported.
             let _ = session.output.wrapped_text(&note);
         } else {

@@ -17,7 +17,6 @@ pub(super) struct RunArgs {
 /// Runs the node in the foreground. Refuses to run as root.
 pub(super) fn main(invocation: Invocation<'_, '_>, args: RunArgs) -> Result<u8, Failure> {
     invocation.global.reject_dry_run("run")?;
-    invocation.global.reject_fields("run")?;
     let verbosity = match (invocation.global.quiet, args.verbose) {
         (true, _) => Verbosity::Quiet,
         (_, 0) => Verbosity::Normal,

@@ -129,15 +129,7 @@ pub(super) async fn run(
             .map(|hit| hit.entry.reference.clone()),
     );
 
-    session
-        .output
-        .write_response(&response, &session.global.fields, || {
-            render(&response, &screen)
-        })?;
-    // `--fields` prints bare columns, also on a terminal.
-    if !session.global.fields.is_empty() {
-        (screen.is_terminal, screen.accessible) = (false, false);
-    }
+    session.print(&response, |response, _| render(response, &screen))?;
     let notes = pipe_notes(&response.data, &screen);
     if session.output.format == OutputFormat::Text && !notes.is_empty() {
         session.output.note(notes.trim_end());

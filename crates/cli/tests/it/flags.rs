@@ -15,7 +15,6 @@ type Row = (&'static str, &'static str, &'static str);
 
 #[rustfmt::skip]
 const WITH_CATALOGS: &[Row] = &[
-    ("search", "--fields kind", "-uelzen/kuubu"),
     ("search", "--land 05", "-uelzen/kuubu"),
     ("search", "--topic education-work", "-uelzen/kuubu"),
     ("search", "--licence MIT", "-uelzen/kuubu"),

@@ -98,7 +98,6 @@ pub(super) fn run(
     wait: bool,
 ) -> Result<u8, Failure> {
     let global = &invocation.global;
-    global.reject_fields("--all")?;
     for (is_set, flag) in [(global.home.is_some(), "--home"), (global.jsonl, "--jsonl")] {
         crate::args::reject(is_set, flag, "--all")?;
     }
