@@ -3,17 +3,16 @@
 //! The launcher queries a node's state only through this CLI.
 
 use std::ffi::OsStr;
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
-use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
 use crate::interrupt;
-use crate::wait::{Deadline, STALL_MAX, retry};
+use crate::wait::retry;
 
 /// Initial interval for polling a running command.
 const POLL_MIN: Duration = Duration::from_millis(3);
@@ -184,68 +183,6 @@ impl Node {
         )
     }
 
-    /// Runs a long command with `--jsonl` and returns its `data`. Calls `on_progress(done, total)`
-    /// for each progress event.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the command fails. Kills it and fails if it makes no progress for [`STALL_MAX`].
-    pub(crate) fn json_with_progress(
-        &self,
-        arguments: &[&str],
-        mut on_progress: impl FnMut(u64, u64),
-    ) -> Result<Value, CallError> {
-        let run_error = |source| CallError::Spawn {
-            binary: self.binary.clone(),
-            source,
-        };
-        let mut command = self.command(arguments);
-        command.arg("--jsonl").args(no_timeout(arguments));
-        command
-            .stdin(Stdio::null())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped());
-        let mut child = command.spawn().map_err(run_error)?;
-        let (lines, stderr) = (read_lines(child.stdout.take()), drain(child.stderr.take()));
-        let (mut deadline, mut last) = (Deadline::new(STALL_MAX, Instant::now()), String::new());
-        let exited = loop {
-            match lines.recv_timeout(POLL_MAX) {
-                Ok(line) => {
-                    let event: Value = serde_json::from_str(&line).unwrap_or_default();
-                    if let (Some(done), Some(total)) =
-                        (event["done"].as_u64(), event["total"].as_u64())
-                    {
-                        deadline.observe(format!("{} {done}", event["phase"]), Instant::now());
-                        on_progress(done, total);
-                    }
-                    last = line;
-                }
-                Err(RecvTimeoutError::Disconnected) => break true,
-                Err(RecvTimeoutError::Timeout) => {}
-            }
-            if deadline.has_expired(Instant::now()) || interrupt::is_pending() {
-                let _ = child.kill();
-                break false;
-            }
-        };
-        let status = child.wait().map_err(run_error)?;
-        if interrupt::is_pending() {
-            return Err(CallError::Interrupted);
-        }
-        if !exited {
-            return Err(CallError::TimedOut {
-                command: arguments.join(" "),
-                seconds: STALL_MAX.as_secs(),
-            });
-        }
-        let output = Output {
-            exit: status.code().unwrap_or(-1),
-            stdout: last,
-            stderr: collect(stderr),
-        };
-        parse_data(&output, arguments)
-    }
-
     fn run_json(
         &self,
         mut command: Command,
@@ -336,19 +273,6 @@ fn parse_data(output: &Output, arguments: &[&str]) -> Result<Value, CallError> {
     document.get("data").cloned().ok_or_else(not_json)
 }
 
-fn read_lines(pipe: Option<impl Read + Send + 'static>) -> mpsc::Receiver<String> {
-    let (sender, lines) = mpsc::channel();
-    if let Some(pipe) = pipe {
-        thread::spawn(move || {
-            BufReader::new(pipe)
-                .lines()
-                .map_while(Result::ok)
-                .try_for_each(|line| sender.send(line))
-        });
-    }
-    lines
-}
-
 /// Waits for `child` to exit. Returns `None` on timeout or interrupt.
 fn wait(child: &mut Child, timeout: Duration) -> io::Result<Option<ExitStatus>> {
     let started = Instant::now();
@@ -393,6 +317,7 @@ fn first_lines(texts: &[&str]) -> String {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use crate::wait::STALL_MAX;
     use std::fs;
 
     const TIMEOUT: Duration = STALL_MAX;
@@ -479,15 +404,5 @@ mod tests {
         );
         let error = node.json_retrying(&["publish"], TIMEOUT).unwrap_err();
         assert!(error.to_string().contains("not_found"), "{error}");
-    }
-
-    #[test]
-    fn progress_events_are_passed_to_the_callback() {
-        let (_folder, node) = scripted_node(
-            r#"echo '{"done":1,"total":3}'; echo '{"done":2,"total":3}'; echo '{"data":7}'"#,
-        );
-        let mut seen = Vec::new();
-        let data = node.json_with_progress(&["adopt"], |done, total| seen.push((done, total)));
-        assert_eq!((data.unwrap(), seen), (7.into(), vec![(1, 3), (2, 3)]));
     }
 }

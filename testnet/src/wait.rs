@@ -12,7 +12,7 @@ use crate::interrupt;
 /// that a node can recover from a missed announcement.
 pub(crate) const STALL_MAX: Duration = Duration::from_secs(6 * 60);
 /// Overall timeout, as a multiple of the time allowed without progress.
-const STALLS_MAX: u32 = 10;
+pub(crate) const STALLS_MAX: u32 = 10;
 /// Initial polling interval.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(5);

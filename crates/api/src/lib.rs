@@ -15,7 +15,6 @@
 pub mod choice;
 pub mod endpoint;
 mod entry;
-mod event;
 pub mod facets;
 pub mod failure;
 pub mod health;
@@ -34,7 +33,6 @@ pub use entry::{
     Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
     Product, Publisher, PublisherKind, StatedAddress,
 };
-pub use event::{Event, Unit};
 pub use problem::{Problem, ProblemLevel};
 pub use request::*;
 pub use response::acknowledge::*;

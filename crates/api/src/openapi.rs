@@ -14,9 +14,9 @@ use crate::endpoint::{
     Body, Bundle, Cbor, Download, Endpoint, Json, Method, Rdf, Route, Visit, Yaml,
 };
 use crate::failure::{ErrorCode, Failure};
-use crate::request::{FetchRequest, visit_endpoints};
+use crate::request::visit_endpoints;
 use crate::schema::SLUG_PATTERN;
-use crate::{ApiResponse, Document, Event};
+use crate::{ApiResponse, Document, FetchLine};
 
 const DESCRIPTION: &str = "\
 The control API of a kreisnetz node, served on Unix sockets. `read.sock` serves the GET requests, \
@@ -115,11 +115,6 @@ impl Builder<'_> {
         }
         parameters.extend(header_parameters(route, responses.get("206").is_some()));
 
-        if route == FetchRequest::ROUTE {
-            let event = self.responses.subschema_for::<Event>();
-            responses["200"]["content"]["application/jsonl"] =
-                json!({ "schema": { "type": "array", "items": event } });
-        }
         responses["4XX"] = json!({ "$ref": "#/components/responses/ClientError" });
         responses["5XX"] = json!({ "$ref": "#/components/responses/ServerError" });
 
@@ -301,6 +296,16 @@ impl<T: Document + JsonSchema> Success for ApiResponse<T> {
             &format!("A `{}` document.", T::SCHEMA),
             generator.subschema_for::<Self>().into(),
         )
+    }
+}
+
+impl Success for FetchLine {
+    fn responses(generator: &mut SchemaGenerator) -> Value {
+        let schema = json!({ "type": "array", "items": generator.subschema_for::<Self>() });
+        json!({ "200": {
+            "description": "One JSON object per line.",
+            "content": { "application/jsonl": { "schema": schema } },
+        } })
     }
 }
 

@@ -18,7 +18,7 @@ use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
-    CharterOperation, CharterRequest, CompareData, FetchData, HandoverData, ImportData, InboxData,
+    CharterOperation, CharterRequest, CompareData, FetchLine, HandoverData, ImportData, InboxData,
     MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData,
     ReachData, SearchData, ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
 };
@@ -146,8 +146,8 @@ endpoints! {
         ExportRequest => Bundle, Route::get("/v1/export").long();
         /// Verifies a bundle of up to 8 GiB and stores its newer catalogs.
         ImportRequest => ApiResponse<ImportData>, Route::post("/v1/import").body(Body::Bundle);
-        /// Fetches an asset's files from peers. Reports progress with `Accept: application/jsonl`.
-        FetchRequest => ApiResponse<FetchData>, Route::post("/v1/fetch");
+        /// Fetches an asset's files from peers. Reports the progress in JSON Lines.
+        FetchRequest => FetchLine, Route::post("/v1/fetch");
     }
 }
 

@@ -18,8 +18,6 @@ pub(crate) struct Global {
     pub(crate) home: Option<PathBuf>,
     #[arg(long, global = true)]
     pub(crate) json: bool,
-    #[arg(long, global = true, conflicts_with = "json")]
-    pub(crate) jsonl: bool,
     #[arg(long, global = true, value_name = "de|en")]
     pub(crate) lang: Option<Language>,
     #[arg(short, long, global = true)]

@@ -11,8 +11,7 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptersRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, Unit,
-    Warning,
+    AdoptersRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
@@ -21,7 +20,7 @@ use tokio::runtime::Handle;
 use tokio::sync::watch;
 
 use crate::client::Client;
-use crate::progress::Progress;
+use crate::progress::{Progress, Unit};
 use crate::session::Session;
 
 /// Interval between progress updates.
@@ -44,7 +43,7 @@ pub(crate) async fn fetch(
         let FetchProgress { done, total, .. } = *progress_rx.borrow();
         if total > 0 {
             bar.get_or_insert_with(|| Progress::start("fetch", Unit::Bytes, Some(total)))
-                .update(&mut session.output, done)?;
+                .update(&mut session.output, done);
         }
     };
     if let Some(bar) = bar {
@@ -124,7 +123,7 @@ pub(crate) async fn export(
     let result = loop {
         tokio::select! {
             result = &mut write_task => break result,
-            () = tokio::time::sleep(POLL_INTERVAL) => progress.update(&mut session.output, written.load(Ordering::Relaxed))?,
+            () = tokio::time::sleep(POLL_INTERVAL) => progress.update(&mut session.output, written.load(Ordering::Relaxed)),
         }
     };
     let result = result.map_err(Failure::internal).flatten();

@@ -18,7 +18,7 @@ impl<'a> DraftPaths<'a> {
     pub(crate) fn new(loaded: &'a LoadedConfig, global: &Global) -> Self {
         Self {
             loaded,
-            is_text: !global.json && !global.jsonl,
+            is_text: !global.json,
         }
     }
 

@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
     ApiResponse, Document, HandoverAsset, HandoverData, HandoverRequest, PublishData, Publisher,
-    Unit, Warning, terminal,
+    Warning, terminal,
 };
 use kreisnetz_home::{EmbeddedMark, Home, reader};
 use serde::Serialize;
@@ -15,7 +15,7 @@ use serde::Serialize;
 use crate::client::Client;
 use crate::connect::{Node, node_or_embedded};
 use crate::output::OutputFormat;
-use crate::progress::Progress;
+use crate::progress::{Progress, Unit};
 use crate::render::layout::{hanging, marked_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -159,7 +159,7 @@ async fn wait(
         let total = Some(sum(|asset| asset.total_bytes)).filter(|total| *total > 0);
         if total.is_some() || started.elapsed() >= NOTE_DELAY {
             bar.get_or_insert_with(|| Progress::start("handover", Unit::Bytes, total))
-                .update(&mut session.output, sent)?;
+                .update(&mut session.output, sent);
         }
         tokio::time::sleep(pause).await;
         pause = PAUSE_MAX.min(2 * pause);

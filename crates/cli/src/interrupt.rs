@@ -9,7 +9,6 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use kreisnetz_api::Event;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_home::{Scratch, read_text};
@@ -42,7 +41,7 @@ pub(crate) fn install_handler(
     if !process.owns_signals || is_ignored() {
         return Ok(());
     }
-    let (json, jsonl, now) = (global.json, global.jsonl, process.now);
+    let json = global.json;
     let terminal = File::options().write(true).open(&process.tty_path).ok();
     let mut signals = Signals::new([SIGINT])?;
     std::thread::Builder::new().spawn(move || {
@@ -70,11 +69,7 @@ pub(crate) fn install_handler(
             failure = failure.detail("connect");
         }
         let message = failure.message(language);
-        let document = match (json, jsonl) {
-            (true, _) => serde_json::to_string(&failure).ok(),
-            (_, true) => serde_json::to_string(&Event::Error { at: now, failure }).ok(),
-            _ => None,
-        };
+        let document = serde_json::to_string(&failure).ok().filter(|_| json);
         let _ = match document {
             Some(document) => writeln!(io::stdout(), "{document}"),
             None => writeln!(io::stderr(), "\n{message}"),

@@ -121,9 +121,7 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
         Err(error) => error,
     };
     invocation::try_drop_root(process);
-    if !parse_errors::lacks_command(&error, &process.args)
-        || process.has_arg(&["--json", "--jsonl"])
-    {
+    if !parse_errors::lacks_command(&error, &process.args) || process.has_arg(&["--json"]) {
         return Err(parse_errors::failure(&error, &process.args));
     }
     let mut output = Output::fallback(process, &GRAMMAR);

@@ -1,4 +1,4 @@
-//! Writes to stdout and stderr: text, one JSON document, or a stream of events.
+//! Writes to stdout and stderr: text, or one JSON document.
 
 use std::borrow::Cow;
 use std::io::{self, ErrorKind, Write};
@@ -7,12 +7,11 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{
-    ApiResponse, Document, Event, Moment, Problem, ProblemLevel, Source, Warning, terminal,
+    ApiResponse, Document, Moment, Problem, ProblemLevel, Source, Warning, terminal,
 };
 use kreisnetz_entries::text::slugify;
 use kreisnetz_home::Instance;
 use serde::Serialize;
-use serde_json::Value;
 
 use crate::fit;
 use crate::process::Process;
@@ -26,16 +25,11 @@ const BROKEN_PIPE_KEY: &str = "closed_pipe";
 pub(super) enum OutputFormat {
     Text,
     Json,
-    Events,
 }
 
 impl OutputFormat {
-    pub(super) const fn new(json: bool, jsonl: bool) -> Self {
-        match (json, jsonl) {
-            (true, _) => Self::Json,
-            (_, true) => Self::Events,
-            _ => Self::Text,
-        }
+    pub(super) const fn new(json: bool) -> Self {
+        if json { Self::Json } else { Self::Text }
     }
 }
 
@@ -72,7 +66,7 @@ impl<'a> Output<'a> {
         let flag = style::flag_value("--home", process);
         let home = home_flag(flag, &process.sources(flag.map(Path::new)).location.home);
         Self {
-            format: OutputFormat::new(process.has_arg(&["--json"]), process.has_arg(&["--jsonl"])),
+            format: OutputFormat::new(process.has_arg(&["--json"])),
             language: style::fallback_language(process),
             is_terminal: process.terminals.stdout,
             home,
@@ -100,7 +94,6 @@ impl<'a> Output<'a> {
                 self.wrapped_text(&text())
             }
             OutputFormat::Json => self.json(response),
-            OutputFormat::Events => self.events(to_value(response)?, response.warnings.clone()),
         }
     }
 
@@ -134,16 +127,6 @@ impl<'a> Output<'a> {
         io::copy(&mut content, self.stdout)
             .and_then(|_| self.stdout.flush())
             .map_err(|error| write_failure(&error))
-    }
-
-    /// Starts an event stream.
-    pub(super) fn start(&mut self, command: &str) -> WriteResult {
-        let schema = format!("kreisnetz.{command}.events/1");
-        self.event(&Event::Start {
-            at: self.now,
-            schema,
-            command: command.to_owned(),
-        })
     }
 
     /// Writes text wrapped to the terminal width, ensuring a trailing newline.
@@ -204,32 +187,8 @@ impl<'a> Output<'a> {
                 return;
             }
             OutputFormat::Json => self.json(failure),
-            OutputFormat::Events => self.event(&Event::Error {
-                at: self.now,
-                failure: failure.clone(),
-            }),
         };
         drop(written);
-    }
-
-    fn events(&mut self, mut value: Value, warnings: Vec<Warning>) -> WriteResult {
-        for warning in warnings {
-            self.event(&Event::Warning {
-                at: self.now,
-                warning,
-            })?;
-        }
-        self.event(&Event::Summary {
-            at: self.now,
-            data: value["data"].take(),
-        })
-    }
-
-    /// Writes one event as a JSON line.
-    pub(super) fn event(&mut self, event: &Event) -> WriteResult {
-        let text = serde_json::to_string(event)
-            .map_err(|error| Failure::internal(format!("writing an event: {error}")))?;
-        write_out(self.stdout, &format!("{}\n", terminal::escape_json(&text)))
     }
 
     pub(super) fn print_warnings(&mut self, source: Source, as_of: Moment, warnings: &[Warning]) {
@@ -320,11 +279,6 @@ pub(super) type WriteResult = Result<(), Failure>;
 /// Returns whether `failure` is a broken pipe.
 pub(super) fn is_broken_pipe(failure: &Failure) -> bool {
     failure.code() == ErrorCode::Internal && failure.context().contains_key(BROKEN_PIPE_KEY)
-}
-
-fn to_value(response: &impl Serialize) -> Result<Value, Failure> {
-    serde_json::to_value(response)
-        .map_err(|error| Failure::internal(format!("serialising the response: {error}")))
 }
 
 fn write_failure(error: &io::Error) -> Failure {

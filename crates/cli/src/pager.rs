@@ -57,7 +57,7 @@ fn pager(process: &Process<'_>) -> Option<String> {
     let is_interactive = process.owns_signals
         && process.terminals.stdin
         && process.env_var("TERM").is_some_and(|term| term != "dumb")
-        && !process.has_arg(&["--json", "--jsonl", "--no-input"]);
+        && !process.has_arg(&["--json", "--no-input"]);
     let pager = process
         .env
         .get("PAGER")

@@ -1,4 +1,4 @@
-//! Progress reporting: a bar on a terminal, periodic lines otherwise, or events with `--jsonl`.
+//! Progress reporting: a bar on a terminal, periodic lines otherwise.
 //!
 //! Operations that finish quickly print nothing.
 
@@ -8,23 +8,25 @@ use std::time::{Duration, Instant};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, Language, args, integer, size};
-use kreisnetz_api::{Event, Moment, Unit};
 
-use super::output::{Output, OutputFormat, WriteResult};
+use super::output::{Output, OutputFormat};
 
 /// Interval for polling the progress counter.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Delay before any progress is shown.
 const INITIAL_DELAY: Duration = Duration::from_millis(300);
-/// Minimum interval between progress events.
-const EVENT_INTERVAL: Duration = Duration::from_millis(500);
 /// Minimum interval between lines of progress output.
 const LINE_INTERVAL: Duration = Duration::from_secs(10);
 
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Unit {
+    Bytes,
+    Publishers,
+}
+
 /// The progress of one phase of a command.
 pub(super) struct Progress {
-    /// Name of the phase in progress events. The displayed label has the message key
-    /// `progress-<phase>`.
+    /// The label has the message key `progress-<phase>`.
     phase: &'static str,
     unit: Unit,
     total: Option<u64>,
@@ -56,22 +58,15 @@ impl Progress {
     }
 
     /// Reports that `done` units are complete.
-    pub(super) fn update(&mut self, output: &mut Output<'_>, done: u64) -> WriteResult {
-        if self.started.elapsed() < INITIAL_DELAY {
-            return Ok(());
+    pub(super) fn update(&mut self, output: &mut Output<'_>, done: u64) {
+        if self.started.elapsed() < INITIAL_DELAY || output.format == OutputFormat::Json {
+            return;
         }
         let snapshot = self.snapshot(done);
-        match output.format {
-            OutputFormat::Events if self.is_due(EVENT_INTERVAL) => self.event(output, &snapshot),
-            OutputFormat::Text if output.show_progress_bars => {
-                self.draw(output.language, &snapshot);
-                Ok(())
-            }
-            OutputFormat::Text => {
-                self.line(output, &snapshot);
-                Ok(())
-            }
-            OutputFormat::Events | OutputFormat::Json => Ok(()),
+        if output.show_progress_bars {
+            self.draw(output.language, &snapshot);
+        } else {
+            self.line(output, &snapshot);
         }
     }
 
@@ -79,7 +74,7 @@ impl Progress {
     pub(super) fn finish(self, output: &mut Output<'_>, is_done: bool) {
         if let Some(bar) = self.bar {
             bar.finish_and_clear();
-        } else if is_done && output.format == OutputFormat::Text && self.last_report.is_some() {
+        } else if is_done && self.last_report.is_some() {
             let msg_args = args!["phase" => phase(output.language, self.phase), "seconds" => self.started.elapsed().as_secs()];
             output.note(&output.language.text("progress-done", &msg_args));
         }
@@ -89,7 +84,7 @@ impl Progress {
     ///
     /// # Errors
     ///
-    /// Returns any error from `work` or from writing the output. Returns `timeout` if `counter`
+    /// Returns any error from `work`. Returns `timeout` if `counter`
     /// stalls for longer than `stall_timeout`.
     pub(super) async fn track<T>(
         mut self,
@@ -116,7 +111,7 @@ impl Progress {
                     Failure::new(ErrorCode::Timeout).with("seconds", stall_timeout.as_secs())
                 );
             }
-            self.update(output, now)?;
+            self.update(output, now);
         };
         self.finish(output, done.is_ok());
         done
@@ -137,29 +132,6 @@ impl Progress {
         }
     }
 
-    fn is_due(&mut self, interval: Duration) -> bool {
-        let is_due = self
-            .last_report
-            .is_none_or(|last| last.elapsed() >= interval);
-        if is_due {
-            self.last_report = Some(Instant::now());
-        }
-        is_due
-    }
-
-    fn event(&self, output: &mut Output<'_>, snapshot: &Snapshot) -> WriteResult {
-        output.event(&Event::Progress {
-            at: Moment::now(),
-            phase: self.phase.to_owned(),
-            done: snapshot.done,
-            total: snapshot.total,
-            unit: self.unit,
-            rate: snapshot.rate,
-            eta_s: snapshot.eta_secs,
-            sources: None,
-        })
-    }
-
     fn draw(&mut self, language: Language, snapshot: &Snapshot) {
         let bar = self
             .bar
@@ -173,7 +145,10 @@ impl Progress {
         let decile = snapshot
             .total
             .map_or(0, |total| snapshot.done * 10 / total.max(1));
-        if self.last_report.is_some() && (decile <= self.decile || !self.is_due(LINE_INTERVAL)) {
+        if self
+            .last_report
+            .is_some_and(|last| decile <= self.decile || last.elapsed() < LINE_INTERVAL)
+        {
             return;
         }
         (self.last_report, self.decile) = (Some(Instant::now()), decile);

@@ -49,7 +49,7 @@ impl<'a> Session<'a> {
         let show_progress_bars =
             process.terminals.stderr && !screen.accessible && !global.quiet && term != Some("dumb");
         let output = Output {
-            format: OutputFormat::new(global.json, global.jsonl),
+            format: OutputFormat::new(global.json),
             language: screen.language,
             is_terminal: process.terminals.stdout,
             home: crate::output::home_flag(
@@ -153,15 +153,6 @@ impl<'a> Session<'a> {
         Some(self.output.language.tag().to_owned())
     }
 
-    /// Starts the event stream if `--jsonl` is set.
-    pub(super) fn start(&mut self, command: &str) -> Result<(), Failure> {
-        if self.global.jsonl {
-            self.output.start(command)
-        } else {
-            Ok(())
-        }
-    }
-
     /// Converts a row number or URL into an entry reference. Other text is unchanged.
     pub(super) fn reference(&mut self, text: &str) -> Result<String, Failure> {
         if let Some(reference) = page_url::reference(text)? {
@@ -192,7 +183,7 @@ impl<'a> Session<'a> {
 
     /// Saves the rows of a printed list, so that later commands can use row numbers.
     pub(super) fn remember_rows(&self, list: &str, refs: impl Iterator<Item = String>) {
-        if self.output.is_terminal && !self.global.json && !self.global.jsonl {
+        if self.output.is_terminal && !self.global.json {
             row_numbers::remember(
                 self.home(),
                 self.output.now,

@@ -330,7 +330,6 @@ fn invalid_values_are_usage_errors() {
         &["publisher", "show"],
         &["show", "a/b", "c/d"],
         &["--timeout", "30", "status"],
-        &["--json", "--jsonl", "version"],
         &["run", "-q", "-v"],
         &["--lang", "fr", "version"],
         &["--json"],
@@ -374,28 +373,6 @@ fn accepts_flags_before_or_after_command() {
             > 1,
         "indented on a terminal"
     );
-}
-
-#[test]
-fn jsonl_output_has_start_and_end_events() {
-    let home = stopped_home();
-    let lines = |words: &[&str]| -> Vec<serde_json::Value> {
-        piped_in(&home, words)
-            .out
-            .lines()
-            .map(|line| serde_json::from_str(line).unwrap())
-            .collect()
-    };
-    let good = lines(&["search", "x", "--jsonl"]);
-    assert_eq!(
-        (good[0]["type"].as_str(), good[0]["schema"].as_str()),
-        (Some("start"), Some("kreisnetz.search.events/1"))
-    );
-    assert_eq!(good.last().unwrap()["type"], "summary");
-    assert_eq!(good.last().unwrap()["data"]["query"], "x");
-    let bad = lines(&["show", "uelzen/nichts", "--jsonl"]);
-    assert_eq!(bad.last().unwrap()["type"], "error");
-    assert_eq!(bad.last().unwrap()["error"]["slug"], "not_found");
 }
 
 #[test]

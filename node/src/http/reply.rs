@@ -3,16 +3,15 @@
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, Response, StatusCode, header};
 use futures::stream;
+use kreisnetz_api::ApiResponse;
 use kreisnetz_api::endpoint::{Cbor, Json, Rdf, Yaml};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, Event, Moment};
 use kreisnetz_replica::bundle::chunks::Chunk;
 use serde::Serialize;
 use tokio::sync::mpsc;
 
 /// Response header with the number of files omitted from an RDF export.
 pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
-pub(crate) const JSON_LINES: &str = "application/jsonl";
 const JSON: &str = "application/json";
 /// Value of `Retry-After` on 503 responses.
 const RETRY_AFTER_SECONDS: u64 = 1;
@@ -20,23 +19,13 @@ const RETRY_AFTER_SECONDS: u64 = 1;
 pub(crate) type Reply = Response<Body>;
 
 /// A value that an API endpoint can return as its HTTP response.
-pub(crate) trait IntoReply: Sized {
+pub(crate) trait IntoReply {
     fn into_reply(self) -> Reply;
-
-    /// Converts the value to a JSON Lines response, if the type supports that.
-    fn into_lines(self, _command: &str) -> Reply {
-        self.into_reply()
-    }
 }
 
 impl<T: Serialize> IntoReply for ApiResponse<T> {
     fn into_reply(self) -> Reply {
         document(StatusCode::OK, &self)
-    }
-
-    fn into_lines(self, command: &str) -> Reply {
-        let lines = line(&start_event(command)) + &line(&summary_event(&self.data));
-        with_type(StatusCode::OK, JSON_LINES, lines)
     }
 }
 
@@ -126,23 +115,4 @@ pub(crate) fn with_type(status: StatusCode, media_type: &str, body: impl Into<Bo
         reply.headers_mut().insert(header::CONTENT_TYPE, media_type);
     }
     reply
-}
-
-pub(crate) fn start_event(command: &str) -> Event {
-    Event::Start {
-        at: Moment::now(),
-        schema: format!("kreisnetz.{command}.events/1"),
-        command: command.to_owned(),
-    }
-}
-
-pub(crate) fn summary_event(data: &impl Serialize) -> Event {
-    Event::Summary {
-        at: Moment::now(),
-        data: serde_json::to_value(data).unwrap_or_default(),
-    }
-}
-
-pub(crate) fn line(event: &Event) -> String {
-    serde_json::to_string(event).unwrap_or_default() + "\n"
 }

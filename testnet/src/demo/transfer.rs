@@ -3,8 +3,10 @@
 
 use std::fs;
 use std::io::{self, Write};
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
-use std::time::Instant;
+use std::thread;
+use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
 use serde_json::Value;
@@ -17,7 +19,7 @@ use crate::home::HomeError;
 use crate::network;
 use crate::node::{CallError, Node};
 use crate::step::{StepError, Story, unexpected};
-use crate::wait::{STALL_MAX, retry};
+use crate::wait::{STALL_MAX, STALLS_MAX, retry};
 
 const SLUG: &str = "kuubu-schulung";
 const REFERENCE: &str = "uelzen/kuubu-schulung";
@@ -45,6 +47,8 @@ const THROTTLE_ENV: [(&str, &str); 2] = [
     ("KREISNETZ_ASSETS__STEWARD", "false"),
     ("KREISNETZ_ASSETS__UPLOAD_RATE", "8MiB"),
 ];
+/// Interval between two measurements of the data that has arrived.
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const ADOPT: [&str; 4] = ["adopt", REFERENCE, "--yes", "--no-input"];
 
 /// Runs the demo's file transfer step, then restarts the nodes with their normal settings.
@@ -122,7 +126,7 @@ fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
         .network
         .for_each(&indices(story, &HOLDERS)?, |_, node| {
             node.poll_until(&["show", REFERENCE], STALL_MAX, |_| Ok(()))?;
-            Ok(adopt(node, &ADOPT, |_, _| ())?)
+            Ok(adopt(node, &ADOPT)?)
         })?;
     let expected = HOLDERS.len();
     story
@@ -148,11 +152,22 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
         .into_iter()
         .peekable();
     let mut signalled = Vec::new();
-    let first = adopt(&node, &arguments, |done, total| {
-        while let Some((_, county, fault)) = faults.next_if(|(divisor, ..)| done * divisor > total)
-        {
-            signalled.push(signal(story, county, fault));
+    let blobs = story.member(READER)?.home.join("blobs");
+    let before = disk_usage(&blobs);
+    let first = thread::scope(|scope| {
+        let adopting = scope.spawn(|| adopt(&node, &arguments));
+        while !adopting.is_finished() {
+            let done = disk_usage(&blobs).saturating_sub(before);
+            while let Some((_, county, fault)) =
+                faults.next_if(|(divisor, ..)| done * divisor > BYTES as u64)
+            {
+                signalled.push(signal(story, county, fault));
+            }
+            thread::sleep(POLL_INTERVAL);
         }
+        adopting
+            .join()
+            .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     });
     signalled.into_iter().collect::<Result<(), _>>()?;
     match first {
@@ -177,7 +192,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
             format!("{resumed} of {total} bytes"),
         ));
     }
-    let adopted = adopt(&node, &arguments, |_, _| ())?;
+    let adopted = adopt(&node, &arguments)?;
     let elapsed = started.elapsed().as_secs_f64();
     verify_checksums(to, &to.join("SHA256SUMS"))?;
     let [missing, resumed] = [missing, resumed].map(|bytes| bytes / 1_000_000);
@@ -189,15 +204,19 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     ))
 }
 
-/// Runs the `adopt` command, retrying as long as it makes progress.
-fn adopt(
-    node: &Node,
-    arguments: &[&str],
-    mut on_progress: impl FnMut(u64, u64),
-) -> Result<Value, CallError> {
+/// Runs the `adopt` command. The node itself ends a transfer that stalls.
+fn adopt(node: &Node, arguments: &[&str]) -> Result<Value, CallError> {
     retry(STALL_MAX, CallError::is_transient, || {
-        node.json_with_progress(arguments, &mut on_progress)
+        node.json(arguments, STALL_MAX * STALLS_MAX)
     })
+}
+
+/// Returns the bytes allocated below `path`. Partial files are sparse, so their length says nothing.
+fn disk_usage(path: &Path) -> u64 {
+    match fs::read_dir(path) {
+        Ok(entries) => entries.flatten().map(|it| disk_usage(&it.path())).sum(),
+        Err(_) => fs::metadata(path).map_or(0, |file| file.blocks() * 512),
+    }
 }
 
 fn signal(story: &Story, county: &str, signal: Signal) -> Result<(), StepError> {

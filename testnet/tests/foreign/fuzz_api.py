@@ -69,7 +69,7 @@ def valid_requests(url, peer):
         "GET /v1/entries/{county}/{slug}/publiccode": {"path_parameters": kuubu | {"slug": "software"}},
         "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},
         "POST /v1/charter/file": {"body": {"examine": charter}},
-        "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}, "headers": {"Accept": "application/jsonl"}},
+        "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},
         "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
         "POST /v1/peers/dial": {"body": {"address": peer}},
         "POST /v1/recall": {"body": {"slug": "landraeume", "reason": "Die Anmeldung lässt sich umgehen."}},

@@ -26,7 +26,6 @@ help-global =
     Optionen aller Befehle
       --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
       --json               ein Dokument auf stdout, auch bei Fehlern
-      --jsonl              Ereignisse, eines je Zeile
       --lang de|en         Sprache der Texte
       -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
       -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
@@ -518,9 +517,8 @@ help-topic-formats =
     Formate
 
     --json liefert ein Dokument: schema, data, as_of, source (node oder store),
-    warnings; auch ein Fehler ist ein Dokument. --jsonl liefert Ereignisse; die
-    letzte Zeile ist summary oder error. Fehlendes ist null. Zeiten sind RFC 3339
-    in UTC, Geld in Cent, Größen in Bytes. Entwürfe sind TOML, Einträge
+    warnings; auch ein Fehler ist ein Dokument. Fehlendes ist null. Zeiten sind
+    RFC 3339 in UTC, Geld in Cent, Größen in Bytes. Entwürfe sind TOML, Einträge
     deterministisches CBOR.
 
 help-topic-accessibility =

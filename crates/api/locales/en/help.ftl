@@ -26,7 +26,6 @@ help-global =
     Global flags
       --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
       --json               print one JSON document, also on error
-      --jsonl              print one JSON event per line
       --lang de|en         output language
       -q, --quiet          suppress notes and progress
       -n, --dry-run        preview without changing anything
@@ -506,10 +505,9 @@ help-topic-formats =
     Formats
 
     --json prints one document with schema, data, as_of, source (node or store)
-    and warnings. Errors are documents too. --jsonl prints events, ending with
-    summary or error. Missing values are null. Times are RFC 3339 in UTC, amounts
-    are in cents and sizes in bytes. Drafts are TOML; entries are deterministic
-    CBOR.
+    and warnings. Errors are documents too. Missing values are null. Times are
+    RFC 3339 in UTC, amounts are in cents and sizes in bytes. Drafts are TOML;
+    entries are deterministic CBOR.
 
 help-topic-accessibility =
     Accessibility

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::failure::Failure;
 use crate::{File, Publisher, UntrustedText};
 
 /// Result of fetching an asset's files.
@@ -39,8 +40,17 @@ impl Document for FetchData {
     const SCHEMA: &'static str = "kreisnetz.fetch/1";
 }
 
+/// One line of the response to a fetch. A complete response ends with `done` or `failed`.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FetchLine {
+    Progress(FetchProgress),
+    Done(Box<FetchData>),
+    Failed(Failure),
+}
+
 /// The progress of a fetch.
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct FetchProgress {
     /// Bytes stored so far.
     pub done: u64,

@@ -9,10 +9,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use futures::stream;
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
-use hyper::header::{ACCEPT, HeaderValue};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, Event, ExportRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
+    ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
     ImportData, ImportRequest, Moment, Source,
 };
 use kreisnetz_node::http::control::PLAN_HEADER;
@@ -78,30 +77,13 @@ impl Client {
         request: &FetchRequest,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
-        let mut request = http_request(request)?;
-        request
-            .headers_mut()
-            .insert(ACCEPT, HeaderValue::from_static("application/jsonl"));
-        let (mut body, mut buffer) = (self.send(request).await?.into_body(), Vec::new());
+        let mut body = self.send(http_request(request)?).await?.into_body();
+        let mut buffer = Vec::new();
         while let Some(line) = read_line(&mut body, &mut buffer).await? {
             match serde_json::from_slice(&line).map_err(malformed_response)? {
-                Event::Progress {
-                    done,
-                    total,
-                    sources,
-                    ..
-                } => {
-                    progress.send_replace(FetchProgress {
-                        done,
-                        total: total.unwrap_or(done),
-                        sources: sources.unwrap_or_default(),
-                    });
-                }
-                Event::Summary { data, .. } => {
-                    return serde_json::from_value(data).map_err(malformed_response);
-                }
-                Event::Error { failure, .. } => return Err(failure),
-                Event::Start { .. } | Event::Warning { .. } => {}
+                FetchLine::Progress(now) => progress.send_modify(|shown| *shown = now),
+                FetchLine::Done(data) => return Ok(*data),
+                FetchLine::Failed(failure) => return Err(failure),
             }
         }
         Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))

@@ -29,7 +29,6 @@ pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result
         count = Some(heads.count);
     }
     let response = send(session, count, session.global.dry_run).await?;
-    session.start("acknowledge")?;
     session.print(&response, |response, screen| render(&response.data, screen))?;
     Ok(0)
 }

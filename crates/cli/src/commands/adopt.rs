@@ -69,7 +69,6 @@ pub(super) struct AdoptArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
-    session.start("adopt")?;
     let mut request = AdoptRequest {
         reference: match args.reference.as_deref() {
             None => String::new(),

@@ -27,7 +27,6 @@ pub(super) struct AdoptersArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptersArgs) -> Result<u8, Failure> {
-    session.start("adopters")?;
     let request = AdoptersRequest {
         reference: session.reference(&args.reference)?,
         all: args.all,

@@ -31,7 +31,6 @@ pub(super) struct AdoptionsArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Result<u8, Failure> {
-    session.start("adoptions")?;
     let request = AdoptionsRequest {
         newer: args.newer,
         stage: args.stage.clone(),

@@ -59,7 +59,6 @@ enum BackupAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure> {
-    session.start("backup")?;
     match args.action {
         None => print_list(session, None),
         Some(BackupAction::List { dir }) => print_list(session, dir),

@@ -121,7 +121,6 @@ async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure
         }) => (Action::Take, take(session, &file, without_majority).await?),
     };
     response.data.dry_run = session.global.dry_run;
-    session.start("charter")?;
     session.print(&response, |response, screen| {
         render(&response.data, action, screen)
     })?;
@@ -195,7 +194,6 @@ async fn found(
         response = send(session, &CharterOperation::Take(request)).await?;
     }
     let invitation = connect::invitation_of(&chain).filter(|_| !session.global.dry_run);
-    session.start("charter")?;
     session.print(&response, |response, screen| {
         let (none, mut text) = (Args::default(), render_details(&response.data, screen));
         if response.data.dry_run {

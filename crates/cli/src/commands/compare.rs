@@ -65,7 +65,6 @@ pub(super) struct CompareArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<u8, Failure> {
-    session.start("compare")?;
     let references = session.references(&args.references)?;
     let are_counties = references
         .iter()

@@ -59,7 +59,6 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConfigArgs) -> Resu
 }
 
 fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
-    session.start("config")?;
     let loaded = session.loaded;
     let home = Home::new(loaded.home());
     // Only `set --system` gets here as root, and root must not open anything in the home.

@@ -9,7 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, ImportRequest, Source,
-    SyncData, SyncProgressRequest, Unit,
+    SyncData, SyncProgressRequest,
 };
 use kreisnetz_home::Home;
 use kreisnetz_home::config::load;
@@ -18,7 +18,7 @@ use super::{import, sync};
 use crate::connect::{Node, embedded, node_or_embedded};
 use crate::embedded::uninterrupted;
 use crate::invocation::{Invocation, block_on};
-use crate::progress::Progress;
+use crate::progress::{Progress, Unit};
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -70,7 +70,6 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let home = Home::new(loaded.home());
     home.require_owner()?;
     interrupt::set_home_new(!home.is_initialised());
-    session.start("connect")?;
     let network = match input {
         Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
         Input::Page(url) => Network::from_page(loaded, url).await?,

@@ -44,7 +44,6 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: DoctorArgs) -> Result<u
 }
 
 async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure> {
-    session.start("doctor")?;
     if let Some(path) = &args.report {
         require_absent(path)?;
     }

@@ -23,7 +23,6 @@ pub(super) struct DownloadArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result<u8, Failure> {
-    session.start("download")?;
     let request = FetchRequest {
         reference: session.reference(&args.reference)?,
         entry: None,

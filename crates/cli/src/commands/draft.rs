@@ -81,7 +81,6 @@ enum DraftAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: DraftArgs) -> Result<u8, Failure> {
-    session.start("draft")?;
     let dry_run = session.global.dry_run;
     match args.action.unwrap_or(DraftAction::List) {
         DraftAction::List => {

@@ -58,7 +58,6 @@ struct DcatArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u8, Failure> {
-    session.start("export")?;
     match args.action {
         ExportAction::Bundle {
             publisher,

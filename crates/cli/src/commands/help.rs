@@ -311,8 +311,8 @@ mod tests {
     #[test]
     fn help_omits_global_flags_in_a_short_terminal() {
         let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
-        assert!(!page(24).contains("--jsonl"), "{}", page(24));
-        assert!(page(60).contains("--jsonl"));
+        assert!(!page(24).contains("--no-input"), "{}", page(24));
+        assert!(page(60).contains("--no-input"));
     }
 
     #[test]

@@ -8,7 +8,7 @@ use std::sync::atomic::AtomicU64;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    ApiResponse, BundleIntegrity, ImportData, ImportRequest, RejectedCatalog, Unit, terminal,
+    ApiResponse, BundleIntegrity, ImportData, ImportRequest, RejectedCatalog, terminal,
 };
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_home::Scratch;
@@ -19,7 +19,7 @@ use tempfile::NamedTempFile;
 use crate::bundle_file;
 use crate::client::map_lost_response;
 use crate::connect::node_or_embedded;
-use crate::progress::Progress;
+use crate::progress::{Progress, Unit};
 use crate::render::layout::{hanging, marked_line, message_line, next_hint};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
@@ -34,7 +34,6 @@ pub(super) struct ImportArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u8, Failure> {
-    session.start("import")?;
     let fetched = download_if_url(session.loaded, &args.file).await?;
     let _scratch = fetched.as_ref().map(|file| Scratch::mark(file.path()));
     let path = fetched.as_ref().map_or(&*args.file, NamedTempFile::path);

@@ -35,7 +35,6 @@ enum InboxAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8, Failure> {
-    session.start("inbox")?;
     let (lang, dry_run) = (session.lang(), session.global.dry_run);
     let response = match args.action {
         None | Some(InboxAction::List) => open(session).await?.call(&InboxRequest { lang }).await?,

@@ -98,7 +98,6 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     }
     let clock = Clock::from_env()?;
     let result = init::init(&request, clock, &mut SecretScreen::new(session))?;
-    session.start("init")?;
     if result.unchanged {
         session
             .output

@@ -12,11 +12,10 @@ use crate::session::Session;
 pub(super) struct InviteArgs {}
 
 pub(super) async fn run(session: &mut Session<'_>, _: InviteArgs) -> Result<u8, Failure> {
-    session.start("invite")?;
     let backend = connect::open(session).await?;
     let response = backend.call(&InvitationRequest {}).await?;
     let data = &response.data;
-    if session.global.json || session.global.jsonl {
+    if session.global.json {
         session.print(&response, |_, _| String::new())?;
         return Ok(0);
     }

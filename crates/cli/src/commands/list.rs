@@ -95,7 +95,6 @@ impl Document for Topics {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ListArgs) -> Result<u8, Failure> {
-    session.start("list")?;
     browse(session, args.query).await
 }
 

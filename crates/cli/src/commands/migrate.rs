@@ -16,7 +16,6 @@ pub(super) struct MigrateArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: MigrateArgs) -> Result<u8, Failure> {
-    session.start("migrate")?;
     let (home, dry_run) = (Home::new(session.loaded.home()), session.global.dry_run);
     let data = if args.undo {
         migrate::undo(&home, dry_run)?

@@ -42,7 +42,6 @@ pub(super) struct PaperArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8, Failure> {
     let file = args.file.filter(|file| file != Path::new(DASH));
     let is_docx = file.as_deref().map_or(Ok(false), is_docx)?;
-    session.start("paper")?;
     let (language, lang) = (session.output.language, session.lang());
     if args.search.is_empty() {
         let references = session.references(&args.references)?;

@@ -41,7 +41,6 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: PeersArgs) -> Result<u8
 }
 
 async fn run(session: &mut Session<'_>, args: PeersArgs) -> Result<u8, Failure> {
-    session.start("peers")?;
     let client = require_node(session)
         .await
         .map_err(|failure| failure.hint("peers"))?;

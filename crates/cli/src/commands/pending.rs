@@ -58,10 +58,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<
             dry_run: session.global.dry_run,
         };
         let response = node_or_embedded(session).await?.call(&request).await?;
-        session.start("trust")?;
         return session.print(&response, trust::render).map(|()| 0);
     }
-    session.start("pending")?;
     let response = open(session)
         .await?
         .call(&PendingRequest { all: args.all })

@@ -34,7 +34,6 @@ pub(super) struct ProofArgs {
 
 /// Fetches a proof, verifies it and writes it to a file.
 pub(super) async fn run(session: &mut Session<'_>, args: ProofArgs) -> Result<u8, Failure> {
-    session.start("proof")?;
     let reference = session.reference(&args.reference)?;
     let backend = open(session).await?;
     let source = backend.source();

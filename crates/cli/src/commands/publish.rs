@@ -68,7 +68,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     } else {
         None
     };
-    session.start("publish")?;
     let client = Client::clone(&node);
     let timeout = (args.from.as_ref().map(|_| IMPORT_TIMEOUT))
         .or(args.wait.map(|_| WAIT_TIMEOUT))

@@ -35,11 +35,9 @@ enum PublisherAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublisherArgs) -> Result<u8, Failure> {
-    session.start("publisher")?;
     let PublisherAction::Show { county } = args.action;
     // A reader has no publisher document, so scripts get the error.
-    if county == "self" && session.output.is_reader && !session.global.json && !session.global.jsonl
-    {
+    if county == "self" && session.output.is_reader && !session.global.json {
         let charter = open(session)
             .await?
             .call(&CharterRequest { contents: false })

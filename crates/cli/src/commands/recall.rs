@@ -49,7 +49,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: RecallArgs) -> Result<u
         session.confirm_plan(&summary, "recall-go-on")?;
         request.shown = Some(planned.shown);
     }
-    session.start("recall")?;
     let mut response = client.call(&request).await?;
     let handover = publish::hand_over(session, client, &mut response).await;
     session.print(&response, |_, screen| {

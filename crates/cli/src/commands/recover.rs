@@ -117,7 +117,6 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
         language: screen.language,
     };
     let response = recover::run(loaded, request, session, Clock::from_env()?)?;
-    session.start("recover")?;
     session.print(&response, |response, screen| {
         render(&response.data, global.yes, screen)
     })?;

@@ -106,7 +106,6 @@ pub(super) async fn run(
     session: &mut Session<'_>,
     SearchArgs { query: args }: SearchArgs,
 ) -> Result<u8, Failure> {
-    session.start("search")?;
     if let Some(file) = args.file.clone() {
         return table::run(session, args, file).await;
     }

@@ -61,7 +61,6 @@ pub(super) struct ShowArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8, Failure> {
-    session.start("show")?;
     if let Some(path) = args.file.clone() {
         return file::run(session, &args, &path).await;
     }

@@ -92,7 +92,6 @@ fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
 }
 
 async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure> {
-    session.start("status")?;
     let request = StatusRequest {
         lang: session.lang(),
     };

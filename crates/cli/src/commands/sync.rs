@@ -2,11 +2,11 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, ApiResult, SyncData, Unit};
+use kreisnetz_api::{ApiResponse, ApiResult, SyncData};
 
 use crate::connect::{self, Node};
 use crate::handover;
-use crate::progress::Progress;
+use crate::progress::{Progress, Unit};
 use crate::render::layout::marked_line;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -19,7 +19,6 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
     if session.global.dry_run {
         return Err(Failure::new(ErrorCode::Usage).detail("sync_dry_run"));
     }
-    session.start("sync")?;
     let node = connect::node_or_embedded(session).await?;
     let response = with_progress(session, &node).await?;
     handover::print(session, node, response, render).await
@@ -30,10 +29,7 @@ pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> Api
     // The total is unknown, since each catalog can admit further members.
     let mut progress = Progress::start("sync", Unit::Publishers, None);
     let response = node
-        .sync(|data: &SyncData| {
-            // A closed output fails again when the result is printed.
-            let _ = progress.update(&mut session.output, data.updated);
-        })
+        .sync(|data: &SyncData| progress.update(&mut session.output, data.updated))
         .await;
     progress.finish(&mut session.output, response.is_ok());
     response

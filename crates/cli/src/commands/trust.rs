@@ -29,7 +29,6 @@ pub(super) struct TrustArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8, Failure> {
-    session.start("trust")?;
     let response = match args.rule() {
         Some(rule) => set_rule(session, args.county, rule).await?,
         None => {

@@ -53,7 +53,6 @@ async fn run(session: &mut Session<'_>, args: VerifyArgs) -> Result<u8, Failure>
             lang,
         ));
     }
-    session.start("verify")?;
     let epoch_check = check_epochs(session, &mut items).await;
     let count = |state| items.iter().filter(|item| item.state == state).count() as u64;
     let (valid, invalid, contradicted) = (

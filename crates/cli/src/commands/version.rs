@@ -15,7 +15,6 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, _: VersionArgs) -> Result
     // Unlike `drop_root`, this never changes the home's ownership.
     invocation.home().become_owner(&[])?;
     invocation.with_session(|session| {
-        session.start("version")?;
         let response = ApiResponse::new(VersionData::current(), session.output.now, Source::Node);
         session.print(&response, render).map(|()| 0)
     })

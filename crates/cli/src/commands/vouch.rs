@@ -40,7 +40,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
         Some(county) if args.withdraw => {
             let node = handover::connect(session).await?;
             let mut response = withdraw(session, &node, county, args.expect).await?;
-            session.start("vouch")?;
             let handover = publish::hand_over(session, node, &mut response).await;
             session.print(&response, |response, screen| {
                 publish::render_handover(response, handover.as_ref(), screen)
@@ -58,7 +57,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
             };
             let node = handover::connect(session).await?;
             let response = vouch(session, &node, request).await?;
-            session.start("vouch")?;
             let slug = unambiguous_slug(&node, &response.data).await;
             return handover::print(session, node, response, |response, screen| {
                 render(response, slug.as_deref(), screen)
@@ -79,7 +77,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
                 .with("command", "vouch"));
         }
     };
-    session.start("vouch")?;
     session.print(&response, |response, screen| render(response, None, screen))?;
     Ok(0)
 }

@@ -35,7 +35,6 @@ pub(super) struct WebArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
-    session.start("web")?;
     let home = Home::new(session.home());
     if EmbeddedMark::is_set(&home) {
         return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));

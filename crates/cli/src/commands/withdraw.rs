@@ -37,7 +37,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
     } else {
         None
     };
-    session.start("withdraw")?;
     let request = WithdrawRequest {
         shown: plan_digest,
         ..request

@@ -112,17 +112,6 @@ fn has_adopted(node: &Node) -> bool {
         .is_empty()
 }
 
-/// Returns the byte count of the last progress event, or 0 if there is none.
-fn last_progress(text: &str) -> u64 {
-    let events = text
-        .lines()
-        .filter_map(|line| serde_json::from_str::<Value>(line).ok());
-    let mut done = events
-        .filter(|event| event["phase"] == "fetch")
-        .filter_map(|event| event["done"].as_u64());
-    done.next_back().unwrap_or_default()
-}
-
 /// Returns the disk space used by the partial and complete files in `blobs`, in bytes.
 fn blob_disk_usage(blobs: &Path) -> u64 {
     let of = |part: &str| {
@@ -199,7 +188,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         &to_text,
         "--yes",
         "--no-input",
-        "--jsonl",
+        "--json",
     ]);
     let first = first
         .stdout(Stdio::piped())
@@ -218,7 +207,6 @@ fn download_completes_despite_bad_peers_and_a_crash() {
     town.nodes[1].kill();
     let first = first.wait_with_output().unwrap();
     assert_eq!(first.status.code(), Some(11), "the node is not running");
-    let reported = last_progress(&String::from_utf8(first.stdout).unwrap());
     assert!(
         !to.join("SHA256SUMS").exists(),
         "a partial download must not look complete"
@@ -257,10 +245,6 @@ fn download_completes_despite_bad_peers_and_a_crash() {
     assert!(
         u64_field(&adopted, "resumed_bytes") > all as u64 / 8,
         "data received before the kill is not fetched again: {adopted}"
-    );
-    assert!(
-        u64_field(&adopted, "resumed_bytes") >= reported,
-        "bytes reported as progress are not fetched again: {reported}, {adopted}"
     );
     assert_eq!(
         u64_field(&adopted, "resumed_bytes"),
@@ -597,17 +581,12 @@ fn unavailable_content_returns_404_or_409() {
             .unwrap();
         String::from_utf8(output.stdout).unwrap()
     };
-    let lines = [
-        "-H",
-        "Accept: application/jsonl",
-        "-d",
-        r#"{"ref": "uelzen/nichts"}"#,
-    ];
+    let unknown = ["-d", r#"{"ref": "uelzen/nichts"}"#];
     let statuses = [
         status("entries/uelzen/kuubu/files/daten/eins.txt", &[]),
         status("entries/uelzen/kuubu/manifest", &[]),
-        status("fetch", &lines),
-        status("adopt", &lines),
+        status("fetch", &unknown),
+        status("adopt", &unknown),
     ];
     assert_eq!(statuses, ["409", "409", "404", "404"]);
 }

@@ -79,12 +79,6 @@ impl Call {
         }
         Ok(request)
     }
-
-    pub(super) fn wants_lines(&self) -> bool {
-        self.headers
-            .get(header::ACCEPT)
-            .is_some_and(|accept| accept == "application/jsonl")
-    }
 }
 
 async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {

@@ -1,6 +1,5 @@
 //! The endpoints that stream their request or response: files, bundles and fetch progress.
 
-use std::convert::Infallible;
 use std::time::Duration;
 
 use axum::body::Body;
@@ -9,8 +8,8 @@ use futures::{StreamExt, stream};
 use kreisnetz_api::endpoint::kind::Stream;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, Event, ExportRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
-    ImportRequest, Moment, Unit,
+    ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
+    ImportRequest,
 };
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
@@ -83,54 +82,41 @@ impl Serve<Stream> for FetchRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
         let request = call.parse()?;
         let (sender, mut progress) = watch::channel(FetchProgress::default());
-        let fetch = async move { node.fetch(request, sender).await };
-        if !call.wants_lines() {
-            return Ok(fetch.await?.into_reply());
-        }
         // A disconnect aborts the fetch. Data fetched so far is kept.
-        let mut fetch = AbortOnDropHandle::new(tokio::spawn(fetch));
+        let fetch = tokio::spawn(async move { node.fetch(request, sender).await });
+        let mut fetch = AbortOnDropHandle::new(fetch);
         // Delay the response until a transfer has started, so that early errors get a status code.
         let started = async {
             tokio::time::sleep(PROGRESS_INTERVAL).await;
             progress.wait_for(|now| now.total > 0).await.is_ok()
         };
-        tokio::select! {
-            result = &mut fetch => return Ok(result.map_err(Failure::internal)??.into_lines("fetch")),
-            true = started => {}
-        }
-        let events = stream::iter([reply::start_event("fetch")])
-            .chain(fetch_events(fetch, progress))
-            .map(|event| Ok::<_, Infallible>(reply::line(&event)));
-        let body = Body::from_stream(events);
-        Ok(reply::with_type(StatusCode::OK, reply::JSON_LINES, body))
+        let lines = tokio::select! {
+            result = &mut fetch => {
+                let data = result.map_err(Failure::internal)??.data;
+                stream::iter([FetchLine::Done(Box::new(data))]).left_stream()
+            }
+            true = started => fetch_lines(fetch, progress).right_stream(),
+        };
+        let body = lines.map(|line| serde_json::to_string(&line).map(|text| text + "\n"));
+        let body = Body::from_stream(body);
+        Ok(reply::with_type(StatusCode::OK, "application/jsonl", body))
     }
 }
 
-/// Yields progress events until the fetch ends, and then its result.
-fn fetch_events(
+/// Yields the progress until the fetch ends, and then its result.
+fn fetch_lines(
     fetch: AbortOnDropHandle<ApiResult<FetchData>>,
     progress: watch::Receiver<FetchProgress>,
-) -> impl futures::Stream<Item = Event> {
+) -> impl futures::Stream<Item = FetchLine> {
     stream::unfold(Some((fetch, progress)), |state| async {
         let (mut fetch, progress) = state?;
         let result = tokio::time::timeout(PROGRESS_INTERVAL, &mut fetch).await;
-        let at = Moment::now();
         match result.map(|joined| joined.map_err(Failure::internal).flatten()) {
-            Ok(Ok(response)) => Some((reply::summary_event(&response.data), None)),
-            Ok(Err(failure)) => Some((Event::Error { at, failure }, None)),
+            Ok(Ok(response)) => Some((FetchLine::Done(Box::new(response.data)), None)),
+            Ok(Err(failure)) => Some((FetchLine::Failed(failure), None)),
             Err(_) => {
-                let current = *progress.borrow();
-                let event = Event::Progress {
-                    at,
-                    phase: "fetch".to_owned(),
-                    done: current.done,
-                    total: Some(current.total),
-                    unit: Unit::Bytes,
-                    rate: None,
-                    eta_s: None,
-                    sources: Some(current.sources),
-                };
-                Some((event, Some((fetch, progress))))
+                let line = FetchLine::Progress(*progress.borrow());
+                Some((line, Some((fetch, progress))))
             }
         }
     })

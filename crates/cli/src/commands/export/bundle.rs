@@ -7,14 +7,14 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, Unit, terminal};
+use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, terminal};
 use kreisnetz_home::{AtomicFile, PLAIN_MODE};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 
 use crate::bundle_file;
 use crate::connect::open;
-use crate::progress::Progress;
+use crate::progress::{Progress, Unit};
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;

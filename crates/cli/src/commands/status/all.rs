@@ -98,9 +98,7 @@ pub(super) fn run(
     wait: bool,
 ) -> Result<u8, Failure> {
     let global = &invocation.global;
-    for (is_set, flag) in [(global.home.is_some(), "--home"), (global.jsonl, "--jsonl")] {
-        crate::args::reject(is_set, flag, "--all")?;
-    }
+    crate::args::reject(global.home.is_some(), "--home", "--all")?;
     let default = if wait { DEFAULT_WAIT } else { DEFAULT_TIMEOUT };
     let timeout = global.timeout.map_or(default, |span| span.duration());
     let (quiet, grammar) = (global.quiet, invocation.grammar);
