@@ -133,9 +133,6 @@ pub struct Route {
     /// - `{county}/{slug}`: the field `ref`.
     pub path: &'static str,
     pub body: Body,
-    /// Whether the route supports the `If-Match` header. The header overrides the request's
-    /// `expect` field.
-    pub conditional: bool,
     /// Whether a request may stay open for a long time. Long requests may use at most half of a
     /// socket's request slots.
     pub long: bool,
@@ -148,7 +145,6 @@ impl Route {
             method: Method::Get,
             path,
             body: Body::None,
-            conditional: false,
             long: false,
         }
     }
@@ -166,12 +162,6 @@ impl Route {
     #[must_use]
     pub const fn body(self, body: Body) -> Self {
         Self { body, ..self }
-    }
-
-    #[must_use]
-    pub const fn conditional(mut self) -> Self {
-        self.conditional = true;
-        self
     }
 
     #[must_use]

@@ -113,7 +113,7 @@ impl Builder<'_> {
         if route.body != Body::Json {
             parameters.extend(query_parameters(&request));
         }
-        parameters.extend(header_parameters(route, responses.get("206").is_some()));
+        parameters.extend(responses.get("206").map(|_| range_parameter()));
 
         responses["4XX"] = json!({ "$ref": "#/components/responses/ClientError" });
         responses["5XX"] = json!({ "$ref": "#/components/responses/ServerError" });
@@ -194,30 +194,13 @@ fn query_parameters(request: &Value) -> impl Iterator<Item = Value> {
     })
 }
 
-fn header_parameters(route: Route, ranges: bool) -> impl Iterator<Item = Value> {
-    let headers = [
-        (
-            route.conditional,
-            "If-Match",
-            json!({
-                "description": "`\"EPOCH.SEQ\"` or `\"SEQ\"`. The request fails with 412 unless \
-                    the own catalog is at this position. Overrides `expect`.",
-                "type": "string",
-                "pattern": "^\"?([0-9]{1,19}\\.)?[0-9]{1,19}\"?$",
-            }),
-        ),
-        (
-            ranges,
-            "Range",
-            json!({
-                "description": "`bytes=N-` resumes a download. Other ranges are ignored.",
-                "type": "string",
-                "examples": ["bytes=1-"],
-            }),
-        ),
-    ];
-    let supported = headers.into_iter().filter(|(supported, ..)| *supported);
-    supported.map(|(_, name, schema)| parameter("header", name, false, schema))
+fn range_parameter() -> Value {
+    let schema = json!({
+        "description": "`bytes=N-` resumes a download. Other ranges are ignored.",
+        "type": "string",
+        "examples": ["bytes=1-"],
+    });
+    parameter("header", "Range", false, schema)
 }
 
 fn parameter(location: &str, name: &str, required: bool, mut schema: Value) -> Value {

@@ -90,10 +90,10 @@ endpoints! {
         /// Returns the encoded list of an asset's files.
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Signs and publishes drafts.
-        PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish").conditional(),
+        PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish"),
             check: |request| unless_dry_run(request.dry_run, &["draft", "list"]);
         /// Withdraws one entry, or all entries copied from one software directory.
-        WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw").conditional(),
+        WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw"),
             check: WithdrawRequest::check;
         /// Recalls versions of a local entry, or lifts an earlier recall.
         RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall"),
@@ -103,7 +103,7 @@ endpoints! {
         AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt"),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
         /// Vouches for a publisher.
-        VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch").conditional(),
+        VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch"),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
         /// Clears the alarm about another machine using this county's key.
         AcknowledgeRequest => ApiResponse<AcknowledgeData>, Route::post("/v1/acknowledge"),
@@ -451,42 +451,6 @@ pub struct ImportRequest {
     pub check: bool,
 }
 
-/// The version that a request expects the local catalog to have.
-///
-/// In text, it is written as `SEQ` or `EPOCH.SEQ`. In JSON, it is a number or an object.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(untagged)]
-pub enum ExpectedHead {
-    /// Matches this sequence number in any epoch. A new epoch begins when the signing key is
-    /// replaced, and restarts the numbering.
-    Seq(u64),
-    /// An epoch and a sequence number.
-    Position { epoch: u64, seq: u64 },
-}
-
-impl std::str::FromStr for ExpectedHead {
-    type Err = std::num::ParseIntError;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        Ok(match text.split_once('.') {
-            None => Self::Seq(text.parse()?),
-            Some((epoch, seq)) => Self::Position {
-                epoch: epoch.parse()?,
-                seq: seq.parse()?,
-            },
-        })
-    }
-}
-
-impl std::fmt::Display for ExpectedHead {
-    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Self::Seq(seq) => write!(formatter, "{seq}"),
-            Self::Position { epoch, seq } => write!(formatter, "{epoch}.{seq}"),
-        }
-    }
-}
-
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
@@ -497,8 +461,6 @@ pub struct PublishRequest {
     /// A former county or former identity to take entries from. If set, its entries are republished
     /// instead of the drafts, and `slugs` selects which ones.
     pub from: Option<String>,
-    /// The expected version of the local catalog. The request fails if the actual version differs.
-    pub expect: Option<ExpectedHead>,
     /// Number of peers that must receive the new catalog version before the request returns.
     ///
     /// With 0, the request still waits briefly for one peer if any is connected. If the value is
@@ -551,8 +513,6 @@ pub struct WithdrawRequest {
     pub reason: String,
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
-    /// The expected version of the local catalog. The request fails if the actual version differs.
-    pub expect: Option<ExpectedHead>,
     pub dry_run: bool,
 }
 
@@ -686,8 +646,6 @@ pub struct VouchRequest {
     /// `letter` and `meeting`.
     #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
     pub method: Vec<String>,
-    /// The expected version of the local catalog. The request fails if the actual version differs.
-    pub expect: Option<ExpectedHead>,
     pub dry_run: bool,
 }
 

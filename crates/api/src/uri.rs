@@ -309,8 +309,6 @@ mod tests {
                         "{route:?}"
                     );
                 }
-                let has_expect = defaults::<E>().contains_key("expect");
-                assert_eq!(route.conditional, has_expect, "{route:?}");
             }
         }
         crate::visit_endpoints(&mut Check);

@@ -106,7 +106,7 @@ impl<N: Announce> Authoring<N> {
                 .unwrap_or_else(std::sync::PoisonError::into_inner) = Some(planned);
             Ok(plan)
         };
-        let (plan, signed) = self.plan_and_sign(None, dry_run, make_plan).await?;
+        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
         let planned = planned
             .lock()
             .unwrap_or_else(std::sync::PoisonError::into_inner)

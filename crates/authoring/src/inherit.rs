@@ -47,7 +47,7 @@ impl<N: Announce> Authoring<N> {
         from: String,
         request: PublishRequest,
     ) -> Result<(ApiResponse<PublishData>, Vec<Entry>), Failure> {
-        let (expect, dry_run, wait) = (request.expect, request.dry_run, request.wait);
+        let (dry_run, wait) = (request.dry_run, request.wait);
         let outcome = Arc::new(Mutex::new(Outcome::default()));
         let (slot, request) = (Arc::clone(&outcome), Arc::new(request));
         let make_plan = move |sources: &PlanSources, next: Position| {
@@ -56,7 +56,7 @@ impl<N: Announce> Authoring<N> {
             *slot.lock().unwrap_or_else(PoisonError::into_inner) = outcome;
             Ok(plan)
         };
-        let (plan, signed) = self.plan_and_sign(expect, dry_run, make_plan).await?;
+        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
         let mut response = self.report(plan, signed, dry_run, wait).await?;
         let outcome = std::mem::take(&mut *outcome.lock().unwrap_or_else(PoisonError::into_inner));
         if !outcome.skipped.is_empty() {

@@ -51,7 +51,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, Document, ExpectedHead, Moment, Publisher, Source};
+use kreisnetz_api::{ApiResponse, Document, Moment, Publisher, Source};
 use kreisnetz_catalog::{Change, Rank, Ranked};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::kind::Kind;
@@ -238,28 +238,6 @@ impl View {
             .publisher(&self.own())
             .ok_or(Failure::new(ErrorCode::NotInitialised))?;
         Ok(self.membership.publisher(known))
-    }
-
-    /// Fails if our current catalog version is not the `expected` one. Before the first
-    /// publication, our sequence number counts as 0.
-    fn check_expected(&self, expected: Option<ExpectedHead>) -> Result<(), Failure> {
-        let Some(expected) = expected else {
-            return Ok(());
-        };
-        let seq = self.rank().map_or(0, |rank| rank.seq);
-        let actual = match expected {
-            ExpectedHead::Seq(_) => ExpectedHead::Seq(seq),
-            ExpectedHead::Position { epoch, .. } => ExpectedHead::Position {
-                epoch: self.rank().map_or(epoch, |rank| rank.epoch),
-                seq,
-            },
-        };
-        if actual == expected {
-            return Ok(());
-        }
-        Err(Failure::new(ErrorCode::ExpectationFailed)
-            .with("expected", expected)
-            .with("actual", actual))
     }
 }
 

@@ -38,7 +38,7 @@ impl<N: Announce> Authoring<N> {
         if is_up_to_date {
             return Ok(None);
         }
-        let (_, signed) = self.plan_and_sign(None, false, plan).await?;
+        let (_, signed) = self.plan_and_sign(false, plan).await?;
         Ok(signed.map(|signed| signed.head.seq))
     }
 }

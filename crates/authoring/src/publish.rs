@@ -4,9 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    ApiResponse, Change, ExpectedHead, Operation, PublishData, PublishRequest, Publisher,
-};
+use kreisnetz_api::{ApiResponse, Change, Operation, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::schema::{self, Origin};
@@ -41,22 +39,20 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: PublishRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let (expect, dry_run, wait) = (request.expect, request.dry_run, request.wait);
+        let (dry_run, wait) = (request.dry_run, request.wait);
         let request = Arc::new(request);
         let make_plan = move |sources: &PlanSources, next: Position| {
             let plan = Plan::from_drafts(sources, &request.drafts, &request.slugs, next)?;
             require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
             Ok(plan)
         };
-        let (plan, signed) = self.plan_and_sign(expect, dry_run, make_plan).await?;
+        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
         self.report(plan, signed, dry_run, wait).await
     }
 
-    /// Computes a plan with `make_plan` and signs it. Retries after a concurrent change unless
-    /// `expect` is set.
+    /// Computes a plan with `make_plan` and signs it. Retries after a concurrent change.
     pub(super) async fn plan_and_sign(
         &self,
-        expect: Option<ExpectedHead>,
         dry_run: bool,
         make_plan: impl Fn(&PlanSources, Position) -> Result<Plan, Failure> + Clone + Send + 'static,
     ) -> Result<(Plan, Option<PublishedHead>), Failure> {
@@ -65,11 +61,7 @@ impl<N: Announce> Authoring<N> {
             attempt += 1;
             let next = self.storage.next_position().await?;
             let (sources, make_plan) = (self.sources.clone(), make_plan.clone());
-            let plan = blocking(move || {
-                sources.view().check_expected(expect)?;
-                make_plan(&sources, next)
-            });
-            let plan = plan.await?;
+            let plan = blocking(move || make_plan(&sources, next)).await?;
             if dry_run {
                 return Ok((plan, None));
             }
@@ -86,7 +78,6 @@ impl<N: Announce> Authoring<N> {
                 Ok(signed) => return Ok((plan, Some(signed))),
                 Err(failure)
                     if failure.code() == ErrorCode::ExpectationFailed
-                        && expect.is_none()
                         && attempt < PLAN_ATTEMPTS_MAX => {}
                 Err(failure) => return Err(failure),
             }

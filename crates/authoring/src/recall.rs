@@ -44,7 +44,7 @@ impl<N: Announce> Authoring<N> {
             require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
             Ok(plan)
         };
-        let (plan, signed) = self.plan_and_sign(None, dry_run, make_plan).await?;
+        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
         let mut response = self.report(plan, signed, dry_run, Some(0)).await?;
         response.warnings.extend(warnings);
         Ok(response)

@@ -361,28 +361,13 @@ async fn publishing_without_changes_creates_no_new_version() {
     );
     let done = uelzen
         .authoring
-        .publish(PublishRequest {
-            expect: Some(ExpectedHead::Seq(1)),
-            ..uelzen.request()
-        })
+        .publish(uelzen.request())
         .await
         .unwrap()
         .data;
     assert_eq!(
         (done.changes[0].op, done.seq_after, done.root == plan.root),
         (Operation::Change, 2, true)
-    );
-    let moved = uelzen
-        .authoring
-        .publish(PublishRequest {
-            expect: Some(ExpectedHead::Seq(1)),
-            ..uelzen.request()
-        })
-        .await
-        .unwrap_err();
-    assert_eq!(
-        (moved.exit_code(), moved.context()["actual"].as_str()),
-        (5, "2")
     );
 }
 

@@ -51,9 +51,7 @@ impl<N: Announce> Authoring<N> {
             }
             Ok(plan)
         };
-        let (plan, signed) = self
-            .plan_and_sign(request.expect, request.dry_run, make_plan)
-            .await?;
+        let (plan, signed) = self.plan_and_sign(request.dry_run, make_plan).await?;
         let mut issued = (planned.lock().ok().and_then(|mut issued| issued.take()))
             .ok_or_else(|| Failure::internal("vouch plan is missing"))?;
         if let Some(signed) = signed {

@@ -70,9 +70,7 @@ impl<N: Announce> Authoring<N> {
         } else {
             self.predecessor_warning(slug)
         };
-        let (plan, signed) = self
-            .plan_and_sign(request.expect, request.dry_run, make_plan)
-            .await?;
+        let (plan, signed) = self.plan_and_sign(request.dry_run, make_plan).await?;
         let mut warnings = Vec::from_iter(self.unexplained_warning(slug, reason));
         if is_erasure(reason) {
             warnings.push(Warning::new("erasure_limits", None));

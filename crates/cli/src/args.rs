@@ -105,7 +105,3 @@ impl TypedValueParser for Choice {
 pub(crate) fn parse_number(text: &str) -> Result<u64, &'static str> {
     lenient::integer(text).ok_or("not a whole number")
 }
-
-pub(crate) fn parse_expected(text: &str) -> Result<kreisnetz_api::ExpectedHead, &'static str> {
-    text.parse().map_err(|_| "not a whole number")
-}

@@ -300,7 +300,7 @@ fn suggests_nearest_name() {
         (&["draft", "lnit"], "unknown_command", "lint"),
         (&["config", "chek"], "unknown_command", "check"),
         (&["search", "--licens", "MIT"], "usage", "--licence"),
-        (&["publish", "--exspect", "3"], "usage", "--expect"),
+        (&["publish", "--wiat", "3"], "usage", "--wait"),
         (
             &["adopt", "x/y", "--stage", "operatoin"],
             "usage",
@@ -324,7 +324,7 @@ fn invalid_values_are_usage_errors() {
     let cases: &[&[&str]] = &[
         &["search", "--limit", "0"],
         &["search", "--min-adopters", "many"],
-        &["publish", "--expect"],
+        &["publish", "--wait"],
         &["show"],
         &["export"],
         &["publisher", "show"],

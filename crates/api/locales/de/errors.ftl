@@ -71,8 +71,6 @@ error-usage-compare_kinds = Einträge dieser Arten lassen sich nicht miteinander
 error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
 
-error-usage-header = Die Kopfzeile { $header } ist ungültig
-
 error-unknown_command = Diesen Befehl gibt es nicht
 error-unknown_command-command = Unbekannter Befehl „{ $command }“
 
@@ -117,7 +115,7 @@ error-withdrawn-ref = { $ref } wurde vom Anbieter zurückgezogen
 error-no_hits = Nichts gefunden
 error-no_hits-query = Nichts gefunden für „{ $query }“
 
-error-expectation_failed = Der Katalog hat nicht die erwartete Nr.
+error-expectation_failed = Der Katalog hat sich inzwischen geändert
 error-expectation_failed-expected = Der Katalog steht bei Nr. { $actual }, nicht { $expected }
 error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert
 error-expectation_failed-alarm = Die Liste der Stände, die dieser Rechner nicht signiert hat, hat sich geändert; es wurde nichts bestätigt

@@ -97,7 +97,6 @@ help-command-doctor =
 help-command-publish =
     kreisnetz veröffentlichen [NAME…]: signiert und veröffentlicht Ihre Entwürfe
 
-      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            bestätigen, dass Ihre Einträge noch zutreffen
       --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
@@ -117,7 +116,6 @@ help-command-withdraw =
                            oder Zusammenlegung
       --source QUELLE      statt NAME: beendet die Spiegelung dieser Quelle, zieht
                            alle ihre Einträge zurück und löscht deren Entwürfe
-      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
 
 help-command-acknowledge =
     kreisnetz acknowledge: bestätigt Stände, die dieser Rechner nicht signiert hat
@@ -345,7 +343,6 @@ help-command-vouch =
     Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
 
       --method WEG         telefonisch (Vorgabe), Brief oder persönlich
-      --expect NR          nur, wenn der Katalog bei NR oder EPOCHE.NR steht
       --withdraw           die Bürgschaft für KREIS zurücknehmen
 
 help-command-pending =

@@ -418,10 +418,10 @@ publish-files-folder =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }
-publish-how = Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen { $slugs }--expect { $before }
+publish-how = Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen{ $slugs }
 publish-how-withdraw =
     Es wurde nichts gespeichert.
-    Weiter: kreisnetz zurückziehen { $slug } --reason GRUND --expect { $before }
+    Weiter: kreisnetz zurückziehen { $slug } --reason GRUND
 
 drafts-none = Es gibt keine Entwürfe.
 drafts-next-none = Weiter: kreisnetz entwurf neu ART NAME

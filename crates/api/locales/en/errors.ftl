@@ -54,8 +54,6 @@ error-usage-compare_kinds = these cannot be compared with each other: { TERM($ki
 error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
 error-usage-body = the body of the request is not accepted: { $what }
 
-error-usage-header = the header { $header } is not accepted
-
 error-unknown_command = there is no such command
 error-unknown_command-command = unknown command "{ $command }"
 
@@ -100,7 +98,7 @@ error-withdrawn-ref = { $ref } was withdrawn by its publisher
 error-no_hits = nothing was found
 error-no_hits-query = nothing was found for "{ $query }"
 
-error-expectation_failed = the catalog is not at the expected number
+error-expectation_failed = the catalog has changed meanwhile
 error-expectation_failed-expected = the catalog is at seq { $actual }, not { $expected }
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
 error-expectation_failed-alarm = the list of heads that this machine did not sign has changed; nothing was acknowledged

@@ -94,7 +94,6 @@ help-command-doctor =
 help-command-publish =
     kreisnetz publish [SLUG…]: sign and publish the changes in your drafts
 
-      --expect SEQ         fail unless the catalog is at this SEQ or EPOCH.SEQ
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm that your unchanged entries are still accurate
       --from COUNTY        import the entries, files and drafts of a predecessor
@@ -113,7 +112,6 @@ help-command-withdraw =
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
       --source NAME        instead of SLUG: stop mirroring this source, withdraw
                            all its entries and delete their drafts
-      --expect SEQ         fail unless the catalog is at this SEQ or EPOCH.SEQ
 
 help-command-acknowledge =
     kreisnetz acknowledge: accept heads that this machine did not sign
@@ -335,7 +333,6 @@ help-command-vouch =
     up to 24 counties and partners, and 300 of your own municipalities.
 
       --method phone,letter,meeting   how you compared them (default: phone)
-      --expect SEQ         fail unless the catalog is at this SEQ or EPOCH.SEQ
       --withdraw           withdraw your vouch for COUNTY
 
 help-command-pending =

@@ -428,10 +428,10 @@ publish-files-folder =
         [one] 1 file
        *[other] { $count } files
     }, { $size }
-publish-how = Nothing was written. To publish: kreisnetz publish { $slugs }--expect { $before }
+publish-how = Nothing was written. To publish: kreisnetz publish{ $slugs }
 publish-how-withdraw =
     Nothing was written.
-    To withdraw: kreisnetz withdraw { $slug } --reason CODE --expect { $before }
+    To withdraw: kreisnetz withdraw { $slug } --reason CODE
 
 drafts-none = There are no drafts.
 drafts-next-none = Next: kreisnetz draft new KIND SLUG

@@ -67,7 +67,7 @@ error_codes! {
     Withdrawn "withdrawn" 4 410;
     /// A search had no hits, and the caller asked to treat that as an error.
     NoHits "no_hits" 4 404;
-    /// The catalog is not at the expected sequence number.
+    /// What would be signed has changed since it was planned.
     ExpectationFailed "expectation_failed" 5 412;
     /// The home directory already belongs to another identity.
     AlreadyInitialised "already_initialised" 5 412;

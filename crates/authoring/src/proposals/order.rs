@@ -169,7 +169,7 @@ impl<N: Announce> Planner<'_, N> {
             let is_same = fingerprint(sources, &plan)? == shown;
             is_same.then_some(plan).ok_or_else(changed_since_preview)
         };
-        (self.runtime).block_on(authoring.plan_and_sign(None, false, make_plan))?;
+        (self.runtime).block_on(authoring.plan_and_sign(false, make_plan))?;
 
         // The head is signed, so later errors must not report the approval as failed. Without the
         // record, every recall applies. `draft list` shows an outdated draft as overtaken.

@@ -148,8 +148,8 @@ async fn fork_acknowledgement_rejects_outdated_count() {
     );
 }
 
-/// Recovers `node` with new keys. Returns the restarted node and its new key generation.
-async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
+/// Recovers `node` with new keys. Returns the restarted node.
+async fn recover(node: TestNode, sheet: &std::path::Path) -> TestNode {
     let (home, folder) = (node.home(), node.stop().await);
     let sheet =
         kreisnetz_admin::sheet::Sheet::parse("sheet", &fs::read_to_string(sheet).unwrap()).unwrap();
@@ -161,13 +161,13 @@ async fn recover(node: TestNode, sheet: &std::path::Path) -> (TestNode, u64) {
     kreisnetz_store::recover(&mut store, &signer, &leaves, Vec::new(), clock().now()).unwrap();
     home.write_signer(&signer).unwrap();
     drop(store);
-    (open(folder), epoch)
+    open(folder)
 }
 
 #[tokio::test]
 async fn old_node_cannot_publish_after_key_recovery() {
     let (here, there, _) = clones().await;
-    let (there, _) = recover(there, &here.folder.path().join("sheet.txt")).await;
+    let there = recover(there, &here.folder.path().join("sheet.txt")).await;
     there.replicate_to(&here).await;
     here.write("rufbus", SERVICE);
     for dry_run in [true, false] {
@@ -182,29 +182,6 @@ async fn old_node_cannot_publish_after_key_recovery() {
     }
     let rank = |node: &TestNode| node.authoring.sources.view().rank();
     assert_eq!(rank(&here), rank(&there));
-}
-
-#[tokio::test]
-async fn publishing_fails_if_expected_epoch_is_outdated() {
-    let (here, there, _) = clones().await;
-    let (there, epoch) = recover(there, &here.folder.path().join("sheet.txt")).await;
-    let plan = async |expect: &str| {
-        let expect = Some(expect.parse().unwrap());
-        let request = PublishRequest {
-            expect,
-            dry_run: true,
-            ..there.request()
-        };
-        there
-            .authoring
-            .publish(request)
-            .await
-            .map(drop)
-            .map_err(|failure| failure.code())
-    };
-    assert_eq!(plan("1.1").await, Err(ErrorCode::ExpectationFailed));
-    assert_eq!(plan(&format!("{epoch}.1")).await, Ok(()));
-    assert_eq!(plan("1").await, Ok(()));
 }
 
 #[tokio::test]

@@ -9,8 +9,8 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    ApiResponse, Change, ContactInfo, DraftText, ExpectedHead, Operation, ProblemLevel,
-    PublishData, PublishRequest, UntrustedText, terminal,
+    ApiResponse, Change, ContactInfo, DraftText, Operation, ProblemLevel, PublishData,
+    PublishRequest, UntrustedText, terminal,
 };
 use kreisnetz_authoring::drafts;
 use kreisnetz_authoring::drafts::published::{PublishedDrafts, read_drafts};
@@ -51,8 +51,6 @@ const FOLDER_DEPTH: usize = 2;
 pub(super) struct PublishArgs {
     #[arg(value_name = "SLUG")]
     slugs: Vec<String>,
-    #[arg(long, value_name = "SEQ", value_parser = crate::args::parse_expected)]
-    expect: Option<ExpectedHead>,
     #[arg(long, value_name = "N", value_parser = parse_number)]
     wait: Option<u64>,
     #[arg(long, value_name = "COUNTY")]
@@ -218,7 +216,6 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
     let mut request = PublishRequest {
         slugs: args.slugs.clone(),
         from: args.from.clone(),
-        expect: args.expect,
         ..PublishRequest::default()
     };
     if args.from.is_none() {
@@ -450,12 +447,6 @@ fn changes(changes: &[Change], screen: &Screen) -> String {
     lines.map(|line| line + "\n").collect()
 }
 
-/// Formats the catalog version that `data` is based on as an argument for `--expect`.
-pub(super) fn expect_value(data: &PublishData) -> String {
-    let (epoch, seq) = (data.epoch, data.seq_before);
-    kreisnetz_api::ExpectedHead::Position { epoch, seq }.to_string()
-}
-
 fn row(change: &Change, screen: &Screen) -> [String; 3] {
     let slug = change.reference.rsplit('/').next().unwrap_or_default();
     let plain = |version: &UntrustedText| terminal::line(version.as_untrusted());
@@ -488,15 +479,10 @@ fn operation(change: &Change, screen: &Screen) -> String {
 }
 
 fn render_apply_command(data: &PublishData, screen: &Screen) -> String {
-    let before = expect_value(data);
     match data.changes.as_slice() {
         [change] if change.op == Operation::Withdraw => {
             let slug = change.reference.rsplit('/').next().unwrap_or_default();
-            command(
-                screen,
-                "publish-how-withdraw",
-                &args!["slug" => slug, "before" => before],
-            )
+            command(screen, "publish-how-withdraw", &args!["slug" => slug])
         }
         changes => {
             // List the slugs explicitly, so that no other draft is published by accident. Nobody
@@ -505,12 +491,8 @@ fn render_apply_command(data: &PublishData, screen: &Screen) -> String {
                 .iter()
                 .filter(|_| changes.len() <= SLUGS_SHOWN_MAX)
                 .filter_map(|change| change.reference.rsplit('/').next());
-            let slugs: String = slugs.map(|slug| format!("{slug} ")).collect();
-            command(
-                screen,
-                "publish-how",
-                &args!["slugs" => slugs, "before" => before],
-            )
+            let slugs = String::from_iter(slugs.flat_map(|slug| [" ", slug]));
+            command(screen, "publish-how", &args!["slugs" => slugs])
         }
     }
 }

@@ -3,13 +3,12 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, ExpectedHead, IssuedVouch, PublishData, TrustRequest, VouchData,
-    VouchItem, VouchRequest, VouchValidity, VouchesRequest, WithdrawRequest,
+    ApiResponse, ApiResult, IssuedVouch, PublishData, TrustRequest, VouchData, VouchItem,
+    VouchRequest, VouchValidity, VouchesRequest, WithdrawRequest,
 };
 use kreisnetz_present::wording::labels;
 
 use super::publish;
-use crate::args::parse_expected;
 use crate::client::Client;
 use crate::connect::open;
 use crate::handover;
@@ -29,8 +28,6 @@ pub(super) struct VouchArgs {
     county: Option<String>,
     #[arg(long, value_name = "phone,letter,meeting", value_delimiter = ',')]
     method: Vec<String>,
-    #[arg(long, value_name = "SEQ", value_parser = parse_expected)]
-    expect: Option<ExpectedHead>,
     #[arg(long, requires = "county", conflicts_with = "method")]
     withdraw: bool,
 }
@@ -39,7 +36,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
     let response = match args.county {
         Some(county) if args.withdraw => {
             let node = handover::connect(session).await?;
-            let mut response = withdraw(session, &node, county, args.expect).await?;
+            let mut response = withdraw(session, &node, county).await?;
             let handover = publish::hand_over(session, node, &mut response).await;
             session.print(&response, |response, screen| {
                 publish::render_handover(response, handover.as_ref(), screen)
@@ -52,7 +49,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
                 county: (identity.as_ref()).map_or(county, |it| it.publisher().to_string()),
                 identity: identity.map(|it| hex::encode(it.bytes())),
                 method: args.method,
-                expect: args.expect,
                 dry_run: true,
             };
             let node = handover::connect(session).await?;
@@ -63,7 +59,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
             })
             .await;
         }
-        None if args.method.is_empty() && args.expect.is_none() => {
+        None if args.method.is_empty() => {
             open(session)
                 .await?
                 .call(&VouchesRequest::default())
@@ -113,7 +109,6 @@ async fn withdraw(
     session: &mut Session<'_>,
     client: &Client,
     county: String,
-    expect: Option<ExpectedHead>,
 ) -> ApiResult<PublishData> {
     let target = client.call(&TrustRequest { county }).await?.data.publisher;
     let own = client.call(&VouchesRequest::default()).await?.data.items;
@@ -130,7 +125,6 @@ async fn withdraw(
     let request = WithdrawRequest {
         slug,
         reason: WITHDRAW_REASON.to_owned(),
-        expect,
         dry_run: true,
         ..WithdrawRequest::default()
     };

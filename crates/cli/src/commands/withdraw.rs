@@ -2,13 +2,12 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{ExpectedHead, MirrorsRequest, PublishData, WithdrawRequest, choice};
+use kreisnetz_api::{MirrorsRequest, PublishData, WithdrawRequest, choice};
 use kreisnetz_authoring::drafts::mirror;
 use kreisnetz_authoring::drafts::published::PublishedDrafts;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
 use super::publish;
-use crate::args::parse_expected;
 use crate::client::Client;
 use crate::handover;
 use crate::page_url;
@@ -25,8 +24,6 @@ pub(super) struct WithdrawArgs {
     source: Option<String>,
     #[arg(long, value_name = "CODE")]
     reason: Option<String>,
-    #[arg(long, value_name = "SEQ", value_parser = parse_expected)]
-    expect: Option<ExpectedHead>,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result<u8, Failure> {
@@ -119,7 +116,6 @@ fn request(args: &WithdrawArgs, dry_run: bool) -> Result<WithdrawRequest, Failur
         source: args.source.clone(),
         shown: None,
         reason,
-        expect: args.expect,
         dry_run,
     })
 }
@@ -133,6 +129,6 @@ fn erasure_limits(screen: &Screen) -> String {
 /// Renders a dry run of `withdraw --source`, with the command that applies it.
 fn render_mirror_plan(data: &PublishData, source: &str, screen: &Screen) -> String {
     let target = format!("--source {}", crate::shell::shell_quote(source));
-    let arguments = args!["slug" => target, "before" => publish::expect_value(data)];
+    let arguments = args!["slug" => target];
     publish::render_plan(data, screen) + &command(screen, "publish-how-withdraw", &arguments)
 }

@@ -2,9 +2,8 @@
 
 use axum::body::{Body, Bytes};
 use axum::extract::{FromRequestParts, RawPathParams, Request};
-use axum::http::{HeaderMap, Uri, header};
+use axum::http::{HeaderMap, Uri};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
-use kreisnetz_api::ExpectedHead;
 use kreisnetz_api::endpoint::{self, Endpoint};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
@@ -71,13 +70,7 @@ impl Call {
         if E::ROUTE.body != endpoint::Body::Json {
             return E::from_uri(&self.path_parameters, self.uri.query().unwrap_or_default());
         }
-        let request = E::from_json(&self.path_parameters, &self.json)?;
-        if E::ROUTE.conditional
-            && let Some(expected) = if_match(&self.headers)?
-        {
-            return request.with_field("expect", expected);
-        }
-        Ok(request)
+        E::from_json(&self.path_parameters, &self.json)
     }
 }
 
@@ -93,51 +86,10 @@ async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
     }
 }
 
-/// Parses the expected catalog version from the header `If-Match: "<epoch>.<seq>"`.
-fn if_match(headers: &HeaderMap) -> Result<Option<ExpectedHead>, Failure> {
-    let Some(value) = headers.get(header::IF_MATCH) else {
-        return Ok(None);
-    };
-    let text = value.to_str().ok();
-    let expected = text.and_then(|text| text.trim_matches('"').parse().ok());
-    expected.map(Some).ok_or_else(|| invalid_header("If-Match"))
-}
-
-fn invalid_header(name: &str) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail("header")
-        .with("header", name)
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use axum::http::HeaderValue;
-    use kreisnetz_api::{AdoptRequest, WithdrawRequest};
-
     use super::*;
-
-    fn with_if_match(value: &'static str, json: &'static str) -> Call {
-        Call {
-            path_parameters: Vec::new(),
-            uri: Uri::default(),
-            headers: HeaderMap::from_iter([(header::IF_MATCH, HeaderValue::from_static(value))]),
-            json: json.into(),
-            stream: Body::empty(),
-        }
-    }
-
-    #[test]
-    fn precondition_header_overrides_request_body() {
-        let call = with_if_match("\"7.2\"", r#"{"expect": 1}"#);
-        assert_eq!(
-            call.parse::<WithdrawRequest>().unwrap().expect,
-            Some(ExpectedHead::Position { epoch: 7, seq: 2 })
-        );
-        let invalid = with_if_match("\"x.2\"", "{}");
-        assert!(invalid.parse::<WithdrawRequest>().is_err());
-        assert!(invalid.parse::<AdoptRequest>().is_ok());
-    }
 
     #[tokio::test]
     async fn body_size_is_limited() {

@@ -162,9 +162,7 @@ fn withdrawal_preview_shows_the_command_to_run() {
         "{text}"
     );
     assert!(
-        text.contains(
-            "To withdraw: kreisnetz withdraw ehrenamtskarte --reason CODE --expect 1.21\n"
-        ),
+        text.contains("To withdraw: kreisnetz withdraw ehrenamtskarte --reason CODE\n"),
         "{text}"
     );
 }
