@@ -432,12 +432,10 @@ fn unknown_publisher_is_not_found() {
 }
 
 #[test]
-fn empty_search_result_can_be_made_an_error() {
-    let home = stopped_home();
-    assert_eq!(piped_in(&home, &["search", "gibtesnicht"]).exit, 0);
+fn empty_search_result_is_not_an_error() {
     assert_eq!(
-        error_code_in(&home, &["search", "gibtesnicht", "--fail-empty"]),
-        ("no_hits".to_owned(), 4)
+        piped_in(&stopped_home(), &["search", "gibtesnicht"]).exit,
+        0
     );
 }
 

@@ -131,7 +131,7 @@ help-command-list =
 
     Mit den Optionen der Suche grenzen Sie eine Liste ein:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
-      --has --where --since --all --sort --limit --offset --fail-empty -o DATEI
+      --has --where --since --all --sort --limit --offset -o DATEI
 
 help-topic-all =
     Alle Befehle, mit deutschem und englischem Namen

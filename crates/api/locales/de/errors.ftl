@@ -112,9 +112,6 @@ error-withdrawn = Der Eintrag wurde zurückgezogen
 error-withdrawn-reason = { $ref } wurde vom Anbieter zurückgezogen: { TERM($reason, of: "withdraw-reason") }
 error-withdrawn-ref = { $ref } wurde vom Anbieter zurückgezogen
 
-error-no_hits = Nichts gefunden
-error-no_hits-query = Nichts gefunden für „{ $query }“
-
 error-expectation_failed = Der Katalog hat sich inzwischen geändert
 error-expectation_failed-expected = Der Katalog steht bei Nr. { $actual }, nicht { $expected }
 error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert

@@ -11,7 +11,6 @@ help-slug-degraded = Sie können suchen, anzeigen und veröffentlichen. Mindeste
 help-slug-files_incomplete = Eine Nachnutzung wird erst signiert, wenn alle Dateien geladen und geprüft sind. Bereits Geladenes bleibt erhalten; der nächste Aufruf setzt dort fort.
 help-slug-not_found = Kreis, Eintrag oder Thema kennt dieser Knoten nicht. Er kennt die Kataloge aufgenommener Kreise, die er abgeglichen hat.
 help-slug-withdrawn = Der Anbieter hat den Eintrag zurückgezogen. Ein Vermerk mit Grund bleibt 180 Tage sichtbar. Geschah das wegen personenbezogener Daten oder aus rechtlichen Gründen, löschen Sie Ihre gespeicherten Kopien, etwa mit nachnutzen --to angelegte Ordner; der Knoten löscht nur seine eigene. Das Ende einer Nachnutzung melden Sie mit `kreisnetz nachnutzen EINTRAG --stage beendet --ended-reason GRUND`.
-help-slug-no_hits = Eine Suche ohne Treffer ist kein Fehler; mit --fail-empty hat sie Code 4, für Skripte.
 help-slug-expectation_failed = Der Katalog oder ein Entwurf hat sich zwischen Vorschau und Signatur geändert. Es wurde nichts signiert; sehen Sie die Vorschau noch einmal an.
 help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `kreisnetz init` nichts, mit anderen bricht es ab.
 help-slug-home_in_use = Je Datenordner darf nur ein Knoten laufen; zwei würden dieselbe Nr. zweimal signieren. Die Sperre endet mit dem Prozess, auch nach einem Absturz.

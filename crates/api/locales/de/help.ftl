@@ -166,7 +166,6 @@ help-command-search =
       --all                auch Einträge, deren Frist abgelaufen ist
       --sort relevance|fresh|adopters|similar   similar: in ähnlichen Kreisen
       --limit 20           Höchstzahl der Treffer; --offset N überspringt N
-      --fail-empty         Code 4, wenn nichts gefunden wurde
 
     Mehrere Werte trennen Sie mit Kommas. Eine Suche ohne Treffer endet mit Code 0.
 

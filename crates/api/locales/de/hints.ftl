@@ -29,7 +29,6 @@ hint-not_found-topic = kreisnetz hilfe
 hint-not_found-draft = kreisnetz entwurf liste
 hint-not_found-nearest = meinten Sie „{ $nearest }“?
 hint-withdrawn = kreisnetz suche WORT
-hint-no_hits = einen Filter weglassen oder mit --all auch Abgelaufenes suchen
 hint-expectation_failed = kreisnetz veröffentlichen --dry-run
 hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
 hint-already_initialised =

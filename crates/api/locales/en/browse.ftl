@@ -131,7 +131,7 @@ help-command-list =
 
     The flags of search narrow a list:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
-      --has --where --since --all --sort --limit --offset --fail-empty -o FILE
+      --has --where --since --all --sort --limit --offset -o FILE
 
 help-topic-all =
     All commands

@@ -95,9 +95,6 @@ error-withdrawn = the entry was withdrawn
 error-withdrawn-reason = { $ref } was withdrawn by its publisher: { TERM($reason, of: "withdraw-reason") }
 error-withdrawn-ref = { $ref } was withdrawn by its publisher
 
-error-no_hits = nothing was found
-error-no_hits-query = nothing was found for "{ $query }"
-
 error-expectation_failed = the catalog has changed meanwhile
 error-expectation_failed-expected = the catalog is at seq { $actual }, not { $expected }
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed

@@ -11,7 +11,6 @@ help-slug-degraded = Search, show and publish work. At least one check is a warn
 help-slug-files_incomplete = An adoption is signed when every file was fetched and verified. What was fetched is kept, and the next run resumes from there.
 help-slug-not_found = The county, entry or topic is not known to this node. A node knows the catalogs of admitted counties that it has reconciled.
 help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If the reason is personal data or legal, delete the copies that you saved, such as folders written by adopt --to; the node deletes only its own. If you stop using an adopted entry, run `kreisnetz adopt REF --stage ended --ended-reason CODE`.
-help-slug-no_hits = A search without a hit is not a failure; with --fail-empty it has exit code 4, for scripts.
 help-slug-expectation_failed = The catalog or a draft changed between the preview and the signature. Nothing was signed; look at the preview again.
 help-slug-already_initialised = An identity is created only once. `kreisnetz init` with the same answers changes nothing; with others it refuses.
 help-slug-home_in_use = One node runs on a home, because two would sign the same number twice. The lock is freed when the process ends, also after a crash.

@@ -160,7 +160,6 @@ help-command-search =
       --all                include expired offers, requests and calls
       --sort relevance|fresh|adopters|similar   similar: used by similar counties
       --limit 20           maximum number of hits; --offset N skips the first N
-      --fail-empty         exit with 4 instead of 0 if there are no hits
 
     Filters accept comma-separated values.
 

@@ -29,7 +29,6 @@ hint-not_found-topic = kreisnetz help
 hint-not_found-draft = kreisnetz draft list
 hint-not_found-nearest = did you mean "{ $nearest }"?
 hint-withdrawn = kreisnetz search WORD
-hint-no_hits = leave out a filter, or add --all for expired entries
 hint-expectation_failed = kreisnetz publish --dry-run
 hint-expectation_failed-shown = run the command again and look at the changes
 hint-already_initialised =

@@ -65,8 +65,6 @@ error_codes! {
     NotFound "not_found" 4 404;
     /// The publisher withdrew the entry.
     Withdrawn "withdrawn" 4 410;
-    /// A search had no hits, and the caller asked to treat that as an error.
-    NoHits "no_hits" 4 404;
     /// What would be signed has changed since it was planned.
     ExpectationFailed "expectation_failed" 5 412;
     /// The home directory already belongs to another identity.

@@ -283,10 +283,8 @@ async fn entries(
     if let Some(file) = query.file.clone() {
         return search::table::run(session, query, file).await;
     }
-    let fail_empty = query.fail_empty;
     let request = search::request(session, query);
     let response = open(session).await?.call(&request).await?;
-    require_rows(fail_empty, response.data.items.len())?;
     remember(
         session,
         format!("list {name}").trim_end(),
@@ -357,13 +355,6 @@ fn note_omitted(session: &mut Session<'_>, shown: usize, total: u64) {
     }
 }
 
-fn require_rows(fail_empty: bool, rows: usize) -> Result<(), Failure> {
-    if fail_empty && rows == 0 {
-        return Err(ErrorCode::NoHits.into());
-    }
-    Ok(())
-}
-
 /// Runs `query` and returns only its facet counts. Fails if `-o` or `--sort` is set.
 async fn count(
     session: &Session<'_>,
@@ -390,13 +381,11 @@ async fn count(
     backend.call(&request).await
 }
 
-/// Applies `--offset`, `--limit` and `--fail-empty` to `rows`.
-fn select_rows<T>(rows: Vec<T>, query: &Query) -> Result<Vec<T>, Failure> {
+/// Applies `--offset` and `--limit` to `rows`.
+fn select_rows<T>(rows: Vec<T>, query: &Query) -> Vec<T> {
     let size = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
     let rest = rows.into_iter().skip(query.offset.map_or(0, size));
-    let rows: Vec<T> = rest.take(query.limit.map_or(usize::MAX, size)).collect();
-    require_rows(query.fail_empty, rows.len())?;
-    Ok(rows)
+    rest.take(query.limit.map_or(usize::MAX, size)).collect()
 }
 
 async fn topics(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> {
@@ -404,7 +393,7 @@ async fn topics(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> 
     let items = select_rows(
         found.data.facets.remove("topic").unwrap_or_default(),
         &query,
-    )?;
+    );
     session.print(&derived(Topics { items }, found), |response, screen| {
         render_topics(&response.data.items, screen)
     })?;

@@ -5,7 +5,7 @@ pub(super) mod table;
 
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::{
     ApiResponse, DeclaredBy, Equivalence, Freshness, SearchData, SearchHit, SearchRequest,
@@ -75,8 +75,6 @@ pub(crate) struct Query {
     pub(super) limit: Option<u64>,
     #[arg(long, value_name = "0", value_parser = parse_number)]
     pub(super) offset: Option<u64>,
-    #[arg(long)]
-    pub(super) fail_empty: bool,
     #[arg(short = 'o', value_name = "FILE")]
     pub(super) file: Option<PathBuf>,
 }
@@ -109,15 +107,11 @@ pub(super) async fn run(
     if let Some(file) = args.file.clone() {
         return table::run(session, args, file).await;
     }
-    let fail_empty = args.fail_empty;
     // An explicit `--limit` overrides the terminal height.
     let mut screen = *session.screen;
     screen.height = screen.height.filter(|_| args.limit.is_none());
     let request = request(session, args);
     let response = open(session).await?.call(&request).await?;
-    if fail_empty && response.data.total == 0 {
-        return Err(Failure::new(ErrorCode::NoHits).with("query", &response.data.query));
-    }
     let list = format!("search {}", response.data.query);
     session.remember_rows(
         list.trim_end(),

@@ -41,7 +41,7 @@ struct Member {
 
 pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> {
     let (mut response, _) = members(session, &query, "counties").await?;
-    response.data.items = select_rows(response.data.items, &query)?;
+    response.data.items = select_rows(response.data.items, &query);
     session.print(&response, |response, screen| {
         render(&response.data.items, screen)
     })?;
@@ -70,7 +70,7 @@ pub(super) async fn neighbours(
     items.retain(|member| member.distance_km.is_some());
     items.sort_by_key(|member| member.distance_km);
     query.limit.get_or_insert(NEIGHBOURS);
-    response.data.items = select_rows(items, &query)?;
+    response.data.items = select_rows(items, &query);
     session.print(&response, |response, screen| {
         let heading = match screen.layout() {
             Layout::Pipe => String::new(),
@@ -101,7 +101,6 @@ async fn members(
         limit: query.limit,
         offset: query.offset,
         all: query.all,
-        fail_empty: query.fail_empty,
         ..Query::default()
     };
     let items = overview.members.into_iter().map(|publisher| {

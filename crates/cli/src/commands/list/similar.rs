@@ -7,7 +7,7 @@ use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{costs, notices, solution};
 
-use super::{Query, add_filter, county, note_omitted, remember, require_rows, search};
+use super::{Query, add_filter, county, note_omitted, remember, search};
 use crate::connect::{Backend, open};
 use crate::render::layout::{hanging, next_hints};
 use crate::render::screen::{Layout, Screen};
@@ -36,10 +36,8 @@ pub(super) async fn run(
         return search::table::run(session, query, file).await;
     }
     query.limit.get_or_insert(ROWS);
-    let fail_empty = query.fail_empty;
     let request = search::request(session, query);
     let response = open(session).await?.call(&request).await?;
-    require_rows(fail_empty, response.data.items.len())?;
     remember(session, "list similar", response.data.items.iter());
     if let Some(group) = &response.data.like
         && session.screen.layout() == Layout::Pipe

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchData, SearchRequest};
 use kreisnetz_present::sheet;
 use kreisnetz_search::limits::{FACET_VALUES_MAX, OFFSET_MAX};
@@ -23,7 +23,7 @@ pub(crate) async fn run(
     file: PathBuf,
 ) -> Result<u8, Failure> {
     output_file::require_xlsx(&file)?;
-    let (limit, fail_empty) = (args.limit, args.fail_empty);
+    let limit = args.limit;
     let request = super::request(session, args);
     let backend = open(session).await?;
     let source = backend.source();
@@ -56,9 +56,6 @@ pub(crate) async fn run(
                 product.is_none_or(|solution| solutions.insert(solution.reference.clone()))
             }));
         }
-    }
-    if fail_empty && hits.is_empty() {
-        return Err(Failure::new(ErrorCode::NoHits).with("query", &request.q));
     }
     let table = sheet::hits::sheet(&hits, session.output.language);
     output_file::write_table(session, file, source, &table)
