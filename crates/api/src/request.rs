@@ -642,10 +642,6 @@ pub struct VouchRequest {
     pub county: String,
     /// The publisher's signed identity document, in hex. It is stored even in a dry run.
     pub identity: Option<String>,
-    /// How the operator verified the publisher's check digits: any of `phone` (the default),
-    /// `letter` and `meeting`.
-    #[schemars(transform = one_of(vocabulary::VOUCH_METHOD.values()))]
-    pub method: Vec<String>,
     pub dry_run: bool,
 }
 

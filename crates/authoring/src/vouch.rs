@@ -3,19 +3,17 @@
 //! Each node computes for itself which vouches count (docs/protocol.md, "Members"). A vouch that
 //! would not count is rejected here, before it is signed.
 
-use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest, choice};
+use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest};
 use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX, VouchStatus};
 use kreisnetz_catalog::{Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::VERSION;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::vocabulary::VOUCH_METHOD;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 
@@ -25,8 +23,6 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_query::{naming_failure, vouch_items};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Default method for verifying a publisher's identity.
-const DEFAULT_METHOD: &str = "phone";
 /// Number of hex digits of a partner's ID to use in a slug.
 const SLUG_ID_DIGITS: usize = 16;
 
@@ -41,11 +37,11 @@ impl<N: Announce> Authoring<N> {
     /// `usage` if the vouch would not count, `not_found` if the identity is unknown to this node,
     /// `ambiguous`, `blocked`, `vouch_limit`, and the errors of [`publish`](Self::publish).
     pub async fn vouch(&self, request: VouchRequest) -> Result<ApiResponse<VouchData>, Failure> {
-        let (county, methods) = (request.county, parse_methods(&request.method)?);
+        let county = request.county;
         let planned = Arc::new(Mutex::new(None));
         let slot = Arc::clone(&planned);
         let make_plan = move |sources: &PlanSources, next: Position| {
-            let (plan, issued) = plan(sources, &county, &methods, next)?;
+            let (plan, issued) = plan(sources, &county, next)?;
             if let Ok(mut slot) = slot.lock() {
                 *slot = Some(issued);
             }
@@ -68,21 +64,9 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-pub(super) fn parse_methods(inputs: &[String]) -> Result<Vec<String>, Failure> {
-    let mut parsed = BTreeSet::new();
-    for method in inputs {
-        parsed.insert(choice::term("--method", method, &VOUCH_METHOD)?);
-    }
-    if parsed.is_empty() {
-        parsed.insert(DEFAULT_METHOD);
-    }
-    Ok(parsed.into_iter().map(str::to_owned).collect())
-}
-
 pub(super) fn plan(
     sources: &PlanSources,
     county: &str,
-    methods: &[String],
     next: Position,
 ) -> Result<(Plan, IssuedVouch), Failure> {
     let view = sources.view();
@@ -102,7 +86,7 @@ pub(super) fn plan(
         let failure = Failure::new(ErrorCode::Exists).detail("entry");
         return Err(failure.with("ref", reference));
     }
-    let entry = build_entry(&slug, &vouch, methods, sources.clock.today())?;
+    let entry = build_entry(&slug, &vouch, sources.clock.today())?;
     let mut change_set = ChangeSet::default();
     if before.as_ref().map(Entry::body) != Some(entry.body()) {
         change_set.put(&own.slug(), &entry, before.as_ref(), None);
@@ -116,7 +100,6 @@ pub(super) fn plan(
         check_digits: id.check_digits().to_string(),
         op: earlier.map_or(Operation::Add, |_| Operation::Change),
         reference,
-        methods: methods.to_vec(),
         replaces: replaces.map(|id| id.to_string()),
         lapsing: plan.lapsing.clone(),
         epoch: next.epoch,
@@ -228,25 +211,18 @@ fn subject(vouch: &Vouch) -> String {
     )
 }
 
-fn build_entry(
-    slug: &Slug,
-    vouch: &Vouch,
-    methods: &[String],
-    today: Date,
-) -> Result<Entry, Failure> {
+fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure> {
     let class = match vouch.class() {
         Class::County => "county",
         Class::Municipality => "municipality",
         Class::Partner => "partner",
     };
-    let methods = methods.iter().map(|method| Tree::from(method.as_str()));
     let mut body = TreeMap::from_iter([
         (
             "publisher",
             Tree::Bytes(vouch.publisher().as_bytes().to_vec()),
         ),
         ("class", Tree::from(class)),
-        ("methods", Tree::List(methods.collect())),
     ]);
     if let Some(ags) = vouch.ags() {
         body.insert("ags", Tree::from(ags.as_str()));

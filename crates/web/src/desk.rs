@@ -97,8 +97,7 @@ pub enum Action {
     /// Withdraws one of our entries. The only form field is `reason`. It must be a term of
     /// `WITHDRAW_REASON`.
     Withdraw { slug: String },
-    /// Vouches for another publisher. The form fields are `county`, `check_digits` and `method[N]`.
-    /// Each method must be a term of `VOUCH_METHOD`.
+    /// Vouches for another publisher. The form fields are `county` and `check_digits`.
     Vouch,
     /// Imports an uploaded software inventory. The form field `table` names the file.
     Table,

@@ -4,7 +4,6 @@ vouch-go-on = Wurden beide Ziffernreihen verglichen, und stimmen sie überein? B
 vouch-plan = Sie bestätigen öffentlich die Identität von { $name }
 vouch-theirs = Ziffern der Gegenseite
 vouch-ours = Ihre Ziffern
-vouch-compared = Verglichen
 vouch-entry = Eintrag
 vouch-compare = Rufen Sie den Kreis an. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus diesem Netz. Lesen Sie sich gegenseitig die Prüfziffern vor.
 vouch-would = Vorschau: Die Bürgschaft wird mit Katalog Nr. { $seq } signiert. Es wurde nichts gespeichert.

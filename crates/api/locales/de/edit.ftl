@@ -272,7 +272,6 @@ edit-choice-withdraw-reason-merged = Zusammenlegung von Kreisen
 edit-label-vouch-county = Kreis, Gemeinde oder Partner
 edit-hint-vouch-county = Der Name aus der Bitte um Bürgschaft.
 edit-label-check_digits = Vorgelesene Prüfziffern
-edit-label-vouch-method = Wie haben Sie die Prüfziffern erfahren?
 edit-label-table = Tabelle
 edit-hint-table = Excel, LibreOffice oder CSV. Nötig sind die Spalte „Name“ und eine der Spalten „Hersteller“ oder „Webseite“. Gelesen werden auch „Status“, „Betriebsmodell“, „Dienstleister“, „Kosten jährlich“ und „Vertragsende“. Zeilen mit „nein“ in einer Spalte „Veröffentlichen“ bleiben intern.
 edit-item = Angabe

@@ -79,7 +79,7 @@ help-examples-charter =
 
 help-examples-vouch =
     kreisnetz bürgen
-    kreisnetz bürgen coesfeld --method telefonisch
+    kreisnetz bürgen coesfeld
 
 help-examples-pending =
     kreisnetz aufnahme

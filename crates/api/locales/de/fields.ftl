@@ -59,7 +59,6 @@ label-terms = Förderung
 label-text = Wortlaut
 label-type = Art
 label-uses = Läuft mit
-label-vouch-methods = Geprüft
 
 approval-masculine = vom { $body } beschlossen am { $day }
 approval-feminine = von der { $body } beschlossen am { $day }
@@ -221,6 +220,3 @@ spoken-stage-operation = in Betrieb
 spoken-state-operation = in Betrieb
 spoken-state-development = in Entwicklung
 spoken-state-trial = im Probebetrieb
-spoken-vouch-method-meeting = persönlich
-spoken-vouch-method-phone = durch Rückruf unter der amtlichen Nummer
-spoken-vouch-method-letter = per Brief mit Dienstsiegel

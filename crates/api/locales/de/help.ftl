@@ -341,7 +341,6 @@ help-command-vouch =
     frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
     Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
 
-      --method WEG         telefonisch (Vorgabe), Brief oder persönlich
       --withdraw           die Bürgschaft für KREIS zurücknehmen
 
 help-command-pending =

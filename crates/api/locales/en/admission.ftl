@@ -4,7 +4,6 @@ vouch-go-on = Were both rows of digits compared, and are they equal? Vouch for i
 vouch-plan = You publicly confirm that this identity is genuine: { $name }
 vouch-theirs = Their digits
 vouch-ours = Your digits
-vouch-compared = Compared by
 vouch-entry = Entry
 vouch-compare = Call the county on a number from its official website, never on one from this network. Let them read their digits to you, and read yours to them.
 vouch-would = Would sign it with catalog seq { $seq }. Nothing was written.

@@ -272,7 +272,6 @@ edit-choice-withdraw-reason-merged = Merger of counties
 edit-label-vouch-county = County, municipality or partner
 edit-hint-vouch-county = The name in the request for a vouch.
 edit-label-check_digits = Check digits as read out
-edit-label-vouch-method = How did you obtain the check digits?
 edit-label-table = Table
 edit-hint-table = Excel, LibreOffice or CSV. It needs the column “Name” and one of “Hersteller” (vendor) or “Webseite” (website). “Status”, “Betriebsmodell”, “Dienstleister”, “Kosten jährlich” and “Vertragsende” are read too. Rows with “nein” in a column “Veröffentlichen” stay internal.
 edit-item = Item

@@ -79,7 +79,7 @@ help-examples-charter =
 
 help-examples-vouch =
     kreisnetz vouch
-    kreisnetz vouch coesfeld --method phone
+    kreisnetz vouch coesfeld
 
 help-examples-pending =
     kreisnetz pending

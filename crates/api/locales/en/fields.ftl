@@ -59,7 +59,6 @@ label-terms = Funding
 label-text = Text
 label-type = Type
 label-uses = Runs on
-label-vouch-methods = Checked
 
 approval-masculine = approved by the { $body } on { $day }
 approval-feminine = approved by the { $body } on { $day }
@@ -221,6 +220,3 @@ spoken-stage-operation = in operation
 spoken-state-operation = in operation
 spoken-state-development = in development
 spoken-state-trial = on trial
-spoken-vouch-method-meeting = in person
-spoken-vouch-method-phone = by calling the official number
-spoken-vouch-method-letter = by sealed letter

@@ -331,7 +331,6 @@ help-command-vouch =
     Any publishers that would lose membership are listed first. You can vouch for
     up to 24 counties and partners, and 300 of your own municipalities.
 
-      --method phone,letter,meeting   how you compared them (default: phone)
       --withdraw           withdraw your vouch for COUNTY
 
 help-command-pending =

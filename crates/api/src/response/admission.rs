@@ -32,8 +32,6 @@ pub struct IssuedVouch {
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// How the operator verified the check digits: any of `meeting`, `phone` and `letter`.
-    pub methods: Vec<String>,
     /// Id of the identity whose earlier vouch is revoked by this one, if any. Both identities have
     /// the same municipality code.
     pub replaces: Option<String>,

@@ -22,7 +22,7 @@ use kreisnetz_entries::{lenient, schema};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Digest;
 use kreisnetz_query::{Context, Query};
-use kreisnetz_web::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
+use kreisnetz_web::desk::{Action, EntryChange, FileChange, Preview, Values};
 use tokio::runtime::Handle;
 
 use super::drafts::{self, DraftUpdate};
@@ -49,7 +49,7 @@ enum Order {
     Confirm(Slug),
     Recall(RecallRequest),
     Withdraw(Slug, &'static str),
-    Vouch(String, Vec<String>),
+    Vouch(String),
 }
 
 impl Order {
@@ -62,7 +62,7 @@ impl Order {
             Self::Confirm(slug) => plan_confirmation(sources, slug, next),
             Self::Recall(request) => recall::plan(sources, request, next),
             Self::Withdraw(slug, reason) => withdraw::plan(sources, slug, reason, next),
-            Self::Vouch(county, methods) => Ok(vouch::plan(sources, county, methods, next)?.0),
+            Self::Vouch(county) => Ok(vouch::plan(sources, county, next)?.0),
         }
     }
 }
@@ -243,7 +243,7 @@ impl<N: Announce> Planner<'_, N> {
                 let planned = self.runtime.block_on(self.authoring.withdraw(request))?;
                 extras.warnings.extend(planned.warnings);
             }
-            Order::Publish(_) | Order::Confirm(_) | Order::Vouch(..) => {}
+            Order::Publish(_) | Order::Confirm(_) | Order::Vouch(_) => {}
         }
         let is_recalled = extras.warnings.iter().any(|it| it.slug == "recalled");
         let after = changes.first().and_then(|change| change.after.as_ref());
@@ -437,12 +437,7 @@ fn vouch_order(sources: &PlanSources, values: &Values) -> Result<Order, Failure>
         let failure = Failure::new(ErrorCode::Usage).detail("vouch_digits");
         return Err(failure.with(INPUT, "check_digits"));
     }
-    let methods = values.iter().filter(|(name, _)| field_of(name) == "method");
-    let methods = Vec::from_iter(methods.map(|(_, method)| method.clone()));
-    Ok(Order::Vouch(
-        id.to_string(),
-        vouch::parse_methods(&methods)?,
-    ))
+    Ok(Order::Vouch(id.to_string()))
 }
 
 fn plan_confirmation(sources: &PlanSources, slug: &Slug, next: Position) -> Result<Plan, Failure> {

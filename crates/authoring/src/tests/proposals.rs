@@ -383,11 +383,7 @@ fn endorsing_a_county_requires_its_check_digits() {
         .own()
         .check_digits()
         .to_string();
-    let values = [
-        ("county", "celle"),
-        ("check_digits", &digits),
-        ("method[0]", "letter"),
-    ];
+    let values = [("county", "celle"), ("check_digits", &digits)];
     let vouch = founder.publish(&Action::Vouch, &values, &[]);
     assert_eq!(vouch.changes[0].reference, "uelzen/vouch-03351");
 }

@@ -143,7 +143,7 @@ async fn dry_run_reports_who_would_lose_membership() {
     let nodes = with_fourth_member().await;
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
-         ags = \"08336\"\nmethods = [\"phone\"]\n",
+         ags = \"08336\"\n",
         "ab".repeat(32)
     );
     // A vouch with an earlier slug displaces the existing one without modifying it.
@@ -329,14 +329,6 @@ async fn endorsement_command_validates_its_arguments() {
     );
     add_identity(uelzen, "03354006", "Gartow").await;
     assert_eq!(slug(vouch(uelzen, "gartow").await), ErrorCode::Usage);
-    assert_eq!(
-        slug(
-            vouch_with(uelzen, "03354", |request| request.method =
-                vec!["fax".to_owned()])
-            .await
-        ),
-        ErrorCode::Usage
-    );
     let planned = vouch_with(uelzen, "03354", |request| request.dry_run = true)
         .await
         .unwrap();

@@ -26,9 +26,7 @@ const WITHDRAW_REASON: &str = "mistake";
 pub(super) struct VouchArgs {
     #[arg(value_name = "COUNTY")]
     county: Option<String>,
-    #[arg(long, value_name = "phone,letter,meeting", value_delimiter = ',')]
-    method: Vec<String>,
-    #[arg(long, requires = "county", conflicts_with = "method")]
+    #[arg(long, requires = "county")]
     withdraw: bool,
 }
 
@@ -48,7 +46,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
             let request = VouchRequest {
                 county: (identity.as_ref()).map_or(county, |it| it.publisher().to_string()),
                 identity: identity.map(|it| hex::encode(it.bytes())),
-                method: args.method,
                 dry_run: true,
             };
             let node = handover::connect(session).await?;
@@ -59,18 +56,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
             })
             .await;
         }
-        None if args.method.is_empty() => {
+        None => {
             open(session)
                 .await?
                 .call(&VouchesRequest::default())
                 .await?
-        }
-        None => {
-            return Err(Failure::new(ErrorCode::Usage)
-                .detail("missing")
-                .with("missing", "COUNTY")
-                .hint("command")
-                .with("command", "vouch"));
         }
     };
     session.print(&response, |response, screen| render(response, None, screen))?;
@@ -219,16 +209,10 @@ fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
 }
 
 fn plan_facts(data: &VouchData, given: &IssuedVouch, screen: &Screen) -> Vec<Fact> {
-    let methods: Vec<String> = given
-        .methods
-        .iter()
-        .map(|method| labels::vouch_method(screen.language, method))
-        .collect();
     vec![
         Fact::new(screen, "vouch-theirs", &given.check_digits),
         Fact::new(screen, "vouch-ours", &data.own_check_digits),
         Fact::new(screen, "publisher-id", &given.publisher.id),
-        Fact::new(screen, "vouch-compared", methods.join(", ")),
         Fact::new(screen, "vouch-entry", &given.reference),
     ]
 }

@@ -73,9 +73,7 @@ fn municipality_publishes_files_without_a_server() {
     let mail = created["data"]["application"]["mail"].as_str().unwrap();
     let (_, request) = mail.split_once("vouch '").unwrap();
     let (request, _) = request.split_once('\'').unwrap();
-    county
-        .run(&["vouch", request, "--method", "phone", "--yes"])
-        .ok();
+    county.run(&["vouch", request, "--yes"]).ok();
     let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
     assert!(synced.contains("Held by 1 other node: uelzen"), "{synced}");
 

@@ -5,7 +5,7 @@ use kreisnetz_identity::{Ags, Class};
 
 use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Presence, Schema, Shape, slug};
-use crate::vocabulary::{LEVEL, VOUCH_METHOD};
+use crate::vocabulary::LEVEL;
 
 /// The administrative levels that have an official municipality code.
 const LEVELS_WITH_AGS: &[&str] = &["county", "city", "municipality"];
@@ -21,7 +21,7 @@ pub(super) const VOUCH: Schema = Schema {
     continuable: false,
     can_go_stale: false,
     listing: Listing::Hidden,
-    overview: &["class", "ags", "methods"],
+    overview: &["class", "ags"],
     body: &[
         Field::required(
             "publisher",
@@ -37,12 +37,6 @@ pub(super) const VOUCH: Schema = Schema {
             "official key, as claimed",
         )
         .with_presence(Presence::exactly_when("class", LEVELS_WITH_AGS)),
-        Field::required(
-            "methods",
-            Shape::list(&Shape::Term(&VOUCH_METHOD), 3),
-            "wie die Prüfziffern verglichen wurden",
-            "how the check digits were compared",
-        ),
     ],
     rules: check_ags_length,
     ..Schema::DEFAULT

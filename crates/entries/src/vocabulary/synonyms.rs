@@ -68,7 +68,4 @@ pub(super) const SYNONYMS: &[(&str, &str, &[&str])] = &[
     ("state", "development", &["in Entwicklung", "in development"]),
     ("state", "operation", &["in Betrieb", "in operation"]),
     ("state", "trial", &["im Probebetrieb", "on trial"]),
-    ("vouch-method", "letter", &["Brief", "by sealed letter", "per Brief mit Dienstsiegel"]),
-    ("vouch-method", "meeting", &["in person", "persönlich"]),
-    ("vouch-method", "phone", &["Telefon", "by calling the official number", "durch Rückruf unter der amtlichen Nummer", "telefonisch"]),
 ];

@@ -535,16 +535,6 @@ pub const TARGET: Vocabulary = Vocabulary {
     ],
 };
 
-/// Methods of verifying an identity.
-pub const VOUCH_METHOD: Vocabulary = Vocabulary {
-    name: "vouch-method",
-    terms: &[
-        term("meeting", "persönlich", "meeting"),
-        term("phone", "Rückruf über amtliche Nummer", "call-back"),
-        term("letter", "Brief mit Dienstsiegel", "sealed letter"),
-    ],
-};
-
 /// Reasons for withdrawing an entry.
 pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     name: "withdraw-reason",
@@ -699,7 +689,6 @@ pub const ALL: &[&Vocabulary] = &[
     &PROGRAMME_ROLE,
     &AUTHORITY,
     &TARGET,
-    &VOUCH_METHOD,
     &WITHDRAW_REASON,
     &STATE,
     &MEASURE_STATE,

@@ -402,12 +402,11 @@ title = "Bürgschaft für 03354"
 publisher = "3e57977650fbb30dc3d9a15ca2011c45db21bb83136abdbe8c3a36c6a60e7926"
 class = "county"
 ags = "03354"
-methods = ["phone", "letter"]
 "#;
 
 pub(crate) fn all_examples()
 -> impl Iterator<Item = (&'static str, &'static str, Author, &'static [&'static str])> {
-    let vouch: &[&str] = &["kind", "title", "publisher", "class", "ags", "methods"];
+    let vouch: &[&str] = &["kind", "title", "publisher", "class", "ags"];
     examples().into_iter().chain(programme_examples()).chain([(
         "vouch-03354",
         VOUCH,

@@ -7,9 +7,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
-use kreisnetz_entries::vocabulary::{
-    REL, STAGE, STATE, TOPIC, VOUCH_METHOD, Vocabulary, WITHDRAW_REASON,
-};
+use kreisnetz_entries::vocabulary::{REL, STAGE, STATE, TOPIC, Vocabulary, WITHDRAW_REASON};
 
 use super::text::{join_nonempty, line};
 
@@ -196,12 +194,6 @@ pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> Stri
     let [from, until] =
         [from, until].map(|end| end.map(|end| day(language, end)).unwrap_or_default());
     language.text(key, &args!["from" => from, "until" => until])
-}
-
-/// Returns the label of a method for verifying a county's identity.
-#[must_use]
-pub fn vouch_method(language: Language, value: &str) -> String {
-    term(&VOUCH_METHOD, language, value)
 }
 
 /// Returns the name of the federal state (Land) with this two-digit code.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Presence::{Optional, Required};
 use kreisnetz_entries::schema::{self, Field, Origin, Shape};
-use kreisnetz_entries::vocabulary::{VOUCH_METHOD, WITHDRAW_REASON};
+use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
 use super::values::{draft_fields, field};
 use crate::desk::Action;
@@ -43,10 +43,6 @@ const ADOPTION: &[&str] = &[
 
 const PLAIN_TEXT: Shape = Shape::Line { max: 500 };
 const VERSIONS: Field = field("versions", Shape::Line { max: 200 }, Optional);
-const METHODS: Shape = Shape::List {
-    element: &Shape::Term(&VOUCH_METHOD),
-    max: 3,
-};
 
 pub(super) struct Layout {
     /// Name of the form, used in the keys of its localised texts.
@@ -91,8 +87,7 @@ impl Layout {
             }
             Action::Vouch => {
                 let line = |name| field(name, Shape::Line { max: 100 }, Required);
-                let method = field("method", METHODS, Required);
-                ("vouch", vec![line("county"), line("check_digits"), method])
+                ("vouch", vec![line("county"), line("check_digits")])
             }
             Action::Table => ("table", vec![field("table", Shape::FilePath, Required)]),
         };
