@@ -95,7 +95,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::custom(recover::main),
         Command::new(proof::run),
         Command::custom(verify::main),
-        Command::custom(peers::main),
+        Command::new(peers::run),
         Command::new(export::run),
         Command::new(import::run),
         Command::new(backup::run),

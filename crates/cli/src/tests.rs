@@ -252,7 +252,6 @@ fn rejects_flags_that_would_have_no_effect() {
         "export bundle --files none -o x",
         "run --dry-run",
         "doctor --report --dry-run",
-        "peers dial /ip4/203.0.113.10/tcp/4480 --dry-run",
     ] {
         let words: Vec<&str> = line.split(' ').collect();
         assert_eq!(error_code(&words), ("usage".to_owned(), 2), "{line}");
@@ -261,7 +260,7 @@ fn rejects_flags_that_would_have_no_effect() {
 
 #[test]
 fn rejects_unimplemented_commands() {
-    for words in [&["evaluate", "uelzen/kuubu"][..], &["peers", "ban", "x"]] {
+    for words in [&["evaluate", "uelzen/kuubu"][..], &["pending", "ban", "x"]] {
         assert_eq!(error_code(words), ("unknown_command".to_owned(), 2));
     }
 }

@@ -62,7 +62,6 @@ error-not_found-identity = Unter dem Namen „{ $county }“ ist hier keine Iden
 hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
-    um ihn zu verbinden: kreisnetz peers dial ADRESSE
 
 vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Anbieters in keiner Suche mehr.
 vouch-withdraw-go-on = Bürgschaft zurücknehmen? [j/N]

@@ -297,9 +297,6 @@ help-command-publisher =
 help-command-peers =
     kreisnetz peers: Verbindungen zu anderen Knoten
 
-      peers list           alle
-      peers dial ADRESSE   mit einer Adresse verbinden
-
 help-command-config =
     kreisnetz config: Einstellungen; config/node.toml erklärt jede
 

@@ -62,7 +62,6 @@ error-not_found-identity = no identity is known here by the name "{ $county }"
 hint-not_found-identity =
     use the command from its e-mail, which contains the identity
     its node makes itself known once it is connected: kreisnetz pending
-    to connect to it: kreisnetz peers dial ADDRESS
 
 vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
 vouch-withdraw-go-on = Take the vouch back? [y/N]

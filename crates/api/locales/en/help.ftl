@@ -287,9 +287,6 @@ help-command-publisher =
 help-command-peers =
     kreisnetz peers: show connections to other nodes
 
-      peers list           list all peers
-      peers dial ADDR      connect to an address
-
 help-command-config =
     kreisnetz config: show and change settings; config/node.toml describes them
 

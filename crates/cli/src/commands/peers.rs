@@ -1,13 +1,12 @@
-//! `peers`: lists known peers, or dials one.
+//! `peers`: lists the known peers.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, ago};
 use kreisnetz_api::{
-    ApiResponse, DialRequest, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
+    ApiResponse, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
 };
 
 use crate::connect::require_node;
-use crate::invocation::Invocation;
 use crate::render::layout::message_line;
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
@@ -18,36 +17,13 @@ const SHORT_ID_CHARS: usize = 8;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "peers", alias = "verbindungen")]
-pub(super) struct PeersArgs {
-    #[command(subcommand)]
-    action: Option<PeersAction>,
-}
+pub(super) struct PeersArgs {}
 
-#[derive(Debug, clap::Subcommand)]
-enum PeersAction {
-    #[command(alias = "liste")]
-    List,
-    Dial {
-        #[arg(value_name = "ADDR")]
-        address: String,
-    },
-}
-
-pub(super) fn main(invocation: Invocation<'_, '_>, args: PeersArgs) -> Result<u8, Failure> {
-    if let Some(PeersAction::Dial { .. }) = args.action {
-        invocation.global.reject_dry_run("peers dial")?;
-    }
-    invocation.run(run, args)
-}
-
-async fn run(session: &mut Session<'_>, args: PeersArgs) -> Result<u8, Failure> {
+pub(super) async fn run(session: &mut Session<'_>, _: PeersArgs) -> Result<u8, Failure> {
     let client = require_node(session)
         .await
         .map_err(|failure| failure.hint("peers"))?;
-    let response = match args.action {
-        None | Some(PeersAction::List) => client.call(&PeersRequest::default()).await?,
-        Some(PeersAction::Dial { address }) => client.call(&DialRequest { address }).await?,
-    };
+    let response = client.call(&PeersRequest::default()).await?;
     session.print(&response, text)?;
     Ok(0)
 }

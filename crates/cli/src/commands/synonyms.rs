@@ -150,7 +150,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     // Operating
     ("NODE|service status|info|health", Run("status")),
     ("NODE|PEER LIST", Run("peers")),
-    ("peers|verbindungen ls", Run("peers")),
+    ("peers|verbindungen LIST", Run("peers")),
     ("NODE|PEER peers|status", Run("peers")),
     ("NODE id", Run("publisher show self")),
     ("NODE|service STOP", Hint("stop")),
