@@ -648,7 +648,7 @@ pub struct VouchRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PendingRequest {
-    /// Whether to include postponed, ignored and old membership requests.
+    /// Whether to include ignored membership requests.
     pub all: bool,
 }
 
@@ -665,9 +665,8 @@ pub struct TrustRequest {
 pub struct SetTrustRequest {
     /// The publisher's slug, municipality code (AGS), name or id.
     pub county: String,
-    /// The decision about the publisher: `allow`, `block`, `confirm`, `ignore`, `later` or
-    /// `forget`.
-    #[schemars(with = "String", transform = one_of(["allow", "block", "confirm", "ignore", "later", "forget"]))]
+    /// The decision about the publisher: `allow`, `block`, `ignore` or `forget`.
+    #[schemars(with = "String", transform = one_of(["allow", "block", "ignore", "forget"]))]
     pub rule: Option<String>,
     pub dry_run: bool,
 }

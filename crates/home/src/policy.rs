@@ -1,20 +1,15 @@
 //! The local policy in `policy.toml`: allowed and blocked publishers, and an optional stricter
 //! vouch quorum. It is not shared with other nodes.
 
-mod notes;
-
-pub use notes::Notes;
-
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{LocalRule, TrustData};
 use kreisnetz_catalog::admission::{Policy, QUORUM};
 use kreisnetz_identity::PublisherId;
 use serde::Deserialize;
-use toml_edit::{Array, DocumentMut, Item, Table};
+use toml_edit::{Array, DocumentMut};
 
 use crate::config::Config;
 use crate::{Home, io_failure, is_absent, read_text};
@@ -27,17 +22,12 @@ const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
 impl Decision {
     /// Updates `data` to show the effect of this decision, without saving it.
-    pub fn preview(self, data: &mut TrustData, today: Date) {
+    pub fn preview(self, data: &mut TrustData) {
         match self {
             Self::Allow => data.local = LocalRule::Allowed,
             Self::Block => data.local = LocalRule::Blocked,
-            Self::Confirm => data.compared = true,
             Self::Ignore => data.ignored = true,
-            Self::Later => data.put_off_until = Some(notes::postponed_until(today).into()),
-            Self::Forget => {
-                (data.local, data.compared, data.ignored, data.put_off_until) =
-                    (LocalRule::None, false, false, None)
-            }
+            Self::Forget => (data.local, data.ignored) = (LocalRule::None, false),
         }
     }
 }
@@ -54,15 +44,9 @@ struct PolicyFile {
     /// Publishers that are never admitted.
     #[serde(default)]
     block: BTreeSet<String>,
-    /// Publishers whose identity the administrator has verified.
-    #[serde(default)]
-    confirmed: BTreeSet<String>,
     /// Publishers whose membership requests are hidden.
     #[serde(default)]
     ignored: BTreeSet<String>,
-    /// Publishers whose membership requests are postponed, each with an end date.
-    #[serde(default)]
-    later: BTreeMap<String, String>,
 }
 
 /// An administrator's local decision about a publisher.
@@ -72,12 +56,8 @@ pub enum Decision {
     Allow,
     /// Never admit the publisher.
     Block,
-    /// Mark the publisher's identity as verified.
-    Confirm,
     /// Hide the publisher's membership request.
     Ignore,
-    /// Hide the publisher's membership request for 30 days.
-    Later,
     /// Remove all previous decisions about the publisher.
     Forget,
 }
@@ -98,16 +78,12 @@ pub fn read(path: &Path) -> Result<Policy, Failure> {
     load(path).map(|(policy, _)| policy)
 }
 
-/// Reads the administrator's notes from the policy file.
-///
-/// # Errors
-///
-/// Same as [`read`].
-pub fn notes(path: &Path) -> Result<Notes, Failure> {
-    load(path).map(|(_, notes)| notes)
+/// Reads the ids of the publishers whose membership requests are hidden.
+pub fn ignored(path: &Path) -> Result<BTreeSet<String>, Failure> {
+    load(path).map(|(_, ignored)| ignored)
 }
 
-fn load(path: &Path) -> Result<(Policy, Notes), Failure> {
+fn load(path: &Path) -> Result<(Policy, BTreeSet<String>), Failure> {
     let invalid = |reason: String| {
         Failure::new(ErrorCode::ConfigInvalid)
             .detail("policy_file")
@@ -131,36 +107,26 @@ pub fn parse_decision(word: Option<&str>) -> Result<Decision, Failure> {
     match word {
         Some("allow") => Ok(Decision::Allow),
         Some("block") => Ok(Decision::Block),
-        Some("confirm") => Ok(Decision::Confirm),
         Some("ignore") => Ok(Decision::Ignore),
-        Some("later") => Ok(Decision::Later),
         Some("forget") => Ok(Decision::Forget),
         other => {
             let failure = Failure::new(ErrorCode::Usage)
                 .detail("values")
                 .with("flag", "rule")
                 .with("value", other.unwrap_or_default());
-            Err(failure.with("allowed", "allow, block, confirm, ignore, later, forget"))
+            Err(failure.with("allowed", "allow, block, ignore, forget"))
         }
     }
 }
 
-/// Returns the command that reverts `decision`, or `None` if no single command can.
+/// Returns the command that restores the rule in `before`, or `None` if no single command can.
 #[must_use]
-pub fn undo_command(before: &TrustData, decision: Decision) -> Option<String> {
-    let has_reminder = before.ignored || before.put_off_until.is_some();
-    // `--block` and `--forget` drop a confirmation, and only `--forget` can remove one.
-    let keeps_confirmation = match decision {
-        Decision::Allow | Decision::Ignore | Decision::Later => true,
-        Decision::Block | Decision::Forget => !before.compared,
-        Decision::Confirm => before.compared,
-    };
+pub fn undo_command(before: &TrustData) -> Option<String> {
     let rule = match before.local {
-        _ if has_reminder => return None,
-        LocalRule::None if !before.compared => "forget",
-        LocalRule::Allowed if keeps_confirmation => "allow",
-        LocalRule::Blocked if !before.compared => "block",
-        _ => return None,
+        _ if before.ignored => return None,
+        LocalRule::None => "forget",
+        LocalRule::Allowed => "allow",
+        LocalRule::Blocked => "block",
     };
     Some(format!("kreisnetz trust {} --{rule}", before.publisher.id))
 }
@@ -170,13 +136,8 @@ pub fn undo_command(before: &TrustData, decision: Decision) -> Option<String> {
 /// # Errors
 ///
 /// `permission_denied`, `disk_full`, or an error from [`read`], in which case nothing is written.
-pub fn decide(
-    path: &Path,
-    publisher: PublisherId,
-    decision: Decision,
-    today: Date,
-) -> Result<Policy, Failure> {
-    let (policy, text) = plan(path, publisher, decision, today)?;
+pub fn decide(path: &Path, publisher: PublisherId, decision: Decision) -> Result<Policy, Failure> {
+    let (policy, text) = plan(path, publisher, decision)?;
     crate::replace(path, 0o600, text.as_bytes())?;
     Ok(policy)
 }
@@ -191,7 +152,6 @@ pub fn plan(
     path: &Path,
     publisher: PublisherId,
     decision: Decision,
-    today: Date,
 ) -> Result<(Policy, String), Failure> {
     read(path)?;
     let invalid = |reason: String| {
@@ -205,7 +165,7 @@ pub fn plan(
         Err(error) if is_absent(path, &error) => HEADING.to_owned(),
         Err(error) => return Err(io_failure(path, &error)),
     };
-    let text = apply_decision(&text, publisher, decision, today).map_err(invalid)?;
+    let text = apply_decision(&text, publisher, decision).map_err(invalid)?;
     let (policy, _) = parse(&text).map_err(invalid)?;
     Ok((policy, text))
 }
@@ -214,7 +174,6 @@ fn apply_decision(
     text: &str,
     publisher: PublisherId,
     decision: Decision,
-    today: Date,
 ) -> Result<String, String> {
     let mut document: DocumentMut = text
         .parse()
@@ -223,11 +182,9 @@ fn apply_decision(
     // The latest decision wins, so remove the id from conflicting lists.
     let (add_to, remove_from): (Option<&str>, &[&str]) = match decision {
         Decision::Allow => (Some("allow"), &["block", "ignored"]),
-        Decision::Block => (Some("block"), &["allow", "confirmed"]),
-        Decision::Confirm => (Some("confirmed"), &[]),
+        Decision::Block => (Some("block"), &["allow"]),
         Decision::Ignore => (Some("ignored"), &[]),
-        Decision::Later => (None, &["ignored"]),
-        Decision::Forget => (None, &["allow", "block", "confirmed", "ignored"]),
+        Decision::Forget => (None, &["allow", "block", "ignored"]),
     };
     for list in remove_from.iter().copied().chain(add_to) {
         let item = document
@@ -241,28 +198,10 @@ fn apply_decision(
             ids.push(id.as_str());
         }
     }
-    if decision == Decision::Later || document.contains_key("later") {
-        let table = document
-            .entry("later")
-            .or_insert_with(|| Item::Table(Table::new()));
-        let days = table
-            .as_table_like_mut()
-            .ok_or_else(|| "later must be a table".to_owned())?;
-        match decision {
-            Decision::Later => drop(days.insert(
-                &id,
-                toml_edit::value(notes::postponed_until(today).to_string()),
-            )),
-            Decision::Confirm => {}
-            Decision::Allow | Decision::Block | Decision::Ignore | Decision::Forget => {
-                days.remove(&id);
-            }
-        }
-    }
     Ok(document.to_string())
 }
 
-fn parse(text: &str) -> Result<(Policy, Notes), String> {
+fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
     let file: PolicyFile = toml::from_str(text).map_err(|error| {
         let line = error
             .span()
@@ -279,22 +218,8 @@ fn parse(text: &str) -> Result<(Policy, Notes), String> {
         .with_quorum(quorum)
         .allowing(parse_ids(&file.allow)?)
         .blocking(parse_ids(&file.block)?);
-    let later = file
-        .later
-        .into_iter()
-        .map(|(id, day)| match day.parse::<Date>() {
-            Ok(day) => Ok((id, day)),
-            Err(_) => Err(format!("\"{day}\" is not a date such as 2026-12-24")),
-        });
-    parse_ids(&file.confirmed).and(parse_ids(&file.ignored))?;
-    Ok((
-        policy,
-        Notes {
-            confirmed: file.confirmed,
-            ignored: file.ignored,
-            later: later.collect::<Result<_, _>>()?,
-        },
-    ))
+    parse_ids(&file.ignored)?;
+    Ok((policy, file.ignored))
 }
 
 fn parse_ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {
@@ -342,28 +267,19 @@ mod tests {
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();
         std::fs::write(&path, "# our own rule\nquorum = 5\n").unwrap();
-        let today: Date = "2026-11-28".parse().unwrap();
-        let decide = |decision| super::decide(&path, luechow, decision, today);
+        let decide = |decision| super::decide(&path, luechow, decision);
         assert!(decide(Decision::Block).unwrap().blocks(&luechow));
         let allowed = decide(Decision::Allow).unwrap();
         assert!(allowed.allows(&luechow) && !allowed.blocks(&luechow) && allowed.quorum() == 5);
         assert_eq!(read(&path).unwrap(), allowed);
-        decide(Decision::Confirm).unwrap();
         decide(Decision::Ignore).unwrap();
-        decide(Decision::Later).unwrap();
-        let noted = notes(&path).unwrap();
-        assert!(
-            noted.confirmed.contains(&luechow.to_string())
-                && noted.later.contains_key(&luechow.to_string()),
-            "{noted:?}"
-        );
-        assert!(noted.ignored.is_empty(), "the latest decision wins");
+        assert!(ignored(&path).unwrap().contains(&luechow.to_string()));
         assert!(
             read(&path).unwrap().allows(&luechow),
-            "notes must not affect admission"
+            "ignoring must not affect admission"
         );
         let forgotten = decide(Decision::Forget).unwrap();
-        assert_eq!(notes(&path).unwrap(), Notes::default());
+        assert!(ignored(&path).unwrap().is_empty());
         assert!(!forgotten.allows(&luechow) && !forgotten.blocks(&luechow));
         assert!(
             std::fs::read_to_string(&path)

@@ -16,7 +16,7 @@ use kreisnetz_catalog::admission::{
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 
-use super::{Context, Query, QueryView};
+use super::{Context, HomeView, Query, QueryView};
 use kreisnetz_home::policy;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
@@ -63,6 +63,23 @@ impl QueryView {
         self.respond(PendingData { items, hidden: 0 })
     }
 
+    /// Removes the requests that the administrator ignores. Our own request is always kept.
+    pub(super) fn hide_ignored(
+        &self,
+        data: &mut PendingData,
+        home: &HomeView,
+    ) -> Result<(), Failure> {
+        let (own, ignored) = (
+            self.membership.own.to_string(),
+            policy::ignored(&home.policy)?,
+        );
+        let before = data.items.len();
+        data.items
+            .retain(|item| item.id == own || !ignored.contains(&item.id));
+        data.hidden = (before - data.items.len()) as u64;
+        Ok(())
+    }
+
     /// Returns a publisher's fingerprint and its status in the local trust policy.
     ///
     /// # Errors
@@ -87,9 +104,7 @@ impl QueryView {
                 .map(|own| own.identity.publisher().check_digits().to_string())
                 .unwrap_or_default(),
             local,
-            compared: false,
             ignored: false,
-            put_off_until: None,
             decided: None,
             file,
             lapsing: Vec::new(),
@@ -311,9 +326,9 @@ impl Query for PendingRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<PendingData> {
         let mut response = context.catalogs.pending();
         if !self.all {
-            let own = context.catalogs.membership.own.to_string();
-            let notes = policy::notes(&context.home.policy)?;
-            notes.filter_hidden(&mut response.data, &own, context.catalogs.today());
+            context
+                .catalogs
+                .hide_ignored(&mut response.data, &context.home)?;
         }
         Ok(response)
     }
@@ -325,7 +340,7 @@ impl Query for TrustRequest {
         let mut response = context
             .catalogs
             .trust(&self.county, policy.display().to_string())?;
-        policy::notes(policy)?.annotate(&mut response.data, context.catalogs.today());
+        response.data.ignored = policy::ignored(policy)?.contains(&response.data.publisher.id);
         Ok(response)
     }
 

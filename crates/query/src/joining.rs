@@ -10,7 +10,6 @@ use kreisnetz_api::{AskedMember, InboxItem, InboxKind, PendingItem, PendingStatu
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_MAX, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_home::policy;
 use kreisnetz_home::system::clock::midnight;
 use kreisnetz_identity::{Class, Digest, Identity, PublisherId};
 use kreisnetz_net::peer_address::Contact;
@@ -97,8 +96,7 @@ impl QueryView {
         if pending.items.is_empty() {
             return Ok((Vec::new(), 0));
         }
-        let own = self.membership.own.to_string();
-        policy::notes(&home.policy)?.filter_hidden(&mut pending, &own, self.today());
+        self.hide_ignored(&mut pending, home)?;
         let (mut items, read) = (self.requests(pending.items), self.stored_read_ids()?);
         items.retain(|item| !read.contains(&item.id));
         let omitted = items.len().saturating_sub(REQUESTS_MAX);

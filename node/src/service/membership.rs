@@ -40,9 +40,9 @@ impl Handler for SetTrustRequest {
             return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
         }
         let path = policy::path(&node.home, &node.settings().loaded.config);
-        let (file, view, today) = (path.clone(), node.store_view.clone(), node.clock.today());
+        let (file, view) = (path.clone(), node.store_view.clone());
         let lapsing = tokio::task::spawn_blocking(move || {
-            let (policy, _) = policy::plan(&file, id, decision, today)?;
+            let (policy, _) = policy::plan(&file, id, decision)?;
             let change = |register: &mut Register| register.set_policy(policy);
             Ok::<_, Failure>(view.membership().lapsing(&view.derived(), change))
         });
@@ -53,7 +53,7 @@ impl Handler for SetTrustRequest {
             // Run in a separate task: a client disconnect cancels this future, but once the policy
             // is written, it must also be applied.
             let applying = tokio::spawn(async move {
-                let decide = move || policy::decide(&path, id, decision, today);
+                let decide = move || policy::decide(&path, id, decision);
                 let policy = tokio::task::spawn_blocking(decide).await;
                 storage.admit(policy.map_err(Failure::internal)??).await
             });
@@ -65,12 +65,12 @@ impl Handler for SetTrustRequest {
             node.query(query).await?
         };
         if self.dry_run {
-            decision.preview(&mut response.data, node.clock.today());
+            decision.preview(&mut response.data);
         }
         response.data.dry_run = self.dry_run;
         response.data.decided = self.rule;
         response.data.lapsing = lapsing;
-        response.data.undo = policy::undo_command(&before.data, decision);
+        response.data.undo = policy::undo_command(&before.data);
         Ok(response)
     }
 }

@@ -69,14 +69,9 @@ pending-hidden =
     { $count ->
         [one] 1 weitere Anfrage ist
        *[other] { $count } weitere Anfragen sind
-    } zurückgestellt oder ausgeblendet: kreisnetz pending --all
-trust-go-on = Wurden beide Ziffernreihen verglichen, und stimmen sie überein? Vermerken? [j/N]
-trust-digits = Verglichen
-trust-compared = ja, hier vermerkt
-trust-not_compared = noch nicht: kreisnetz trust KREIS --confirm
+    } ausgeblendet: kreisnetz pending --all
 trust-request = Anfrage
 trust-ignored = wird nicht mehr gezeigt
-trust-later = wird nicht vor dem { $day } gezeigt
 error-not_found-vouch = Sie bürgen nicht für { $county }
 hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 

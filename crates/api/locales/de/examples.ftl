@@ -83,11 +83,11 @@ help-examples-vouch =
 
 help-examples-pending =
     kreisnetz aufnahme
-    kreisnetz aufnahme later coesfeld
+    kreisnetz aufnahme ignore coesfeld
 
 help-examples-trust =
     kreisnetz vertrauen coesfeld
-    kreisnetz vertrauen coesfeld --confirm
+    kreisnetz vertrauen coesfeld --block
 
 help-examples-recover =
     kreisnetz wiederherstellen --sheet blatt.txt --dry-run

@@ -347,15 +347,12 @@ help-command-pending =
     melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
     kreisnetz hilfe admission.
 
-      pending list           die Liste; mit --all auch ausgeblendete Anfragen
-      pending accept KREIS   nur auf diesem Knoten ohne Bürgschaften zulassen
-      pending later KREIS    für 30 Tage zurückstellen
+      --all                  auch ausgeblendete Anfragen
       pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
 
 help-command-trust =
     kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
 
-      --confirm            vermerken, dass die Prüfziffern verglichen wurden
       --allow              auf diesem Knoten ohne Bürgschaften zulassen
       --block              auf diesem Knoten sperren
       --forget             die lokale Regel aufheben

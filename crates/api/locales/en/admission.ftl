@@ -69,14 +69,9 @@ pending-hidden =
     { $count ->
         [one] 1 more was
        *[other] { $count } more were
-    } postponed or ignored: kreisnetz pending --all
-trust-go-on = Were both rows of digits compared, and are they equal? Note it? [y/N]
-trust-digits = Compared
-trust-compared = yes, by a person at this node
-trust-not_compared = not by anybody at this node: kreisnetz trust COUNTY --confirm
+    } ignored: kreisnetz pending --all
 trust-request = Request
 trust-ignored = is not shown any more
-trust-later = is not shown before { $day }
 error-not_found-vouch = you do not vouch for { $county }
 hint-not_found-vouch = your vouches: kreisnetz vouch
 

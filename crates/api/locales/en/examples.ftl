@@ -83,11 +83,11 @@ help-examples-vouch =
 
 help-examples-pending =
     kreisnetz pending
-    kreisnetz pending later coesfeld
+    kreisnetz pending ignore coesfeld
 
 help-examples-trust =
     kreisnetz trust coesfeld
-    kreisnetz trust coesfeld --confirm
+    kreisnetz trust coesfeld --block
 
 help-examples-recover =
     kreisnetz recover --sheet sheet.txt --dry-run

@@ -337,15 +337,12 @@ help-command-pending =
     introduces itself to the nodes it connects to. For the rules, see
     kreisnetz help admission.
 
-      pending list         list them; --all includes hidden ones
-      pending accept X     admit X on this node only, like trust X --allow
-      pending later X      hide X for 30 days
+      --all                include hidden ones
       pending ignore X     hide X permanently; undo with trust X --forget
 
 help-command-trust =
     kreisnetz trust COUNTY: show its check digits, or set your local policy for it
 
-      --confirm            record that you compared the check digits
       --allow              admit it without vouches, on this node only
       --block              block it on this node
       --forget             remove the local rule

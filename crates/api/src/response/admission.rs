@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Day, Operation, Publisher};
+use crate::{Operation, Publisher};
 
 /// Response to the `vouch` command.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -85,7 +85,7 @@ pub enum VouchValidity {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PendingData {
     pub items: Vec<PendingItem>,
-    /// Number of postponed or ignored membership requests that are not listed.
+    /// Number of ignored membership requests that are not listed.
     #[serde(default)]
     pub hidden: u64,
 }
@@ -163,16 +163,10 @@ pub struct TrustData {
     /// Check digits of the local publisher.
     pub own_check_digits: String,
     pub local: LocalRule,
-    /// Whether an operator has verified the publisher's check digits.
-    #[serde(default)]
-    pub compared: bool,
     /// Whether the operator chose to ignore the publisher's membership request.
     #[serde(default)]
     pub ignored: bool,
-    /// Day until which the publisher's membership request is postponed.
-    #[serde(default)]
-    pub put_off_until: Option<Day>,
-    /// The decision: `allow`, `block`, `confirm`, `ignore`, `later` or `forget`.
+    /// The decision: `allow`, `block`, `ignore` or `forget`.
     #[serde(default)]
     pub decided: Option<String>,
     /// Other publishers that lose their membership on this node because of the decision.

@@ -1,4 +1,4 @@
-//! `pending`: lists publishers that are not yet members, or sets the local policy for one.
+//! `pending`: lists publishers that are not yet members, or hides one from that list.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
@@ -28,33 +28,17 @@ pub(super) struct PendingArgs {
 
 #[derive(Debug, clap::Subcommand)]
 enum PendingAction {
-    #[command(alias = "liste")]
-    List,
-    Accept {
-        #[arg(value_name = "COUNTY")]
-        county: String,
-    },
     Ignore {
-        #[arg(value_name = "COUNTY")]
-        county: String,
-    },
-    Later {
         #[arg(value_name = "COUNTY")]
         county: String,
     },
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<u8, Failure> {
-    let decision = match args.action {
-        None | Some(PendingAction::List) => None,
-        Some(PendingAction::Accept { county }) => Some((county, "allow")),
-        Some(PendingAction::Ignore { county }) => Some((county, "ignore")),
-        Some(PendingAction::Later { county }) => Some((county, "later")),
-    };
-    if let Some((county, rule)) = decision {
+    if let Some(PendingAction::Ignore { county }) = args.action {
         let request = SetTrustRequest {
             county,
-            rule: Some(rule.to_owned()),
+            rule: Some("ignore".to_owned()),
             dry_run: session.global.dry_run,
         };
         let response = node_or_embedded(session).await?.call(&request).await?;

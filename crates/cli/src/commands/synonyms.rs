@@ -52,7 +52,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("LIST peers|nodes|verbindungen|knoten", Run("peers")),
     ("LIST adoptions|adopted|installed|nachnutzungen", Run("adoptions")),
     ("LIST updates|upgradable|outdated", Run("adoptions --newer")),
-    ("LIST pending|antraege $", Run("pending list")),
+    ("LIST pending|antraege $", Run("pending")),
     ("LIST vouches|buergschaften $", Run("vouch")),
     ("LIST backups|sicherungen", Run("backup list")),
     ("LIST commands|befehle", Run("help all")),
@@ -144,7 +144,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("invitation|einladung $", Run("invite")),
     ("accept|approve|admit|endorse|requests|annehmen|aufnehmen|genehmigen|anfragen|antraege", Hint("approve")),
     ("vouch|buergen LIST $", Run("vouch")),
-    ("pending|aufnahme ls", Run("pending list")),
+    ("pending|aufnahme LIST", Run("pending")),
     ("trust|vertrauen LIST $", Run("list counties")),
     ("block|ban|untrust|sperren|blockieren", Use("trust COUNTY --block")),
     // Operating
@@ -357,7 +357,7 @@ mod tests {
             "help",
             "draft",
             "config",
-            "pending list",
+            "pending",
             "backup list",
         ];
         for (pattern, meaning) in SYNONYMS {

@@ -1,7 +1,7 @@
 //! `trust`: shows the check digits of a publisher, and changes the local policy for it.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args, day};
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     Admission, ApiResponse, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
 };
@@ -18,8 +18,6 @@ use crate::session::Session;
 pub(super) struct TrustArgs {
     #[arg(value_name = "COUNTY")]
     county: String,
-    #[arg(long, conflicts_with_all = ["allow", "block", "forget"])]
-    confirm: bool,
     #[arg(long, conflicts_with_all = ["block", "forget"])]
     allow: bool,
     #[arg(long, conflicts_with = "forget")]
@@ -46,8 +44,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
 
 /// Sets the local trust policy for a publisher.
 ///
-/// Prompts the user first when marking the publisher as confirmed, or if the change would end the
-/// membership of other publishers.
+/// Prompts the user first if the change would end the membership of other publishers.
 async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
     let client = node_or_embedded(session).await?;
     let mut request = SetTrustRequest {
@@ -56,24 +53,12 @@ async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiR
         dry_run: true,
     };
     if session.needs_confirmation() {
-        let publisher = if rule == "confirm" {
-            let current = client
-                .call(&TrustRequest {
-                    county: request.county,
-                })
-                .await?;
-            session.confirm_statement(&render(&current, session.screen), "trust-go-on")?;
-            current.data.publisher
-        } else {
-            let plan = client.call(&request).await?.data;
-            if !plan.lapsing.is_empty() {
-                session
-                    .confirm_plan(&lapsing(&plan.lapsing, session.screen), "trust-lapse-go-on")?;
-            }
-            plan.publisher
-        };
+        let plan = client.call(&request).await?.data;
+        if !plan.lapsing.is_empty() {
+            session.confirm_plan(&lapsing(&plan.lapsing, session.screen), "trust-lapse-go-on")?;
+        }
         // Use the ID, since the name could resolve to another publisher after the prompt.
-        request.county = publisher.id;
+        request.county = plan.publisher.id;
     }
     request.dry_run = session.global.dry_run;
     client.call(&request).await
@@ -81,10 +66,9 @@ async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiR
 
 impl TrustArgs {
     const fn rule(&self) -> Option<&'static str> {
-        match (self.confirm, self.allow, self.block, self.forget) {
-            (true, ..) => Some("confirm"),
-            (_, true, ..) => Some("allow"),
-            (.., true, _) => Some("block"),
+        match (self.allow, self.block, self.forget) {
+            (true, ..) => Some("allow"),
+            (_, true, _) => Some("block"),
             (.., true) => Some("forget"),
             _ => None,
         }
@@ -120,15 +104,6 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
             labels::admission(screen.language, data.publisher.admission),
         ),
         Fact::new(screen, "trust-local", screen.language.say(local)),
-        Fact::new(
-            screen,
-            "trust-digits",
-            screen.language.say(if data.compared {
-                "trust-compared"
-            } else {
-                "trust-not_compared"
-            }),
-        ),
     ];
     // A reader has no check digits.
     if !data.own_check_digits.is_empty() {
@@ -139,14 +114,6 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
             screen,
             "trust-request",
             screen.language.say("trust-ignored"),
-        ));
-    } else if let Some(until) = data.put_off_until {
-        rows.push(Fact::new(
-            screen,
-            "trust-request",
-            screen
-                .language
-                .text("trust-later", &args!["day" => day(screen.language, until)]),
         ));
     }
     out.push_str(&facts(screen, &rows));

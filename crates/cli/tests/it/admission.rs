@@ -216,37 +216,17 @@ fn trust_decisions_affect_only_the_local_node() {
     let hidden = || uelzen.run(&["pending", "--json"]).ok().json()["data"]["hidden"].clone();
     let trust = |node: &Node| node.run(&["trust", STRANGER, "--json"]).ok().json()["data"].clone();
 
-    uelzen
-        .run(&["trust", STRANGER, "--confirm", "--no-input", "--json"])
-        .fails(2, "missing_input");
-    assert_eq!(
-        (&trust(uelzen)["compared"], &trust(uelzen)["decided"]),
-        (&false.into(), &Value::Null)
-    );
-    let planned = uelzen
-        .run(&["trust", STRANGER, "--confirm", "--dry-run", "--json"])
-        .ok()
-        .json()["data"]
-        .clone();
+    let planned = decide(&["trust", STRANGER, "--allow", "--dry-run"]);
     assert_eq!(
         (
-            &planned["compared"],
+            &planned["local"],
             &planned["dry_run"],
-            &trust(uelzen)["compared"]
+            &trust(uelzen)["local"]
         ),
-        (&true.into(), &true.into(), &false.into())
-    );
-    assert_eq!(
-        decide(&["trust", STRANGER, "--confirm"])["decided"],
-        "confirm"
-    );
-    assert_eq!(
-        (&trust(uelzen)["compared"], &trust(luechow)["compared"]),
-        (&true.into(), &false.into()),
-        "no other node learns of it"
+        (&"allowed".into(), &true.into(), &"none".into())
     );
 
-    decide(&["pending", "later", STRANGER]);
+    decide(&["pending", "ignore", STRANGER]);
     assert_eq!((pending(uelzen).is_none(), hidden()), (true, 1.into()));
     assert!(pending(luechow).is_some());
     let all = uelzen.run(&["pending", "--all", "--json"]).ok().json()["data"]["items"]
@@ -254,17 +234,13 @@ fn trust_decisions_affect_only_the_local_node() {
         .unwrap()
         .len();
     assert_eq!(all, 1, "--all lists it");
-    decide(&["pending", "ignore", STRANGER]);
-    assert_eq!(
-        (pending(uelzen).is_none(), &trust(uelzen)["ignored"]),
-        (true, &true.into())
-    );
+    assert_eq!(trust(uelzen)["ignored"], true);
     decide(&["trust", STRANGER, "--forget"]);
     assert!(
-        pending(uelzen).is_some() && trust(uelzen)["compared"] == false,
+        pending(uelzen).is_some() && trust(uelzen)["ignored"] == false,
         "--forget reverts all decisions"
     );
-    assert_eq!(decide(&["pending", "accept", STRANGER])["local"], "allowed");
+    assert_eq!(decide(&["trust", STRANGER, "--allow"])["local"], "allowed");
     wait_for("the stranger to be a member here", || {
         admission(uelzen) == "admitted"
     });

@@ -84,11 +84,6 @@ fn undo_is_offered_only_for_reversible_changes() {
     });
     let trust = |rule| undo(&["trust", "03354", rule]);
     assert!(trust("--allow").as_str().unwrap().ends_with("--forget"));
-    assert_eq!(trust("--confirm"), Value::Null);
-    assert_eq!(
-        trust("--block"),
-        Value::Null,
-        "--allow does not confirm again"
-    );
+    assert!(trust("--block").as_str().unwrap().ends_with("--allow"));
     assert!(trust("--allow").as_str().unwrap().ends_with("--block"));
 }
