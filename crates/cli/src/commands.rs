@@ -33,7 +33,6 @@ mod peers;
 mod pending;
 mod proof;
 mod publish;
-mod publisher;
 mod recall;
 mod recover;
 mod run;
@@ -87,7 +86,6 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(compare::run),
         Command::new(paper::run),
         Command::new(inbox::run),
-        Command::new(publisher::run),
         Command::custom(charter::main),
         Command::new(vouch::run),
         Command::new(pending::run),

@@ -101,7 +101,7 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
         return commands::completions::complete(process);
     }
     let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
-    // `publisher` alone lists the counties, but `publisher --help` is about `publisher`.
+    // `draft add` fails with a hint, but `draft add --help` shows the help of `draft`.
     if !wants_help || commands::find_command(&process.args).is_none() {
         process.args = commands::synonyms::resolve(&process.args)
             .inspect_err(|_| invocation::try_drop_root(process))?;

@@ -24,7 +24,6 @@ const PAGED: &[&str] = &[
     "list",
     "paper",
     "peers",
-    "publisher",
     "search",
     "show",
 ];

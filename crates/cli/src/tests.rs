@@ -326,7 +326,6 @@ fn invalid_values_are_usage_errors() {
         &["publish", "--wait"],
         &["show"],
         &["export"],
-        &["publisher", "show"],
         &["show", "a/b", "c/d"],
         &["--timeout", "30", "status"],
         &["run", "-q", "-v"],
@@ -419,14 +418,8 @@ fn dcat_export_warns_if_the_export_url_is_missing() {
 fn unknown_publisher_is_not_found() {
     let home = stopped_home();
     assert_eq!(
-        error_code_in(&home, &["publisher", "show", "uelzn"]),
+        error_code_in(&home, &["show", "uelzn/"]),
         ("not_found".to_owned(), 4)
-    );
-    let output = piped_in(&home, &["publisher", "shwo", "uelzen"]);
-    assert!(
-        output.err.contains("did you mean \"show\"?"),
-        "{}",
-        output.err
     );
 }
 

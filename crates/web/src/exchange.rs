@@ -86,7 +86,7 @@ pub trait Source {
     fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure>;
     /// Equivalent to `kreisnetz paper`.
     fn paper(&self, request: &PaperRequest) -> Result<ApiResponse<PaperData>, Failure>;
-    /// Equivalent to `kreisnetz publisher`.
+    /// Equivalent to `kreisnetz show COUNTY --versions`.
     fn publisher(&self, request: &PublisherRequest) -> Result<ApiResponse<PublisherData>, Failure>;
     /// Equivalent to `kreisnetz status`.
     fn status(&self, request: &StatusRequest) -> Result<ApiResponse<StatusData>, Failure>;

@@ -34,7 +34,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         flood(target, member.clone(), held, number, fetched.clone())
     }));
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
-    let show = ["publisher", "show", &hex::encode(member.id)];
+    let show = [
+        "show",
+        "--versions",
+        &format!("{}/", hex::encode(member.id)),
+    ];
     let shown = node.poll_until(&show, TIMEOUT, |shown| {
         let conflict = shown["conflict"].as_object();
         conflict.map(drop).ok_or_else(|| "no conflict".to_owned())

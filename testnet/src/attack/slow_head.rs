@@ -90,12 +90,16 @@ fn race(
             io::Result::Ok((announced, (guest, owner, gossips)))
         })?;
         let first = victims.network.node(&victims.network.testnet.nodes[0]);
-        let stored = first.poll_until(&["publisher", "show", &hex::encode(id)], TIMEOUT, |shown| {
-            let mut heads = shown["heads"].as_array().into_iter().flatten();
-            let head = heads.find(|head| head["seq"] == round);
-            head.and_then(|head| head["received_unix_ms"].as_u64())
-                .ok_or_else(|| "not stored".to_owned())
-        });
+        let stored = first.poll_until(
+            &["show", "--versions", &format!("{}/", hex::encode(id))],
+            TIMEOUT,
+            |shown| {
+                let mut heads = shown["heads"].as_array().into_iter().flatten();
+                let head = heads.find(|head| head["seq"] == round);
+                head.and_then(|head| head["received_unix_ms"].as_u64())
+                    .ok_or_else(|| "not stored".to_owned())
+            },
+        );
         let Ok(stored) = stored else {
             return Ok(None);
         };

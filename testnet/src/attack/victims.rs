@@ -143,10 +143,11 @@ impl Victims {
     ) -> Result<(), Failure> {
         let id = hex::encode(publisher);
         self.network.for_each(nodes, |_, node| {
-            let held = node.poll_until(&["publisher", "show", &id], limit, |shown| {
-                let head = shown["heads"][0].as_object();
-                head.map(drop).ok_or_else(|| "no head".to_owned())
-            });
+            let held =
+                node.poll_until(&["show", "--versions", &format!("{id}/")], limit, |shown| {
+                    let head = shown["heads"][0].as_object();
+                    head.map(drop).ok_or_else(|| "no head".to_owned())
+                });
             Ok(held?)
         })?;
         Ok(())

@@ -34,7 +34,7 @@ pub(super) fn print(terminal: Terminal, scenario: &Scenario) -> Result<Duration,
     let all: Vec<usize> = (0..slugs.len()).collect();
     let arrivals = scenario.network.for_each(&all, |_, node| {
         let times = slugs.iter().map(|slug| {
-            let arguments = ["publisher", "show", slug];
+            let arguments = ["show", "--versions", &format!("{slug}/")];
             Ok(since(node.poll_until(
                 &arguments,
                 QUERY_TIMEOUT,

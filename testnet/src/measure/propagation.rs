@@ -163,7 +163,7 @@ pub(crate) fn publish_timed(
 ) -> Result<(Change, Duration), Failure> {
     let started = SystemTime::now();
     let change = publish(network, member, round, timeout)?;
-    let (node, show) = (network.node(member), ["publisher", "show", "self"]);
+    let (node, show) = (network.node(member), ["show", "--versions", "self"]);
     let (_, stored) =
         node.poll_until(&show, timeout, |response| timestamps(response, change.seq))?;
     let stored = SystemTime::UNIX_EPOCH + Duration::from_millis(stored);
@@ -183,7 +183,7 @@ pub(crate) fn latencies(
 ) -> Result<Vec<(u64, u64)>, Failure> {
     let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
     let timestamps = network.for_each(&all, |member, node| {
-        let arguments = ["publisher", "show", change.county.as_str()];
+        let arguments = ["show", "--versions", &format!("{}/", change.county)];
         let timestamps = node.poll_until(&arguments, timeout, |response| {
             timestamps(response, change.seq)
         })?;

@@ -161,7 +161,6 @@ help-topic-all =
       einladen, invite               eine Einladung erstellen
       aufnahme, pending              wer auf Aufnahme wartet
       bürgen, vouch                  für einen Kreis bürgen
-      anbieter, publisher            Identität und Katalogstände eines Kreises
       vertrauen, trust               Prüfziffern und lokale Regeln
       satzung, charter               Treuhänder und Sperren des Netzes
       nachweis, proof                einen Nachweis erstellen

@@ -70,9 +70,6 @@ help-examples-inbox =
     kreisnetz posteingang
     kreisnetz posteingang clear
 
-help-examples-publisher =
-    kreisnetz anbieter zeigen uelzen
-
 help-examples-charter =
     kreisnetz satzung zeigen
     kreisnetz satzung unterzeichnen charter.cbor

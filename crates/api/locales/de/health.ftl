@@ -72,7 +72,7 @@ check-not_admitted-hint =
     { $cause ->
         [charter] wenden Sie sich an die Treuhänder: kreisnetz charter show
         [unfounded] die Satzung der Gründer übernehmen: kreisnetz charter take DATEI
-        [rival] deren Bürgen anrufen: kreisnetz anbieter zeigen { $rival }
+        [rival] deren Bürgen anrufen: kreisnetz zeige { $rival }/
         [stopped] neue Bürgschaften abrufen: kreisnetz sync; was dann noch fehlt, zeigt kreisnetz pending
        *[vouches] Kreise um eine Bürgschaft bitten; was fehlt, zeigt kreisnetz pending
     }
@@ -101,4 +101,4 @@ part-log = das Protokoll
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-disputed = zwei Mitglieder beanspruchen den AGS von { $names }
-check-disputed-hint = die echte Identität am Telefon klären: kreisnetz anbieter zeigen { $first }
+check-disputed-hint = die echte Identität am Telefon klären: kreisnetz zeige { $first }/

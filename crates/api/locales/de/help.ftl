@@ -177,11 +177,12 @@ help-command-show =
 
     Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
     sind und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
-    Seite sein. Nennen Sie nur einen Kreis, sehen Sie, was er anbietet und nutzt.
+    Seite sein. Nennen Sie nur einen Kreis (Kurzname, AGS, Name, Kennung oder
+    self), sehen Sie seine Identität und was er anbietet und nutzt.
 
       --all                alles, auch Verlauf und Kosten in jedem Kreis
       --files              seine Dateien mit SHA-256
-      --versions           seine Versionen
+      --versions           seine Versionen; bei einem Kreis die Katalogstände
       --diff               was sich seit der nachgenutzten Version geändert hat
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
 
@@ -286,13 +287,6 @@ help-command-adopters =
 
       -o liste.xlsx        für Excel und LibreOffice
       --all                auch beendete Nachnutzungen
-
-help-command-publisher =
-    kreisnetz anbieter zeigen KREIS: Identität, Katalogstände, Auffälligkeiten
-
-    KREIS ist ein Kurzname, AGS, Name oder eine Kennung; self ist der eigene.
-    Zwei Stände mit derselben Nummer: GET /v1/publishers/KREIS/conflict.
-    Auf Englisch heißt der Befehl publisher show.
 
 help-command-peers =
     kreisnetz peers: Verbindungen zu anderen Knoten
@@ -603,7 +597,6 @@ command-name =
         [draft-list] entwurf liste
         [draft-new] entwurf neu
         [draft] entwurf
-        [publisher-show] anbieter zeigen
         [publish] veröffentlichen
         [withdraw] zurückziehen
         [recall] rückruf

@@ -151,7 +151,7 @@ help-topic-all =
       recall                    warn against versions of an entry
     Members and proofs
       invite · pending · vouch  invite · list applicants · vouch for one
-      publisher · trust         show an identity · set local policy
+      trust                     show check digits and set local policy
       charter                   manage trustees and blocks
       proof · verify            write a proof file · verify it offline
     Run a node

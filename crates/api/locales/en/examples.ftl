@@ -70,9 +70,6 @@ help-examples-inbox =
     kreisnetz inbox
     kreisnetz inbox clear
 
-help-examples-publisher =
-    kreisnetz publisher show uelzen
-
 help-examples-charter =
     kreisnetz charter show
     kreisnetz charter sign charter.cbor

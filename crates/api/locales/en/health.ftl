@@ -72,7 +72,7 @@ check-not_admitted-hint =
     { $cause ->
         [charter] contact the trustees: kreisnetz charter show
         [unfounded] take the founders' charter: kreisnetz charter take FILE
-        [rival] call its vouchers: kreisnetz publisher show { $rival }
+        [rival] call its vouchers: kreisnetz show { $rival }/
         [stopped] fetch new vouches: kreisnetz sync; kreisnetz pending then shows what is missing
        *[vouches] ask counties to vouch; kreisnetz pending shows what is missing
     }
@@ -101,4 +101,4 @@ part-log = log
 check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
 check-disputed = two members claim the AGS of { $names }
-check-disputed-hint = establish the genuine identity by telephone: kreisnetz publisher show { $first }
+check-disputed-hint = establish the genuine identity by telephone: kreisnetz show { $first }/

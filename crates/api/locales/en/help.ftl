@@ -172,13 +172,13 @@ help-command-show =
     The overview lists its users, reported costs, evaluation results and
     a contact.
 
-    REF can also be the URL of its page. A county in place of REF lists what that
-    county offers and uses.
+    REF can also be the URL of its page. A county in place of REF (slug, AGS,
+    name, ID or self) shows who it is, and what it offers and uses.
 
       --all                show everything, including each county's history and
                            costs
       --files              list its files with their SHA-256
-      --versions           list its versions
+      --versions           list its versions, or those of a county's catalog
       --diff               show changes since the version your county adopted
       --file PATH -o FILE  download and verify one file without adopting
 
@@ -277,12 +277,6 @@ help-command-adopters =
 
       -o list.xlsx         save for Excel or LibreOffice
       --all                include ended adoptions
-
-help-command-publisher =
-    kreisnetz publisher show COUNTY: show its identity, heads and conflicts
-
-    COUNTY is a slug, AGS, name or ID, or self for your own county. To download
-    two conflicting heads, use GET /v1/publishers/COUNTY/conflict.
 
 help-command-peers =
     kreisnetz peers: show connections to other nodes

@@ -3,6 +3,7 @@
 
 pub(super) mod county;
 mod members;
+pub(super) mod publisher;
 mod similar;
 
 use kreisnetz_api::facets::{Facet, PRODUCTS, names_products};

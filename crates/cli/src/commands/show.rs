@@ -1,4 +1,4 @@
-//! `show`: displays one entry, or what a county offers and uses.
+//! `show`: displays one entry, or a county with what it offers and uses.
 
 mod file;
 
@@ -7,14 +7,14 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size, utc_day};
 use kreisnetz_api::{
-    Admission, AdoptionItem, AdoptionsRequest, ApiResponse, FetchRequest, File, ShowData,
-    ShowRequest, terminal,
+    Admission, AdoptionItem, AdoptionsRequest, ApiResponse, CharterRequest, FetchRequest, File,
+    PublisherRequest, ShowData, ShowRequest, terminal,
 };
 use kreisnetz_present::wording::text::{join_nonempty, line, truncate_words};
 use kreisnetz_present::wording::{self, adopters, difference, entry};
 use unicode_width::UnicodeWidthStr;
 
-use super::list::{self, View, county};
+use super::list::{self, View, county, publisher};
 use super::search::Query;
 use crate::asset_files::fetch;
 use crate::connect::{Backend, node_or_embedded, open};
@@ -69,11 +69,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             .detail("show_output")
             .with("ref", shell_quote(&args.reference)));
     }
-    let wants_entry = args.files || args.versions || args.diff;
+    let wants_entry = args.files || args.diff;
     if let Some(name) = explicit_county(&args.reference).filter(|_| !wants_entry) {
         let backend = open(session).await?;
-        let found = county::find(&backend, name).await?;
-        return county::print(session, &backend, found, args.all).await;
+        return show_county(session, &backend, name, &args).await;
     }
     let request = ShowRequest {
         reference: session.reference(&args.reference)?,
@@ -86,7 +85,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     // An own entry wins, so that no publisher can take over a name by joining.
     let mut response = match backend.call(&request).await {
         Err(failure) if is_bare => {
-            return show_other(session, backend, name, args.all, failure).await;
+            return show_other(session, backend, name, &args, failure).await;
         }
         result => result?,
     };
@@ -137,10 +136,34 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     Ok(exit)
 }
 
-/// Extracts the publisher name from `NAME/` or from the URL of a publisher's page.
+/// Extracts the publisher name from `NAME/`, `self` or the URL of a publisher's page.
 fn explicit_county(text: &str) -> Option<&str> {
     let before_slash = text.strip_suffix('/').filter(|name| !name.contains('/'));
-    before_slash.or_else(|| page_url::publisher(text))
+    let own = (text == "self").then_some(text);
+    before_slash.or(own).or_else(|| page_url::publisher(text))
+}
+
+async fn show_county(
+    session: &mut Session<'_>,
+    backend: &Backend,
+    name: &str,
+    args: &ShowArgs,
+) -> Result<u8, Failure> {
+    // A reader has no publisher document, so scripts get the error.
+    if name == "self" && session.output.is_reader && !session.global.json {
+        let charter = backend.call(&CharterRequest { contents: false }).await?;
+        let network = args!["network" => &charter.data.name];
+        let text = session.screen.language.text("publisher-reader", &network);
+        return session.output.wrapped_text(&text).map(|()| 0);
+    }
+    let county = name.to_owned();
+    let response = backend.call(&PublisherRequest { county }).await?;
+    let admission = response.data.publisher.admission;
+    // The entries of non-members are not searchable.
+    if args.versions || matches!(admission, Admission::Pending | Admission::Blocked) {
+        return session.print(&response, publisher::render).map(|()| 0);
+    }
+    county::print(session, backend, response.data, args.all).await
 }
 
 /// Shows the publisher or list called `name`. This is the fallback when `name` does not resolve to
@@ -149,7 +172,7 @@ async fn show_other(
     session: &mut Session<'_>,
     backend: Backend,
     name: &str,
-    all: bool,
+    args: &ShowArgs,
     failure: Failure,
 ) -> Result<u8, Failure> {
     let end = format!("/{name}");
@@ -165,7 +188,7 @@ async fn show_other(
                     .output
                     .note(&session.screen.language.text("show-also-entry", &note));
             }
-            county::print(session, &backend, found, all).await
+            show_county(session, &backend, name, args).await
         }
         Err(unknown) if entry.is_none() && county::is_official(name) => Err(unknown),
         Err(_)

@@ -20,7 +20,7 @@ fn pending(node: &Node) -> Option<Value> {
 }
 
 fn admission(node: &Node) -> Value {
-    let shown = node.run(&["publisher", "show", STRANGER, "--json"]);
+    let shown = node.run(&["show", "--versions", &format!("{STRANGER}/"), "--json"]);
     if shown.code == 0 {
         shown.json()["data"]["publisher"]["admission"].clone()
     } else {

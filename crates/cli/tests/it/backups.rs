@@ -33,7 +33,7 @@ pub(crate) fn has_all_files(node: &Node) -> bool {
 }
 
 fn seq_at(node: &Node, county: &str) -> Option<u64> {
-    let shown = node.run(&["publisher", "show", county, "--json"]);
+    let shown = node.run(&["show", "--versions", &format!("{county}/"), "--json"]);
     (shown.code == 0)
         .then(|| shown.json()["data"]["heads"][0]["seq"].as_u64())
         .flatten()

@@ -91,9 +91,9 @@ fn list_commands_show_replicated_entries() {
     assert_eq!(refs("list Bayern"), json!([]));
     assert!(
         neighbour
-            .run(&["publisher", "--help"])
+            .run(&["draft", "add", "--help"])
             .stdout
-            .starts_with("kreisnetz publisher")
+            .starts_with("kreisnetz draft")
     );
     neighbour
         .run(&["list", "nonsense", "--json"])

@@ -116,7 +116,7 @@ impl MarkedAsset {
              adopters {reference} --json
              inbox --json
              draft list --json
-             publisher show {county} --json
+             show {county}/ --json
              compare {reference} luechow-dannenberg/bericht
              paper {reference}
              proof {reference} -o OUT/proof

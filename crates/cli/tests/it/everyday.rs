@@ -123,12 +123,12 @@ fn county_list_can_be_overridden() {
     )
     .unwrap();
     assert_eq!(version().ok().json()["data"]["counties"], "2026-07-01");
-    let found = uelzen.run(&["publisher", "show", "wendland", "--json"]);
+    let found = uelzen.run(&["show", "wendland/", "--json"]);
     assert_eq!(
         found.fails(4, "not_found")["error"]["context"]["county"],
         Value::from("wendland")
     );
-    let text = uelzen.run(&["publisher", "show", "wendland"]);
+    let text = uelzen.run(&["show", "wendland/"]);
     assert!(
         text.stderr.contains("no catalog of wendland here yet"),
         "{text:?}"

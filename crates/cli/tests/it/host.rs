@@ -15,7 +15,7 @@ const READ_ONLY_COMMANDS: [&[&str]; 11] = [
     &["status"],
     &["search", "Grillplatz"],
     &["show", "uelzen/landraeume"],
-    &["publisher", "show", "self"],
+    &["show", "self"],
     &["inbox"],
     &["adoptions"],
     &["pending"],

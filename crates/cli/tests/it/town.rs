@@ -337,7 +337,9 @@ impl Node {
 
     /// Returns a county's details as JSON, or null for an unknown county.
     pub(crate) fn publisher(&self, county: &str) -> Value {
-        self.run(&["publisher", "show", county, "--json"]).json()["data"].take()
+        self.run(&["show", "--versions", &format!("{county}/"), "--json"])
+            .json()["data"]
+            .take()
     }
 
     /// Returns the title of an entry, unless it is unknown or withdrawn.

@@ -1,19 +1,16 @@
-//! `show COUNTY` and `list COUNTY`: what a publisher offers and uses.
+//! `show COUNTY` and `list COUNTY`: who a publisher is, and what it offers and uses.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args, utc_day};
-use kreisnetz_api::{
-    Document, Moment, Publisher, PublisherData, PublisherKind, PublisherRequest, SearchHit,
-};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Document, PublisherData, PublisherKind, PublisherRequest, SearchHit};
 use kreisnetz_entries::county::{self, CountyError};
-use kreisnetz_present::wording::labels;
 use kreisnetz_search::limits::HITS_MAX;
 use serde::Serialize;
 
-use super::{Query, Sort, derived, offers, remember, render_hits, search};
+use super::{Query, Sort, derived, offers, publisher, remember, render_hits, search};
 use crate::connect::Backend;
-use crate::render::layout::{marked_line, message_line, next_hints};
-use crate::render::screen::{Layout, Mark, Screen};
+use crate::render::layout::{message_line, next_hints};
+use crate::render::screen::{Layout, Screen};
 use crate::session::Session;
 
 /// Default number of entries in each section.
@@ -21,8 +18,8 @@ const ROWS: u64 = 20;
 
 #[derive(Serialize)]
 struct County {
-    publisher: Publisher,
-    silent_since: Option<Moment>,
+    #[serde(flatten)]
+    identity: PublisherData,
     offers: Section,
     uses: Section,
 }
@@ -77,8 +74,7 @@ pub(crate) async fn print(
         offered.data.items.iter().chain(&used.items),
     );
     let data = County {
-        publisher: found.publisher,
-        silent_since: found.silent_since,
+        identity: found,
         offers: Section {
             total: offered.data.total,
             items: std::mem::take(&mut offered.data.items),
@@ -95,20 +91,8 @@ pub(crate) async fn print(
 }
 
 fn render(data: &County, screen: &Screen) -> String {
-    let (publisher, language) = (&data.publisher, screen.language);
-    let mut text = format!("{}\n", screen.bold(&labels::publisher(publisher)));
-    if publisher.disputed {
-        text += &marked_line(
-            screen,
-            Mark::Warning,
-            "publisher-disputed",
-            &Args::default(),
-        );
-    }
-    if let Some(since) = data.silent_since {
-        let day = args!["day" => utc_day(language, since)];
-        text += &marked_line(screen, Mark::Warning, "freshness-silent", &day);
-    }
+    let mut text = publisher::identity(&data.identity, screen);
+    let (publisher, language) = (&data.identity.publisher, screen.language);
     let mut first_row = 1;
     let mut next = Vec::new();
     for (key, section) in [("list-offers", &data.offers), ("list-uses", &data.uses)] {

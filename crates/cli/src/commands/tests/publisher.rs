@@ -6,7 +6,7 @@ use kreisnetz_api::{
 };
 
 use super::{county, moment, screen, wrap_response};
-use crate::commands::publisher;
+use crate::commands::list::publisher;
 use crate::render::screen::Screen;
 
 const DIGITS: &str = "4821 0937 5520 1184 7702 3361 9048 2275";

@@ -1,62 +1,25 @@
-//! `publisher`: shows a publisher's identity, heads and contradictions.
+//! A publisher's identity, heads and conflicts, as `show COUNTY` prints them.
 
-use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
-use kreisnetz_api::{
-    AdmissionRule, ApiResponse, CharterRequest, HeadInfo, HeadLink, PublisherData, PublisherRequest,
-};
+use kreisnetz_api::{AdmissionRule, ApiResponse, HeadInfo, HeadLink, PublisherData};
 use kreisnetz_present::wording::heads;
 use kreisnetz_present::wording::labels;
 
-use super::pending;
-use crate::connect::open;
+use crate::commands::pending;
 use crate::render::layout::{Fact, facts, marked_line};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
-use crate::session::Session;
 
 /// Maximum number of catalog versions shown on a terminal.
 const HEADS_SHOWN_MAX: usize = 10;
 
-#[derive(clap::Parser, Debug)]
-#[command(name = "publisher", alias = "anbieter")]
-pub(super) struct PublisherArgs {
-    #[command(subcommand)]
-    action: PublisherAction,
-}
-
-#[derive(Debug, clap::Subcommand)]
-enum PublisherAction {
-    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
-    Show {
-        #[arg(value_name = "COUNTY")]
-        county: String,
-    },
-}
-
-pub(super) async fn run(session: &mut Session<'_>, args: PublisherArgs) -> Result<u8, Failure> {
-    let PublisherAction::Show { county } = args.action;
-    // A reader has no publisher document, so scripts get the error.
-    if county == "self" && session.output.is_reader && !session.global.json {
-        let charter = open(session)
-            .await?
-            .call(&CharterRequest { contents: false })
-            .await?;
-        let network = args!["network" => &charter.data.name];
-        let text = session.screen.language.text("publisher-reader", &network);
-        return session.output.wrapped_text(&text).map(|()| 0);
-    }
-    let response = open(session)
-        .await?
-        .call(&PublisherRequest { county })
-        .await?;
-    session.print(&response, render)?;
-    Ok(0)
-}
-
 /// Renders a publisher's identity, membership and catalog versions.
-pub(super) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> String {
-    let data = &response.data;
+pub(crate) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> String {
+    let heads = render_heads(&response.data, screen);
+    identity(&response.data, screen) + &section(screen, "publisher-heads", &heads)
+}
+
+pub(super) fn identity(data: &PublisherData, screen: &Screen) -> String {
     let (name, admission) = (
         labels::publisher(&data.publisher),
         labels::admission(screen.language, data.publisher.admission),
@@ -75,11 +38,6 @@ pub(super) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> 
             &no_args,
         ));
     }
-    out.push_str(&section(
-        screen,
-        "publisher-heads",
-        &render_heads(data, screen),
-    ));
     out + &render_conflict(data, screen)
 }
 
