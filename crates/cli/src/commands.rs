@@ -1,6 +1,6 @@
 //! One module per command, with its arguments, confirmation, execution and text output.
 //!
-//! To add a command, copy a small module such as `adopters` (reading) or `withdraw` (writing), list
+//! To add a command, copy a small module such as `adoptions` (reading) or `withdraw` (writing), list
 //! it in `COMMANDS`, and describe it in `help.ftl` under `crates/api/locales`. Tests check that the
 //! help covers every command and flag in both languages.
 //!
@@ -8,7 +8,6 @@
 
 mod acknowledge;
 mod adopt;
-pub mod adopters;
 pub mod adoptions;
 mod backup;
 mod charter;
@@ -82,7 +81,6 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(download::run),
         Command::new(adopt::run),
         Command::new(adoptions::run),
-        Command::new(adopters::run),
         Command::new(compare::run),
         Command::new(paper::run),
         Command::new(inbox::run),

@@ -15,7 +15,6 @@ use crate::{fit, interrupt, style};
 /// Commands whose output may be shown in a pager. They must print a single result and never prompt
 /// on stdout.
 const PAGED: &[&str] = &[
-    "adopters",
     "adoptions",
     "compare",
     "config",

@@ -601,7 +601,7 @@ fn errors_for_missing_arguments_are_localised() {
     for (command, missing) in [
         ("export", "Ein Befehl"),
         ("verify", "Die Datei"),
-        ("adopters", "Der Eintrag (etwa uelzen/kuubu)"),
+        ("show", "Der Eintrag (etwa uelzen/kuubu)"),
     ] {
         assert!(
             german(&[command]).starts_with(&format!("Fehler: {missing} fehlt\n")),

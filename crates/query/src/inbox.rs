@@ -299,7 +299,7 @@ impl QueryView {
                     .map(|(digest, _)| self.title_by_digest(&digest, lang))
                     .transpose()?
                     .flatten();
-                item.next = format!("kreisnetz adopters {name}");
+                item.next = format!("kreisnetz show {name} --all");
                 items.push(InboxItem {
                     about: Some(name.clone()),
                     stage: Some(adoption.stage.clone()),

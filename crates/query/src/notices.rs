@@ -65,7 +65,7 @@ impl QueryView {
             let other_users = self.other_adopter_emails(subject)?;
             items.extend(losses.into_iter().map(|(kind, at, day)| InboxItem {
                 other_users: other_users.clone(),
-                next: format!("kreisnetz adopters {name}"),
+                next: format!("kreisnetz show {name} --all"),
                 ..notice(kind, at, day.map(|day| day.to_string()))
             }));
         }

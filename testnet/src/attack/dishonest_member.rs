@@ -134,9 +134,12 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
         .filter(|hit| hit["adopters"]["confirmed"] == 3);
     let mut inherited = 0;
     for claim in catalogs::CLAIMS {
-        let adopters = node.json(&["adopters", &format!("{partner}/{claim}")], TIMEOUT)?;
+        let adopters = node.json(&["show", &format!("{partner}/{claim}")], TIMEOUT)?;
         let is_honest = |it: &&Value| !is_attacker(it);
-        inherited += list(&adopters["items"]).iter().filter(is_honest).count() as u64;
+        inherited += list(&adopters["adopters_list"])
+            .iter()
+            .filter(is_honest)
+            .count() as u64;
     }
     Ok(vec![
         Measurement::succeeded("honest hits in the first ten", honest.len(), 2),

@@ -70,8 +70,8 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
     Characteristic {
         name: "7 transfer",
-        command: &["adopters", "uelzen/kuubu"],
-        check: |output| expect_non_empty(output, "items"),
+        command: &["show", "uelzen/kuubu"],
+        check: |output| expect_non_empty(output, "adopters_list"),
     },
     Characteristic {
         name: "8 support",

@@ -131,8 +131,8 @@ fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
     let expected = HOLDERS.len();
     story
         .node(READER)?
-        .poll_until(&["adopters", REFERENCE], STALL_MAX, |adopters| {
-            let known = adopters["items"].as_array().map_or(0, Vec::len);
+        .poll_until(&["show", REFERENCE], STALL_MAX, |shown| {
+            let known = shown["adopters_list"].as_array().map_or(0, Vec::len);
             if known == expected {
                 Ok(())
             } else {

@@ -149,7 +149,6 @@ help-topic-all =
     Nachnutzen
       nachnutzen, adopt              die Nachnutzung durch Ihren Kreis melden
       nachnutzungen, adoptions       Ihre Nachnutzungen
-      nachnutzer, adopters           wer einen Eintrag nutzt
       posteingang, inbox             Neues für Ihren Kreis
     Veröffentlichen
       einrichten, init               mit Ihrem Kreis beitreten

@@ -55,9 +55,6 @@ help-examples-adopt =
 help-examples-adoptions =
     kreisnetz nachnutzungen --newer
 
-help-examples-adopters =
-    kreisnetz nachnutzer uelzen/kuubu
-
 help-examples-compare =
     kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
     kreisnetz vergleiche 1 3 -o vergleich.xlsx

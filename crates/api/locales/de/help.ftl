@@ -180,7 +180,9 @@ help-command-show =
     Seite sein. Nennen Sie nur einen Kreis (Kurzname, AGS, Name, Kennung oder
     self), sehen Sie seine Identität und was er anbietet und nutzt.
 
-      --all                alles, auch Verlauf und Kosten in jedem Kreis
+      --all                alles, auch Stufe, Version, Verlauf und Kosten je
+                           Kreis; nach dem Zurückziehen nur die Nutzer
+      -o nutzer.xlsx       die Liste seiner Nutzer für Excel und LibreOffice
       --files              seine Dateien mit SHA-256
       --versions           seine Versionen; bei einem Kreis die Katalogstände
       --diff               was sich seit der nachgenutzten Version geändert hat
@@ -281,12 +283,6 @@ help-command-adoptions =
       -o liste.xlsx        für Excel und LibreOffice
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
-
-help-command-adopters =
-    kreisnetz nachnutzer EINTRAG: wer ihn nutzt, und auf welcher Stufe
-
-      -o liste.xlsx        für Excel und LibreOffice
-      --all                auch beendete Nachnutzungen
 
 help-command-peers =
     kreisnetz peers: Verbindungen zu anderen Knoten
@@ -610,7 +606,6 @@ command-name =
         [compare] vergleiche
         [paper] vorlage
         [adopt] nachnutzen
-        [adopters] nachnutzer
         [adoptions] nachnutzungen
         [inbox] posteingang
         [help] hilfe

@@ -143,7 +143,7 @@ help-topic-all =
       download · web            save an entry's files · open the pages
     Reuse
       adopt                     declare that your county uses an entry
-      adoptions · adopters      list your adoptions · list the users of an entry
+      adoptions                 list your adoptions
       inbox                     read news for your county
     Publish
       init · draft              join with your county · create and edit drafts

@@ -55,9 +55,6 @@ help-examples-adopt =
 help-examples-adoptions =
     kreisnetz adoptions --newer
 
-help-examples-adopters =
-    kreisnetz adopters uelzen/kuubu
-
 help-examples-compare =
     kreisnetz compare uelzen/kuubu coesfeld/landraeume
     kreisnetz compare 1 3 -o comparison.xlsx

@@ -175,8 +175,9 @@ help-command-show =
     REF can also be the URL of its page. A county in place of REF (slug, AGS,
     name, ID or self) shows who it is, and what it offers and uses.
 
-      --all                show everything, including each county's history and
-                           costs
+      --all                show everything, including each user's stage, version,
+                           history and costs; of a withdrawn entry, its users
+      -o users.xlsx        save the list of its users for Excel or LibreOffice
       --files              list its files with their SHA-256
       --versions           list its versions, or those of a county's catalog
       --diff               show changes since the version your county adopted
@@ -271,12 +272,6 @@ help-command-adoptions =
       -o list.xlsx         save for Excel or LibreOffice
       --newer              only those with a newer version available
       --stage S            only those at this stage
-
-help-command-adopters =
-    kreisnetz adopters REF: list the counties that use an entry, with their stage
-
-      -o list.xlsx         save for Excel or LibreOffice
-      --all                include ended adoptions
 
 help-command-peers =
     kreisnetz peers: show connections to other nodes

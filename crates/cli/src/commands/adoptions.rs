@@ -3,14 +3,13 @@
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, terminal};
+use kreisnetz_api::i18n::{Args, Language, args, day};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day, terminal};
 use kreisnetz_entries::vocabulary::STAGE;
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::text::join_nonempty;
 use kreisnetz_present::wording::{labels, notices};
 
-use super::adopters::date;
 use crate::args::Choice;
 use crate::connect::open;
 use crate::output_file;
@@ -145,4 +144,11 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         date(screen.language, item.confirm_by),
         Cell::literal(item.provider_state.as_deref().unwrap_or_default()),
     ]
+}
+
+fn date(language: Language, date: Option<Day>) -> Cell {
+    Cell::new(
+        date.map(|date| day(language, date)).unwrap_or_default(),
+        date.map(|date| date.to_string()).unwrap_or_default(),
+    )
 }

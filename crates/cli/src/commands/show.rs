@@ -1,6 +1,7 @@
 //! `show`: displays one entry, or a county with what it offers and uses.
 
 mod file;
+mod users;
 
 use std::path::PathBuf;
 
@@ -11,13 +12,14 @@ use kreisnetz_api::{
     PublisherRequest, ShowData, ShowRequest, terminal,
 };
 use kreisnetz_present::wording::text::{join_nonempty, line, truncate_words};
-use kreisnetz_present::wording::{self, adopters, difference, entry};
+use kreisnetz_present::wording::{self, difference, entry};
 use unicode_width::UnicodeWidthStr;
 
 use super::list::{self, View, county, publisher};
 use super::search::Query;
 use crate::asset_files::fetch;
 use crate::connect::{Backend, node_or_embedded, open};
+use crate::output_file::Format;
 use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -64,7 +66,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     if let Some(path) = args.file.clone() {
         return file::run(session, &args, &path).await;
     }
-    if args.output.is_some() {
+    if let Some(path) = args.output.clone() {
+        if matches!(Format::from_path(Some(&path)), Ok(Format::Workbook)) {
+            let (reference, backend) = (session.reference(&args.reference)?, open(session).await?);
+            return users::write_workbook(session, &backend, &reference, path).await;
+        }
         return Err(Failure::new(ErrorCode::Usage)
             .detail("show_output")
             .with("ref", shell_quote(&args.reference)));
@@ -84,6 +90,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     let is_bare = !name.contains(['/', '@', '#']) && !wants_entry;
     // An own entry wins, so that no publisher can take over a name by joining.
     let mut response = match backend.call(&request).await {
+        Err(failure) if args.all && failure.code() == ErrorCode::Withdrawn => {
+            return users::print_withdrawn(session, &backend, name, failure).await;
+        }
         Err(failure) if is_bare => {
             return show_other(session, backend, name, &args, failure).await;
         }
@@ -307,15 +316,15 @@ pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String 
         "\n{}",
         render_facts(screen, &entry::all_facts(language, data))
     ));
-    for adopter in data.all_adopters() {
-        let name = language.text("heading-adopter", &args!["name" => &adopter.publisher.name]);
-        let report = adopters::report(language, &adopter.experience).join("\n");
-        text.push_str(&format!(
-            "\n{}\n{}",
-            screen.bold(&name),
-            paragraphs(screen, &report)
-        ));
-    }
+    text.extend(data.all_adopters().map(|it| {
+        users::section(
+            screen,
+            &it.publisher,
+            &it.stage,
+            it.version.as_ref(),
+            &it.experience,
+        )
+    }));
     text + &credits(data, screen) + &next_steps(data, screen, false)
 }
 
@@ -422,7 +431,6 @@ fn credits(data: &ShowData, screen: &Screen) -> String {
 
 fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
     let entry = &data.entry;
-    let is_own = entry.publisher.admission == Admission::Own;
     let is_offered = entry.is_offered();
     let ours = data
         .adopters_list
@@ -444,10 +452,6 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         ),
         ("next-subject", subject.is_some()),
         ("next-join", is_joinable),
-        (
-            "next-adopters",
-            is_own && data.all_adopters().next().is_some(),
-        ),
         (
             "next-compare",
             subject.is_none() && data.alternative.is_some(),

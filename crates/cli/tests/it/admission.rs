@@ -173,18 +173,18 @@ fn county_with_two_identities_is_not_counted_twice() {
         .fails(2, "ambiguous");
     let members = &uelzen.status()["members"];
     assert_eq!([&members["admitted"], &members["disputed"]], [2, 1]);
-    let adopters = uelzen
-        .run(&["adopters", "uelzen/bus", "--json"])
-        .ok()
-        .json();
-    assert_eq!(adopters["data"]["items"].as_array().unwrap().len(), 1);
+    let adopters = uelzen.run(&["show", "uelzen/bus", "--json"]).ok().json();
+    assert_eq!(
+        adopters["data"]["adopters_list"].as_array().unwrap().len(),
+        1
+    );
     let reference = format!("{}/landraeume", slug(rival));
     for words in [
         &["show", &reference][..],
         &["show", &format!("{}/county", slug(rival))],
         &["search", "LandRäume"],
         &["search", "LandRäume", "--json"],
-        &["adopters", "uelzen/bus"],
+        &["show", "uelzen/bus", "--all"],
         &["paper", &reference],
         &["export", "dcat", "--all"],
     ] {

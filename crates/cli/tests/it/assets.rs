@@ -170,7 +170,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         );
     }
     let adopters = || {
-        town.nodes[1].run(&["adopters", REF, "--json"]).ok().json()["data"]["items"]
+        town.nodes[1].run(&["show", REF, "--json"]).ok().json()["data"]["adopters_list"]
             .as_array()
             .unwrap()
             .len()

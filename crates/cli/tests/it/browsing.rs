@@ -127,9 +127,9 @@ fn list_commands_show_replicated_entries() {
     assert_eq!(
         data(
             neighbour,
-            "adopters https://x.invalid/a/entries/uelzen/kuubu?lang=de#top"
-        ),
-        data(neighbour, "adopters uelzen/kuubu")
+            "show https://x.invalid/a/entries/uelzen/kuubu?lang=de#top"
+        )["ref"],
+        "uelzen/kuubu"
     );
 
     for (line, candidates) in [

@@ -88,8 +88,8 @@ dates = { Interesse = "01.03.2024" }
     neighbour.run(&["publish", "nutzung", "--yes"]).ok();
     let version = || {
         neighbour
-            .run(&["adopters", "uelzen/kuubu", "--json"])
-            .json()["data"]["items"][0]["version"]
+            .run(&["show", "uelzen/kuubu", "--json"])
+            .json()["data"]["adopters_list"][0]["version"]
             .take()
     };
     assert_eq!(version(), "0.9.1");

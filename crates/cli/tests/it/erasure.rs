@@ -113,7 +113,7 @@ impl MarkedAsset {
              show luechow-dannenberg/nachnutzung-kuubu --json
              show luechow-dannenberg/bericht --json
              adoptions --json
-             adopters {reference} --json
+             show {reference} --all
              inbox --json
              draft list --json
              show {county}/ --json

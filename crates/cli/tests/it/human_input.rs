@@ -28,11 +28,7 @@ fn accepts_localised_labels_dates_and_amounts() {
         run("nachnutzen uelzen/raeume --stage Betrieb --operating-model Keller --yes --lang de");
     assert!(output.stderr.contains("Eigenbetrieb"), "{output:?}");
     run("nachnutzen uelzen/raeume --stage Betrieb --operating-model Eigenbetrieb --cost-year 3.500,00 --yes").ok();
-    assert!(
-        run("nachnutzer uelzen/raeume --json")
-            .stdout
-            .contains(":350000")
-    );
+    assert!(run("zeige uelzen/raeume --json").stdout.contains(":350000"));
     assert!(
         run("nachnutzungen --stage Betrieb")
             .stdout

@@ -483,7 +483,7 @@ fn check_office_files(node: &Node) {
         Some(String::from_utf8_lossy(&std::fs::read(file).ok()?).into_owned())
     };
     let paper = ["vorlage", "uelzen/rufbus", "uelzen/fahrtenheft"];
-    let adopters = ["adopters", "baukasten"];
+    let adopters = ["show", "baukasten"];
     for (command, name, expected) in [
         (&paper[..], "a.docx", "word/document.xml"),
         (&paper, "a.md", "## Beschlussvorschlag"),

@@ -71,7 +71,7 @@ fn users_are_notified_of_a_product_recall() {
     // The publisher must still be able to list the adopters in order to contact them.
     wait_for("both adopters, still", || {
         let adopters = publisher
-            .run(&["adopters", "landraeume", "--json"])
+            .run(&["show", "landraeume", "--all", "--json"])
             .ok()
             .json();
         adopters["data"]["items"]
@@ -228,7 +228,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let digests = digests.map(|digest| count(&hex::decode(digest.as_str().unwrap()).unwrap()));
     assert_eq!(digests, [0, 1], "only the maker's leaf has a digest");
     assert_eq!([count(b"2.1.0"), count(b"2.2.0")], [0, 1]);
-    let adopters = json(behind, &["adopters", KUUBU]);
+    let adopters = json(behind, &["show", KUUBU])["adopters_list"].take();
     assert!(!adopters.to_string().contains("2.1.0"), "{adopters}");
 
     // Without the record, the recall applies. A backup brings the record back.

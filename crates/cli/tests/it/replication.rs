@@ -114,11 +114,7 @@ fn publisher_can_list_who_reuses_its_entry() {
     assert!(matches!(adopted.code, 0 | 3), "{adopted:?}");
     assert_eq!(adopted.json()["data"]["stage"], "interest");
     let adopters = || {
-        uelzen
-            .run(&["adopters", "landraeume", "--json"])
-            .ok()
-            .json()["data"]["items"]
-            .clone()
+        uelzen.run(&["show", "landraeume", "--json"]).ok().json()["data"]["adopters_list"].clone()
     };
     wait_for("the adopter", || {
         adopters()[0]["publisher"]["slug"] == "luechow-dannenberg"

@@ -113,7 +113,7 @@ fn one_county_absorbs_another() {
         data(adopter, &["show", "uelzen/rufbus"])["ref"],
         "luechow-dannenberg/uelzen-rufbus"
     );
-    let users = data(adopter, &["adopters", "markt"])["items"].take();
+    let users = data(adopter, &["show", "markt"])["adopters_list"].take();
     assert_eq!(users.as_array().unwrap().len(), 1);
     assert_eq!(users[0]["publisher"]["slug"], "luechow-dannenberg");
     assert!(messages(adopter).contains(&"continued".into()));

@@ -28,7 +28,6 @@ fn suggests_correction_for_mistyped_reference() {
         "show uelzen-kuubu",
         "adopt kuubu",
         "adopt uelzen/kubu",
-        "adopters kuubu",
         "compare kuubu uelzen/kuubu",
         "proof kuubu",
         "export publiccode kuubu",
@@ -40,7 +39,7 @@ fn suggests_correction_for_mistyped_reference() {
         );
     }
     assert_eq!(
-        suggested(neighbour, "adopters uelzen"),
+        suggested(neighbour, "show uelzen --files"),
         json!(["uelzen/county"])
     );
     assert_eq!(

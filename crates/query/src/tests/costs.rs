@@ -1,7 +1,7 @@
 //! Adopters' costs in all views that show them.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptersRequest, CompareRequest, CostRange, ShowRequest};
+use kreisnetz_api::{CompareRequest, CostRange, ShowRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_cli::commands;
 use kreisnetz_cli::render::screen::Screen;
@@ -79,17 +79,9 @@ fn cost_range_is_shown_in_all_views() {
         })
         .unwrap();
     let found = search(&catalogs, "kuubu");
-    let adopters = catalogs
-        .adopters(&AdoptersRequest {
-            reference: reference.clone(),
-            all: false,
-            lang: None,
-        })
-        .unwrap();
     let texts = [
         commands::show::render(&shown, &screen),
         commands::search::render(&found, &screen),
-        commands::adopters::render(&adopters, &screen),
     ];
     for text in texts {
         assert!(text.contains(both), "{text}");

@@ -3,14 +3,15 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdopterItem, AdoptersData, AdoptionCounts, ApiResponse, CompareData, FacetValue, FactValue,
-    FileCounts, InboxData, InboxItem, InboxKind, SearchData, SearchHit, ShowData, SigningHead,
+    ApiResponse, CompareData, FacetValue, FactValue,
+    FileCounts, InboxData, InboxItem, InboxKind, SearchData,
+    SearchHit, ShowData, SigningHead,
     UntrustedText,
 };
 use kreisnetz_entries::vocabulary::TOPIC;
 
 use super::{compare_row, county, entry, quote, screen, terms, wrap_response};
-use crate::commands::{adopters, compare, inbox, search, show};
+use crate::commands::{compare, inbox, search, show};
 use crate::render::screen::Screen;
 
 fn search_response() -> ApiResponse<SearchData> {
@@ -364,46 +365,6 @@ fn strips_and_reports_control_characters() {
         piped.starts_with("uelzen/kuubu\tasset\t4\t2026-11-11T09:00:00Z\tfounding\tx[31m y\n"),
         "{piped}"
     );
-}
-
-#[test]
-fn renders_user_list_in_english_and_german() {
-    let item = |publisher, stage: &str, since: Option<&str>, confirmed: Option<&str>| AdopterItem {
-        publisher,
-        stage: stage.into(),
-        since: since.map(|day| day.parse().unwrap()),
-        version: Some("2.4.0".into()),
-        confirmed: confirmed.map(|day| day.parse().unwrap()),
-        recalled: false,
-        cost: None,
-        experience: Default::default(),
-    };
-    let adopters = wrap_response(AdoptersData {
-        reference: "uelzen/kuubu".into(),
-        items: vec![
-            item(
-                county("coesfeld", "Coesfeld", "05558"),
-                "operation",
-                Some("2025-03-01"),
-                Some("2026-03-01"),
-            ),
-            item(
-                county("loerrach", "Lörrach", "08336"),
-                "rollout",
-                None,
-                None,
-            ),
-        ],
-        counts: AdoptionCounts {
-            confirmed: 1,
-            unconfirmed: 0,
-            on_the_way: 1,
-            ended: 2,
-        },
-        costs: Default::default(),
-    });
-    assert_snapshot!(adopters::render(&adopters, &screen(Language::English)));
-    assert_snapshot!(adopters::render(&adopters, &screen(Language::German)));
 }
 
 fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {

@@ -5,8 +5,8 @@ use std::sync::LazyLock;
 
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptersRequest, AdoptionsRequest, CompareRequest, InboxRequest, ShowRequest};
-use kreisnetz_cli::commands::{adopters, adoptions, compare, inbox, search, show};
+use kreisnetz_api::{AdoptionsRequest, CompareRequest, InboxRequest, ShowRequest};
+use kreisnetz_cli::commands::{adoptions, compare, inbox, search, show};
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_entries::{schema, vocabulary};
 
@@ -131,17 +131,6 @@ fn german_output_contains_no_internal_codes() {
         let shown = request.run(&context).unwrap();
         assert_no_codes(reference, &show::render(&shown, &screen));
         assert_no_codes(reference, &show::render_full(&shown, &screen));
-        if hit.entry.is_adoptable() {
-            let request = AdoptersRequest {
-                reference: reference.to_owned(),
-                all: true,
-                lang: lang.clone(),
-            };
-            assert_no_codes(
-                reference,
-                &adopters::render(&request.run(&context).unwrap(), &screen),
-            );
-        }
         if let Some(other) = last_of_kind.insert(&hit.entry.kind, reference) {
             let references = vec![other.to_owned(), reference.to_owned()];
             let request = CompareRequest {
