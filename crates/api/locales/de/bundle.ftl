@@ -58,7 +58,7 @@ import-refused =
 import-nobody = unbekannter Anbieter
 import-cut_off = die Datei ist abgeschnitten; kopieren Sie sie neu und wiederholen Sie den Befehl
 import-altered = die Datei wurde nachträglich verändert; übernommen wurden nur geprüfte Kataloge
-import-next = Weiter: derselbe Befehl ohne --check
+import-next = Weiter: derselbe Befehl ohne --dry-run
 
 refused-encoding_invalid = das Datenformat ist ungültig
 refused-unknown_version = er erfordert eine neuere Version von kreisnetz

@@ -100,7 +100,7 @@ help-examples-export =
     kreisnetz exportieren dcat -o katalog.ttl
 
 help-examples-import =
-    kreisnetz importieren kataloge.bundle --check
+    kreisnetz importieren kataloge.bundle --dry-run
 
 help-examples-backup =
     kreisnetz sicherung anlegen /var/backups/kreisnetz

@@ -273,7 +273,6 @@ help-command-inbox =
     Bestätigungen. Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
     Ein Rückruf bleibt stehen, solange er Ihre Nachnutzung betrifft.
 
-      inbox list           ungelesene Nachrichten
       inbox read ID        diese als gelesen markieren
       inbox clear          alle als gelesen markieren
 
@@ -390,7 +389,7 @@ help-command-import =
     gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
     einem Abbruch einfach wiederholen. DATEI kann auch eine https-Adresse sein.
 
-      --check              alles prüfen, nichts speichern
+      --dry-run            alles prüfen, nichts speichern
 
     Codes: 0 alles übernommen oder vorhanden, 3 teilweise abgelehnt, 20 alles
     abgelehnt, 7 kein Bündel.

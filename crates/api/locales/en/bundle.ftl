@@ -58,7 +58,7 @@ import-refused =
 import-nobody = unknown publisher
 import-cut_off = the file is cut off; copy it again and run the command again
 import-altered = the file was modified or damaged; the imported catalogs are still verified
-import-next = Next: the same command without --check
+import-next = Next: the same command without --dry-run
 
 refused-encoding_invalid = its bytes are not in the permitted encoding
 refused-unknown_version = it needs a newer kreisnetz

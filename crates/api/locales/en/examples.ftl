@@ -100,7 +100,7 @@ help-examples-export =
     kreisnetz export dcat -o catalog.ttl
 
 help-examples-import =
-    kreisnetz import catalogs.bundle --check
+    kreisnetz import catalogs.bundle --dry-run
 
 help-examples-backup =
     kreisnetz backup create /var/backups/kreisnetz

@@ -262,7 +262,6 @@ help-command-inbox =
     confirmations. For your own entries: adopters, evaluations and feedback. A
     recall stays until you update, end the adoption or get the all-clear.
 
-      inbox list           list unread messages
       inbox read ID        mark a message as read
       inbox clear          mark all messages as read
 
@@ -379,7 +378,7 @@ help-command-import =
     and skipped. Catalogs already stored are skipped too, so you can repeat an
     interrupted import. FILE may also be an https: URL.
 
-      --check              verify without storing anything
+      --dry-run            verify without storing anything
 
     Exit codes: 0 success, 3 some rejected, 20 all rejected, 7 not a bundle.
 

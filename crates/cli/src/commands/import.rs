@@ -29,8 +29,6 @@ use crate::session::Session;
 pub(super) struct ImportArgs {
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    #[arg(long)]
-    check: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u8, Failure> {
@@ -39,7 +37,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
     let path = fetched.as_ref().map_or(&*args.file, NamedTempFile::path);
     let (file, bytes) = bundle_file::open(path)?;
     let request = ImportRequest {
-        check: args.check || session.global.dry_run,
+        check: session.global.dry_run,
     };
     let client = node_or_embedded(session).await?;
     let sent = Arc::new(AtomicU64::new(0));

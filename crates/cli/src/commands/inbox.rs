@@ -24,8 +24,6 @@ pub(super) struct InboxArgs {
 
 #[derive(Debug, clap::Subcommand)]
 enum InboxAction {
-    #[command(alias = "liste")]
-    List,
     #[command(alias = "gelesen")]
     Read {
         #[arg(value_name = "ID")]
@@ -37,7 +35,7 @@ enum InboxAction {
 pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8, Failure> {
     let (lang, dry_run) = (session.lang(), session.global.dry_run);
     let response = match args.action {
-        None | Some(InboxAction::List) => open(session).await?.call(&InboxRequest { lang }).await?,
+        None => open(session).await?.call(&InboxRequest { lang }).await?,
         Some(InboxAction::Read { id }) => {
             node_or_embedded(session)
                 .await?

@@ -88,7 +88,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("service|asset|dienst|baustein NEW", Use("draft new KIND NAME")),
     ("adoption|adoptions|nachnutzungen LIST", Run("adoptions")),
     ("adopted|installed", Run("adoptions")),
-    ("inbox|posteingang ls|show $", Run("inbox list")),
+    ("inbox|posteingang LIST|show $", Run("inbox")),
     ("map|karte", Use("web")),
     ("neighbours|neighbors|nearby|near|nachbarn|nachbarkreise", Run("list neighbours")),
     ("newest|latest|recent|whatsnew|neueste|neuste|neues", Run("list newest")),

@@ -54,11 +54,11 @@ fn air_gapped_node_imports_bundle() {
 
     // Uelzen stays offline, so the bundle is the only source of its catalog.
     let luechow = &mut town.nodes[1];
-    luechow.run(&["import", &path, "--check"]).ok();
+    luechow.run(&["import", &path, "--dry-run"]).ok();
     luechow.start();
     luechow.wait_ready();
     let checked = luechow
-        .run(&["import", &path, "--check", "--json"])
+        .run(&["import", &path, "--dry-run", "--json"])
         .ok()
         .json();
     assert_eq!(
@@ -328,7 +328,7 @@ fn measure_bundle_of_400_counties() {
     let copy = format!("{file}.copy");
     timed(
         "check",
-        &["import", file, "--check", "--json", "--timeout", "0"],
+        &["import", file, "--dry-run", "--json", "--timeout", "0"],
     );
     assert_eq!(
         timed("import", &["import", file, "--json", "--timeout", "0"])["data"]["catalogs"]["stored"],

@@ -157,7 +157,7 @@ fn charter_update_can_block_a_compromised_member() {
     wait_for("the thief to lose its standing", || !is_member_node());
 
     run_line(uelzen, "export bundle -o all.bundle").ok();
-    run_line(loerrach, "import all.bundle --check").ok();
+    run_line(loerrach, "import all.bundle --dry-run").ok();
     assert_eq!(version(loerrach), 1);
     run_line(loerrach, "import all.bundle").ok();
     assert_eq!(version(loerrach), 2);

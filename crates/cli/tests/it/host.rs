@@ -77,7 +77,7 @@ fn fifos_are_rejected_without_blocking() {
         &["draft", "lint", name][..],
         &["draft", "import", name],
         &["verify", name],
-        &["import", name, "--check"],
+        &["import", name, "--dry-run"],
         &["backup", "verify", name],
         &["charter", "show", name],
         &["recover", "--sheet", name, "--yes"],

@@ -582,7 +582,7 @@ fn check_exports(node: &Node) {
         .ok()
         .json();
     let checked = node
-        .run(&["import", bundle, "--check", "--json"])
+        .run(&["import", bundle, "--dry-run", "--json"])
         .ok()
         .json();
     assert!(written["data"]["entries"].as_u64() >= Some(16), "{written}");

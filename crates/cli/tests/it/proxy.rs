@@ -241,7 +241,7 @@ fn imports_bundle_from_url_through_proxy() {
     let proxy = Proxy::start(serve_file(fs::read(&bundle).unwrap()), &authority);
     let import = |name: &str| {
         let url = format!("https://{name}/kreise.bundle");
-        let mut command = town.nodes[1].command(&["import", &url, "--check", "--json"]);
+        let mut command = town.nodes[1].command(&["import", &url, "--dry-run", "--json"]);
         let proxy = format!("http://luechow:geheim@{}", proxy.address);
         command.env("KREISNETZ_PROXY__URL", proxy);
         let ran = command.env("SSL_CERT_FILE", &authority).output().unwrap();
