@@ -135,11 +135,6 @@ impl Supervisor {
         });
     }
 
-    /// Requests shutdown of all tasks.
-    pub(crate) fn stop(&self) {
-        self.stop.cancel();
-    }
-
     /// Waits until shutdown is requested.
     pub(crate) async fn stopping(&self) {
         self.stop.cancelled().await;
@@ -232,7 +227,7 @@ mod tests {
             sleep(Duration::from_millis(1)).await;
         }
         assert_eq!(starts.load(Ordering::Relaxed), 3);
-        supervisor.stop();
+        supervisor.stop.cancel();
         assert_eq!(supervisor.join().await, None);
     }
 

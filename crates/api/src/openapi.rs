@@ -292,12 +292,6 @@ impl Success for FetchLine {
     }
 }
 
-impl Success for () {
-    fn responses(_: &mut SchemaGenerator) -> Value {
-        json_response("The request was accepted.", json!({ "type": "null" }))
-    }
-}
-
 impl Success for Json {
     fn responses(_: &mut SchemaGenerator) -> Value {
         json_response(

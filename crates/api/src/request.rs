@@ -72,9 +72,6 @@ endpoints! {
         LeavesRequest => Cbor, Route::get("/v1/publishers/{county}/leaves");
         /// Returns a publisher's signed identity document.
         InceptionRequest => Cbor, Route::get("/v1/publishers/{county}/inception");
-        /// Returns the evidence that a publisher signed two conflicting catalog versions. Fails
-        /// with `not_found` if there is no conflict.
-        ConflictRequest => Cbor, Route::get("/v1/publishers/{county}/conflict");
         /// Returns the encoded entry that has the given digest.
         EntryBytesRequest => Cbor, Route::get("/v1/bytes/{digest}");
         /// Exports catalogs as RDF.
@@ -135,8 +132,6 @@ endpoints! {
         /// Returns a one-time link to the web editor on the loopback interface. Any previous
         /// editing session ends.
         EditRequest => ApiResponse<crate::WebData>, Route::post("/v1/edit").body(Body::None);
-        /// Shuts the node down gracefully.
-        StopRequest => (), Route::post("/v1/stop").body(Body::None);
     }
     Stream {
         /// Downloads one file of an asset. Fails with status 409 if the node has not fetched the
@@ -360,13 +355,6 @@ pub struct LeavesRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InceptionRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
-    pub county: String,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct ConflictRequest {
     /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
 }
@@ -706,10 +694,6 @@ pub struct HandoverRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct EditRequest {}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct StopRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]

@@ -2,9 +2,7 @@
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    ConflictRequest, EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest,
-};
+use kreisnetz_api::{EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_identity::Digest;
 
@@ -26,12 +24,6 @@ impl Query for LeavesRequest {
 impl Query for InceptionRequest {
     fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
         context.catalogs.inception_bytes(&self.county).map(Cbor)
-    }
-}
-
-impl Query for ConflictRequest {
-    fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
-        context.catalogs.conflict_bytes(&self.county).map(Cbor)
     }
 }
 
@@ -79,11 +71,6 @@ impl QueryView {
 
     pub(crate) fn inception_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         Ok(self.publisher(county)?.identity.bytes().to_vec())
-    }
-
-    pub(crate) fn conflict_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
-        let conflict = self.publisher(county)?.conflict.as_ref();
-        Ok(conflict.ok_or(ErrorCode::NotFound)?.encode())
     }
 
     /// Returns the raw bytes of the entry with this digest.

@@ -29,12 +29,6 @@ impl<T: Serialize> IntoReply for ApiResponse<T> {
     }
 }
 
-impl IntoReply for () {
-    fn into_reply(self) -> Reply {
-        document(StatusCode::OK, &self)
-    }
-}
-
 impl IntoReply for Json {
     fn into_reply(self) -> Reply {
         with_type(StatusCode::OK, JSON, self.0)

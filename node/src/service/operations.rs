@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment, OpenApiRequest,
     PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest, ReadRequest, Source,
-    StopRequest, VersionData, VersionRequest, openapi,
+    VersionData, VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::READ_IDS_KEY;
@@ -91,12 +91,5 @@ impl Handler for ReachRequest {
             .await
             .map_err(stopping)?;
         Ok(node.respond(data))
-    }
-}
-
-impl Handler for StopRequest {
-    async fn handle(self, node: &Node) -> Result<(), Failure> {
-        node.supervisor.stop();
-        Ok(())
     }
 }

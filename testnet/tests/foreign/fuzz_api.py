@@ -124,7 +124,7 @@ def main(socket, peer, *options):
 
     # An operation that only ever failed has not had its response schema checked.
     labels = {result.ok().label for result in schema.get_all_operations()}
-    unchecked = labels - succeeded - {"POST /v1/stop", "GET /v1/publishers/{county}/conflict", "GET /v1/openapi.json"}
+    unchecked = labels - succeeded - {"GET /v1/openapi.json"}
     assert not unchecked, f"never succeeded; add an example to the schema or to valid_requests: {sorted(unchecked)}"
 
 

@@ -29,7 +29,7 @@ fn send(node: &Node, socket: &str, path: &str, options: &[&str]) -> (String, Str
 fn writes_are_refused_on_the_read_socket() {
     let town = Town::started(1);
     let post = |socket, path| send(&town.nodes[0], socket, path, &["-d", "{}"]).0;
-    assert_eq!(post("read.sock", "/v1/stop"), "404 application/json");
+    assert_eq!(post("read.sock", "/v1/reach"), "404 application/json");
     assert_eq!(post("read.sock", "/v1/vouch"), "405 application/json");
     assert_eq!(post("read.sock", "/v1/inbox/all"), "404 application/json");
     assert_eq!(

@@ -1,6 +1,5 @@
 //! Query results after a fork, a key theft and a recovery.
 
-use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{
     Admission, AdmissionRule, HeadLink, InboxItem, InboxKind, InboxRequest, NodeState,
     PublisherData, PublisherRequest, ShowRequest,
@@ -44,9 +43,6 @@ fn entries_stay_searchable_when_a_catalog_is_forked() {
     let catalogs = world.view(1);
     assert_eq!(references(&search(&catalogs, "Ehrenamt")).len(), 2);
     assert!(warnings(&status(&world, &catalogs, Some(&running()))).is_empty());
-    let bytes = |county| catalogs.conflict_bytes(county);
-    assert_eq!(bytes("uelzen").unwrap(), conflict.encode());
-    assert_eq!(bytes("coesfeld").unwrap_err().code(), ErrorCode::NotFound);
 }
 
 #[test]
