@@ -200,7 +200,6 @@ impl<P: Clone + Ord> Engine<P> {
             Input::CatalogDeleted { publisher } => self.catalog_deleted(&publisher),
             Input::OwnersChanged { owners } => self.owners_changed(owners),
             Input::IdentitiesWanted { publishers } => self.want_identities(publishers),
-            Input::WitnessesWanted { publisher } => self.seek_witnesses(publisher),
             Input::Followed { nodes } => self.follow(nodes),
             Input::ReconcileNow { peer } => self.reconciles.plan(&peer, ReconcileStep::List),
             Input::Sync(command) => self.sync(command),
@@ -335,9 +334,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.clocks.forget(peer);
         self.charters.forget(peer);
         self.loser_pulls.forget(peer);
-        for inquiry in self.inquiries.remove_peer(peer) {
-            self.inquiry_ended(inquiry);
-        }
+        self.inquiries.forget(peer);
     }
 
     fn validator(&self) -> HeadValidator<'_> {

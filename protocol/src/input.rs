@@ -109,8 +109,6 @@ pub enum Input<P> {
         /// The complete new list.
         publishers: Vec<PublisherId>,
     },
-    /// Asks the peers for evidence that they have seen the catalog of `publisher`.
-    WitnessesWanted { publisher: PublisherId },
     /// Sets the publishers to follow. Their updates are fetched first.
     Followed {
         /// The nodes of each followed publisher.

@@ -11,7 +11,6 @@ pub(crate) enum InquiryKind {
     Conflict,
     /// Tells a publisher about a fork of its catalog, identified by the digest of the fork's head.
     Offer(Digest),
-    Witness,
 }
 
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -48,14 +47,8 @@ impl<P: Ord + Clone> InquiryQueue<P> {
         self.0.extract_if(.., |(peer, _)| has_slot(peer)).next()
     }
 
-    pub(crate) fn remove_peer(&mut self, peer: &P) -> Vec<Inquiry> {
-        let removed = self.0.extract_if(.., |(other, _)| other == peer);
-        removed.map(|(_, inquiry)| inquiry).collect()
-    }
-
-    /// Whether an inquiry is queued for any peer.
-    pub(crate) fn contains(&self, inquiry: Inquiry) -> bool {
-        self.0.iter().any(|(_, queued)| *queued == inquiry)
+    pub(crate) fn forget(&mut self, peer: &P) {
+        self.0.retain(|(other, _)| other != peer);
     }
 }
 
@@ -76,6 +69,8 @@ mod tests {
         assert!(queue.push(&"uelzen", conflict(3)));
         let mut pop = || queue.pop(|_| true, |peer| *peer != "coesfeld");
         assert_eq!([pop(), pop()], [Some(("uelzen", conflict(3))), None]);
-        assert_eq!(queue.remove_peer(&"coesfeld").len(), 3);
+        assert_eq!(queue.0.len(), 3);
+        queue.forget(&"coesfeld");
+        assert!(queue.0.is_empty());
     }
 }

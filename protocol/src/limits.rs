@@ -55,15 +55,11 @@ pub const PLAIN_LIST_MAX: usize = 500;
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 /// Maximum number of addresses to dial in one reachability test.
 pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
-/// Maximum size of a received witness, including room for future formats.
-pub const WITNESS_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX + 2 * 1024;
 /// Maximum number of small requests, such as clock queries, in flight per peer.
 pub const SMALL_REQUESTS_PER_PEER: usize = 2;
 /// Maximum number of small requests waiting to be sent. Further requests are dropped until a later
 /// reconciliation.
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
-/// Maximum number of peers to ask whether they have seen a catalog.
-pub const WITNESS_PEERS_MAX: usize = 64;
 /// Maximum number of non-member identities to request per round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
 /// Maximum number of concurrent requests for the identity documents of non-members.

@@ -27,7 +27,7 @@ use crate::buckets::Buckets;
 use crate::limits::{
     BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, CHARTER_DIGESTS_MAX, CHARTERS_PER_FRAME,
     DIAL_BACK_ADDRESSES_MAX, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX,
-    GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX, WITNESS_RECEIVED_BYTES_MAX,
+    GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX,
 };
 use crate::session::RateClass;
 use crate::small_delta::SmallDelta;
@@ -74,9 +74,6 @@ messages! {
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the proof that a publisher has signed two conflicting catalog heads.
         12 => Conflict { publisher: PublisherId },
-            policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests signed evidence that the peer has seen this publisher's catalog.
-        13 => Witness { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the peer's wall-clock time.
         14 => Clock,
@@ -138,8 +135,6 @@ messages! {
         9 => Fingerprints(fingerprints: Vec<Fingerprint>), if fingerprints.len() == BUCKETS;
         /// The encoded proof that a publisher has signed two conflicting catalog heads.
         12 => Conflict(conflict: Vec<u8>), if conflict.len() <= CONFLICT_BYTES_MAX;
-        /// The encoded evidence that the responder has seen a publisher's catalog.
-        13 => Witness(witness: Vec<u8>), if witness.len() <= WITNESS_RECEIVED_BYTES_MAX;
         /// The responder's wall-clock time.
         14 => Clock(time: Timestamp), bytes <= REQUEST_BYTES_MAX;
         /// The outcome of dialling each of the requester's addresses.
@@ -404,7 +399,6 @@ mod tests {
                 publisher,
                 head: Digest::of(b""),
             },
-            Request::Witness { publisher },
             Request::Clock,
             Request::DialBack,
             Request::Introduce(vec![3; HEAD_BYTES_MAX]),
@@ -430,7 +424,6 @@ mod tests {
             Response::Inception(vec![2; STATEMENT_BYTES_MAX]),
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS]),
             Response::Conflict(vec![4; CONFLICT_BYTES_MAX]),
-            Response::Witness(vec![5; 4096]),
             Response::Clock(Timestamp::from_seconds(1_795_000_000)),
             Response::DialBack(vec![DialBackResult {
                 address: "/ip4/84.10.0.1/tcp/4480".into(),
@@ -452,7 +445,6 @@ mod tests {
             Response::Fingerprints(vec![kreisnetz_catalog::fingerprint(&[]); BUCKETS - 1]),
             Response::Inception(vec![2; STATEMENT_BYTES_MAX + 1]),
             Response::Conflict(vec![4; CONFLICT_BYTES_MAX + 1]),
-            Response::Witness(vec![5; WITNESS_RECEIVED_BYTES_MAX + 1]),
         ];
         for frame in frames {
             assert!(

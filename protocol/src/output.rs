@@ -26,9 +26,6 @@ pub enum StoreRead {
         /// Digest of the signed head of that catalog version.
         head: Digest,
     },
-    /// Our evidence that we have seen this publisher's catalog. Encode it with
-    /// [`ResponseFrames::witness`](crate::ResponseFrames::witness).
-    Witness { publisher: PublisherId },
 }
 
 /// The data to send for one publisher in a batch response.
@@ -101,22 +98,6 @@ pub enum Output<P> {
         /// The peer that sent the head.
         peer: P,
         head: Box<Verified<Head>>,
-    },
-    /// Reports a peer's evidence that it has seen a publisher's catalog. The evidence is not
-    /// verified yet.
-    Witnessed {
-        peer: P,
-        /// The publisher whose catalog the peer has seen.
-        publisher: PublisherId,
-        /// The encoded evidence, at most
-        /// [`WITNESS_RECEIVED_BYTES_MAX`](crate::limits::WITNESS_RECEIVED_BYTES_MAX) bytes long.
-        bytes: Vec<u8>,
-    },
-    /// We asked peers whether they have seen a publisher's catalog, and every request has now been
-    /// answered or has failed.
-    WitnessesGathered {
-        /// The publisher whose catalog the peers were asked about.
-        publisher: PublisherId,
     },
     /// Verify and store a fetched delta, then report `Stored`. If the delta is a fork of our own
     /// catalog, merge it.

@@ -50,14 +50,6 @@ impl ResponseFrames {
         vec![Response::Inception(inception.to_vec()).encode()]
     }
 
-    /// Encodes a witness as a response, or `Absent` for `None`.
-    #[must_use]
-    pub fn witness(witness: Option<Vec<u8>>) -> Vec<Vec<u8>> {
-        witness.map_or_else(Self::absent, |witness| {
-            vec![Response::Witness(witness).encode()]
-        })
-    }
-
     /// Encodes the bucket hashes of a version vector as response frames.
     #[must_use]
     pub fn fingerprints(fingerprints: Vec<Fingerprint>) -> Vec<Vec<u8>> {

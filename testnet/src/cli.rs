@@ -85,7 +85,7 @@ pub(crate) struct Demo {
     pub(crate) exit: bool,
     /// Continue with a tour of more features.
     ///
-    /// The tour shows proofs, a recall, a 200 MB transfer under faults, and the ten characteristics
+    /// The tour shows a recall, a 200 MB transfer under faults, and the ten characteristics
     /// of the Smarte.Land.Regionen programme.
     #[arg(long)]
     pub(crate) tour: bool,

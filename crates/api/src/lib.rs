@@ -62,7 +62,6 @@ pub use response::overview::*;
 pub use response::own_entries::*;
 pub use response::paper::*;
 pub use response::peers::*;
-pub use response::proof::*;
 pub use response::proposal::*;
 pub use response::publish::*;
 pub use response::publisher::*;

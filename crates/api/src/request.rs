@@ -82,8 +82,6 @@ endpoints! {
         VersionRequest => ApiResponse<VersionData>, Route::get("/v1/version");
         /// Returns the OpenAPI description of this API.
         OpenApiRequest => Json, Route::get("/v1/openapi.json");
-        /// Returns a proof file for `kreisnetz verify`.
-        ProofRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/proof");
         /// Returns the encoded list of an asset's files.
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Signs and publishes drafts.
@@ -364,14 +362,6 @@ pub struct InceptionRequest {
 pub struct EntryBytesRequest {
     /// SHA-256 of the entry, 64 hex digits.
     pub digest: String,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct ProofRequest {
-    /// The entry, `[county/]slug`.
-    #[serde(rename = "ref")]
-    pub reference: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

@@ -29,7 +29,6 @@ pub(super) mod overview;
 pub(super) mod own_entries;
 pub(super) mod paper;
 pub(super) mod peers;
-pub(super) mod proof;
 pub(super) mod proposal;
 pub(super) mod publish;
 pub(super) mod publisher;

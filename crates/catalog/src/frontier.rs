@@ -5,7 +5,7 @@ use std::fmt;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use serde::{Deserialize, Serialize};
 
-use crate::{Head, Rank, Ranked, merkle_root};
+use crate::{Head, Rank, Ranked};
 
 /// One item of a version vector: a publisher and its newest known catalog version.
 ///
@@ -16,8 +16,7 @@ use crate::{Head, Rank, Ranked, merkle_root};
 pub struct FrontierItem {
     pub publisher: PublisherId,
     pub rank: Rank,
-    /// Id of the publisher's [`Conflict`](crate::Conflict), if any. Must be `None` in items that
-    /// are passed to `seen_root`.
+    /// Id of the publisher's [`Conflict`](crate::Conflict), if any.
     pub conflict: Option<Digest>,
 }
 
@@ -113,12 +112,4 @@ fn truncated_hash(bytes: &[u8]) -> Fingerprint {
     let mut first = [0; 16];
     first.copy_from_slice(&Digest::of(bytes).as_bytes()[..16]);
     Fingerprint(first)
-}
-
-/// Returns the Merkle root over the catalog versions that a publisher has seen.
-///
-/// `items` must cover all other publishers and be sorted by publisher.
-#[must_use]
-pub fn seen_root<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Digest {
-    merkle_root(items.into_iter().map(kreisnetz_canonical::encode))
 }

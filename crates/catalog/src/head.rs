@@ -34,8 +34,6 @@ pub struct Head {
     pub network: NetworkId,
     /// The owner of the catalog.
     pub publisher: PublisherId,
-    /// Merkle root of the publisher's version vector at the time of signing.
-    pub seen_root: Digest,
     /// The certificate that authorises the signing key.
     pub delegation: Signed<Delegation>,
     /// Revision up to which expired tombstones have been removed.
@@ -168,7 +166,6 @@ impl Head {
             issued,
             network: signer.identity().network(),
             publisher: signer.publisher(),
-            seen_root: empty,
             delegation: signer.delegation().clone(),
             purge_floor: 0,
         }

@@ -2,9 +2,8 @@
 //!
 //! A catalog is a set of [`Leaf`]s, one per entry, sorted by slug. A signed [`Head`] contains their
 //! Merkle root. A node receives updates as a [`Delta`] against its stored copy. [`Delta::verify`]
-//! turns that into a [`VerifiedUpdate`], the only form that the store accepts. `proof.rs` has
-//! standalone proofs for users without a copy of the catalog. [`admission::Register`] computes the
-//! members from the starting points in the [`Charter`].
+//! turns that into a [`VerifiedUpdate`], the only form that the store accepts.
+//! [`admission::Register`] computes the members from the starting points in the [`Charter`].
 //!
 //! The crate does no I/O and reads no clock. It depends on `kreisnetz-canonical`,
 //! `kreisnetz-identity` and `kreisnetz-entries`.
@@ -12,7 +11,6 @@
 //! Start with `head.rs`, where [`Rank`] decides which head wins, and `delta.rs`. See `merge.rs` for
 //! fork repair and `admission.rs` for membership.
 
-mod absence_proof;
 pub mod admission;
 pub mod charter;
 mod conflict;
@@ -20,40 +18,30 @@ mod delta;
 mod frontier;
 pub mod groups;
 mod head;
-mod inclusion;
 mod leaf;
 mod leaf_tree;
 mod merge;
 mod merkle;
-mod proof;
 mod revision;
 mod stewards;
-mod witness;
 
-pub use absence_proof::Neighbours;
 pub use admission::{Admission, Membership};
 pub use charter::{
     Approval, CHAIN_BYTES_MAX, CHARTER_BYTES_MAX, Chain, Charter, CharterError, Terms, Trustee,
 };
 pub use conflict::{CONFLICT_BYTES_MAX, Conflict, ConflictError};
 pub use delta::{CatalogError, Delta, Since, VerifiedUpdate};
-pub use frontier::{Fingerprint, FrontierItem, combine_fingerprints, fingerprint, seen_root};
+pub use frontier::{Fingerprint, FrontierItem, combine_fingerprints, fingerprint};
 pub use head::{
     HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, Rank, Ranked, parse_head,
     verify_head,
 };
-pub use inclusion::InclusionPath;
 pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf};
 pub use leaf_tree::LeafTree;
 pub use merge::{Merge, is_fork};
 pub use merkle::merkle_root;
-pub use proof::{
-    PROOF_BYTES_MAX, PROOF_WITNESSES_MAX, Proof, ProofError, ProofInput, ProofReport, ProvenClaim,
-    ProvenPublisher, ProvenWitness,
-};
 pub use revision::{Change, Revision, RevisionError};
 pub use stewards::{Candidate, SHORTLIST_LEN, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
-pub use witness::{HeadRelation, VerifiedWitness, WITNESS_BYTES_MAX, Witness, WitnessError};
 
 /// Maximum number of entries in a catalog, excluding withdrawn ones.
 pub const ENTRIES_MAX: usize = 10_000;

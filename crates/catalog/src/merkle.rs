@@ -1,8 +1,6 @@
 //! The Merkle tree of RFC 9162 §2.1.1 over SHA-256.
 //!
-//! The root depends only on the leaves and their order, not on the catalog's history. An
-//! [`InclusionPath`](crate::InclusionPath) proves inclusion, and [`Neighbours`](crate::Neighbours)
-//! proves absence.
+//! The root depends only on the leaves and their order, not on the catalog's history.
 
 use kreisnetz_identity::Digest;
 
@@ -43,7 +41,7 @@ pub(crate) fn leaf_hash(leaf: &[u8]) -> Digest {
 }
 
 /// Returns the hash of an inner node.
-pub(crate) fn node_hash(left: Digest, right: Digest) -> Digest {
+fn node_hash(left: Digest, right: Digest) -> Digest {
     Digest::of_parts(&[NODE_PREFIX, left.as_bytes(), right.as_bytes()])
 }
 

@@ -214,7 +214,6 @@ impl Revision {
         self,
         signer: &Signer,
         issued: Timestamp,
-        seen_root: Digest,
         stored: &LeafTree,
         lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, RevisionError> {
@@ -222,7 +221,6 @@ impl Revision {
         (head.seq, head.prev) = (self.seq, self.prev);
         (head.root, head.count) = (self.tree.root(), self.tree.count() as u64);
         (head.bytes, head.purge_floor) = (self.tree.bytes(), self.purge_floor);
-        head.seen_root = seen_root;
         let head = parse_head(&cose::sign1(&head, signer.key()))
             .expect("revision should produce a valid head")
             .verify(&signer.key().public())

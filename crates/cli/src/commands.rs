@@ -30,7 +30,6 @@ mod migrate;
 mod paper;
 mod peers;
 mod pending;
-mod proof;
 mod publish;
 mod recall;
 mod recover;
@@ -43,7 +42,6 @@ pub(crate) mod synonyms;
 #[cfg(test)]
 mod tests;
 mod trust;
-mod verify;
 mod version;
 mod vouch;
 mod web;
@@ -89,8 +87,6 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(pending::run),
         Command::new(trust::run),
         Command::custom(recover::main),
-        Command::new(proof::run),
-        Command::custom(verify::main),
         Command::new(peers::run),
         Command::new(export::run),
         Command::new(import::run),

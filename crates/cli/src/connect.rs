@@ -5,9 +5,7 @@ use std::pin::pin;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    ApiResult, ExportRequest, ProofContents, Source, SyncData, SyncProgressRequest, SyncRequest,
-};
+use kreisnetz_api::{ApiResult, ExportRequest, Source, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{Home, HomeLock};
@@ -228,12 +226,4 @@ pub(super) fn open_store(loaded: &LoadedConfig) -> Result<StoppedNode, Failure> 
     let home = Home::new(loaded.home());
     home.require_initialised()?;
     StoppedNode::open(&home, &loaded.config, Clock::from_env()?.now())
-}
-
-/// Flags the signatures in a proof that were made with a key that has since been replaced.
-pub(super) async fn mark_superseded(
-    shown: &mut ProofContents,
-    backend: &Backend,
-) -> Result<(), Failure> {
-    kreisnetz_query::mark_superseded(shown, async |request| backend.call(&request).await).await
 }

@@ -600,7 +600,7 @@ fn errors_for_missing_arguments_are_localised() {
     let german = |words: &[&str]| invoke(words, &[("LANG", "de_DE.UTF-8")], "", false).err;
     for (command, missing) in [
         ("export", "Ein Befehl"),
-        ("verify", "Die Datei"),
+        ("import", "Die Datei"),
         ("show", "Der Eintrag (etwa uelzen/kuubu)"),
     ] {
         assert!(

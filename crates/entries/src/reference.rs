@@ -112,13 +112,11 @@ pub fn from_page_url(url: &str) -> Option<String> {
             "entries",
             county,
             slug,
-            "adopters" | "manifest" | "proof" | "publiccode",
+            "adopters" | "manifest" | "publiccode",
         ]
         | ["entries", county, slug, "files", ..] => {
-            let stem = [".json", ".proof"]
-                .iter()
-                .find_map(|extension| slug.strip_suffix(extension));
-            Some(format!("{county}/{}", stem.unwrap_or(slug)))
+            let slug = slug.strip_suffix(".json").unwrap_or(slug);
+            Some(format!("{county}/{slug}"))
         }
         _ => None,
     })

@@ -1,7 +1,7 @@
-//! Fuzzes the verification of heads (including their delegations), conflicts and witnesses.
+//! Fuzzes the verification of heads (including their delegations) and conflicts.
 #![no_main]
 
-use kreisnetz_catalog::{Conflict, Witness, parse_head, verify_head};
+use kreisnetz_catalog::{Conflict, parse_head, verify_head};
 use kreisnetz_fuzz::founder;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
@@ -10,5 +10,4 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         let _ = verify_head(head, county.identity());
     }
     let _ = Conflict::verify(bytes, county.identity());
-    let _ = Witness::verify(bytes, county.identity());
 });

@@ -17,7 +17,6 @@ mod peers;
 mod subscriptions;
 mod verdicts;
 mod visits;
-mod witnesses;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -62,7 +61,6 @@ use peers::PeerTable;
 use subscriptions::SubscriptionTimeouts;
 use verdicts::Verdicts;
 use visits::Visits;
-use witnesses::Witnesses;
 
 /// Interval for polling the dialler.
 const TICK: Duration = Duration::from_secs(1);
@@ -163,7 +161,6 @@ pub struct Driver {
     /// Limits how many file streams non-members may open from each IP block.
     guest_file_streams: Arc<Slots>,
     verdicts: Verdicts,
-    witnesses: Witnesses,
     arrivals: Arrivals,
     visits: Visits,
     dial_backs: DialBacks,
@@ -316,7 +313,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         large_responses: Slots::new(LARGE_RESPONSES_TO_GUESTS_MAX, LARGE_RESPONSES_TO_GUESTS_MAX),
         guest_file_streams: Slots::new(usize::MAX, SERVED_FILE_STREAMS_MAX),
         verdicts: Verdicts::default(),
-        witnesses: Witnesses::default(),
         arrivals: Arrivals::default(),
         visits: Visits::default(),
         dial_backs: DialBacks::default(),
@@ -428,7 +424,6 @@ impl Driver {
             tracing::info!(peer = %silent, event = "silent_peer_left", "peer sent no gossip subscriptions; reconnecting");
             let _ = self.swarm.disconnect_peer_id(silent);
         }
-        self.witnesses.complete_overdue(self.clocks.waiting.now());
         if self.greetings.take_greet_all(self.clocks.waiting.now()) {
             self.feed(Input::Unannounced);
         }

@@ -56,10 +56,6 @@ pub(super) enum Command {
         inputs: Vec<Input<PeerId>>,
         done: oneshot::Sender<()>,
     },
-    Witnesses {
-        publisher: PublisherId,
-        reply: oneshot::Sender<Vec<Vec<u8>>>,
-    },
     Admission {
         admission: Arc<Admission>,
         owners: NodeOwners<PeerId>,
@@ -324,13 +320,6 @@ impl NetworkHandle {
         let mut is_caught_up = self.is_caught_up.clone();
         let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
         waited.map(drop).map_err(|_| NetworkStopped)
-    }
-
-    /// Asks peers for signed statements that they have seen `publisher`'s catalog. Returns the
-    /// statements without verifying them.
-    pub async fn witnesses(&self, publisher: PublisherId) -> Result<Vec<Vec<u8>>, NetworkStopped> {
-        self.call(|reply| Command::Witnesses { publisher, reply })
-            .await
     }
 
     /// Reports that catalogs were imported from a file.

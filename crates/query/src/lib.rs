@@ -49,8 +49,6 @@ mod own_entries;
 mod paper;
 mod peers;
 mod pictures;
-mod proof;
-pub mod proof_report;
 mod public;
 mod publiccode;
 mod publisher;
@@ -67,13 +65,11 @@ mod sourcing;
 mod status;
 mod stopped;
 mod stopped_node;
-mod superseded;
 mod support_messages;
 #[cfg(test)]
 mod tests;
 mod usage;
 mod web;
-mod witnesses;
 
 pub use admission::vouch_items;
 pub use context::{Context, Query};
@@ -87,7 +83,6 @@ pub use running_node::{ChangedSettings, MailError, MailProblem, RunningNode, Run
 pub use status::{StatusContext, foreign_heads};
 pub use stopped::open_stopped;
 pub use stopped_node::StoppedNode;
-pub use superseded::mark_superseded;
 
 use std::path::Path;
 use std::sync::Arc;

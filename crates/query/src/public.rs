@@ -298,12 +298,6 @@ impl Source for PublicView {
         self.view.gallery(publisher, slug)
     }
 
-    fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {
-        let found = self.view.find(reference).map_err(redact_failure)?;
-        require_listed(found.entry.kind_name())?;
-        self.view.proof(reference)
-    }
-
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         let title = self.view.title_by_reference(reference, language)?;
         require_listed(self.view.find(reference).ok()?.entry.kind_name()).ok()?;

@@ -23,15 +23,13 @@ impl QueryView {
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
         let (mut response, found) = (self.show_brief(request)?, self.find(&request.reference)?);
         response.data.alternative = self.alternative(&found);
-        response.data.signed.witnesses = Some(self.witness_count(found.known, found.head)?);
         if self.unconfirmed_in_use()?.contains(&found.subject()) {
             response = response.warn("files_unconfirmed", Some(found.reference()));
         }
         Ok(response)
     }
 
-    /// Returns an entry's details, without suggesting an alternative entry or verifying witness
-    /// signatures.
+    /// Returns an entry's details, without suggesting an alternative entry.
     pub(super) fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         let found = self.find(&request.reference)?;
         let entry = self.item(&found, request.lang.as_deref());
@@ -203,7 +201,6 @@ fn signing_head(found: &ResolvedEntry<'_>) -> SigningHead {
         prev: head.prev.map(|digest| digest.to_string()),
         root: head.root.to_string(),
         issued: moment_of(head.issued),
-        witnesses: None,
     }
 }
 

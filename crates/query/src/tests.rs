@@ -20,7 +20,6 @@ mod later_versions;
 mod needs;
 mod pages;
 mod programme;
-mod proofs;
 mod publiccode;
 mod reading;
 mod recalls;

@@ -86,11 +86,6 @@ impl kreisnetz_web::Source for Context<'_> {
         self.catalogs.gallery(publisher, slug)
     }
 
-    fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure> {
-        self.reject_non_members(&[reference])?;
-        self.catalogs.proof(reference)
-    }
-
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         self.catalogs.title_by_reference(reference, language)
     }

@@ -26,7 +26,6 @@ mod tests;
 pub mod throttle;
 mod verify;
 mod view;
-mod witnesses;
 
 pub use admission::compute_membership;
 pub use command::{ImportOutcome, ImportPart};
@@ -39,5 +38,3 @@ pub use pinned_entries::{pinned_versions, referenced_versions};
 pub use publish::{PublishCommand, PublishedHead};
 pub use state::Storage;
 pub use view::StoreView;
-pub use witnesses::WitnessResult;
-pub use witnesses::store_witness;

@@ -9,11 +9,11 @@ use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
 use crate::rows::{
-    blocked_slugs, id_range, leaf_range, mask_blocked, read_leaves, stored_head, version_range,
+    blocked_slugs, leaf_range, mask_blocked, read_leaves, stored_head, version_range,
 };
 use crate::tables::{
     BLOCKED, CONFLICTS, ERASURES, FORMER, HEAD_HISTORY, HEADS, INHERITED, LEAVES, LOSERS,
-    QUARANTINE, SNAPSHOTS, WITNESSES,
+    QUARANTINE, SNAPSHOTS,
 };
 use crate::{
     ReadError, Reader, StorageError, Store, changes, database, entries, erasure, pins, superseded,
@@ -245,9 +245,6 @@ fn remove_rows(
     transaction
         .open_table(LEAVES)?
         .retain_in(leaf_range(publisher), |_, _| false)?;
-    transaction
-        .open_table(WITNESSES)?
-        .retain_in(id_range(publisher), |_, _| false)?;
     transaction
         .open_table(ERASURES)?
         .retain_in(version_range(publisher), |_, _| false)?;

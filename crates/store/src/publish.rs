@@ -4,8 +4,7 @@
 //! sequence number.
 
 use kreisnetz_catalog::{
-    Change, FrontierItem, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS,
-    VerifiedUpdate, seen_root,
+    Change, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS, VerifiedUpdate,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Signer, Timestamp};
@@ -13,7 +12,7 @@ use kreisnetz_identity::{Signer, Timestamp};
 use crate::tables::{META, META_OWN, OWN_HEADS};
 use crate::{
     Base, ReadError, Reader, Rejection, StorageError, Store, StoredCatalog, WriteBatch, alarm,
-    own_frontiers, record,
+    record,
 };
 
 /// The data for a new version of this node's catalog.
@@ -24,8 +23,6 @@ pub struct Publication {
     pub changes: Vec<Change>,
     /// Timestamp of the new catalog version, taken from the current time.
     pub issued: Timestamp,
-    /// The newest catalog head seen from each other publisher.
-    pub seen: Vec<FrontierItem>,
 }
 
 /// Error changing this node's catalog.
@@ -67,11 +64,7 @@ pub fn publish(
     signer: &Signer,
     publication: Publication,
 ) -> Result<VerifiedUpdate, PublishError> {
-    let Publication {
-        changes,
-        issued,
-        seen,
-    } = publication;
+    let Publication { changes, issued } = publication;
     store.set_time(issued);
     let reader = store.reader();
     let blocked = reader.blocked_slugs(&signer.publisher())?;
@@ -93,7 +86,7 @@ pub fn publish(
         None => 0,
     };
     let revision = Revision::next(prev.as_ref(), stored.tree(), changes, floor)?;
-    let own = OwnUpdate::sign(reader, signer, revision, &stored, issued, seen)?;
+    let own = OwnUpdate::sign(reader, signer, revision, &stored, issued)?;
     let mut batch = store.batch()?;
     own.put(&mut batch, signer)?;
     alarm::apply_published(
@@ -135,7 +128,7 @@ pub fn recover(
         Revision::first_of_epoch(leaves, entries)?,
         reader.catalog(&signer.publisher())?,
     );
-    let own = OwnUpdate::sign(reader, signer, revision, &stored, issued, Vec::new())?;
+    let own = OwnUpdate::sign(reader, signer, revision, &stored, issued)?;
     let mut batch = store.batch()?;
     own.put(&mut batch, signer)?;
     alarm::clear(batch.transaction(), None)?;
@@ -147,7 +140,6 @@ pub fn recover(
 pub(crate) struct OwnUpdate {
     pub(crate) update: VerifiedUpdate,
     base: Base,
-    seen: Vec<FrontierItem>,
 }
 
 impl OwnUpdate {
@@ -157,16 +149,13 @@ impl OwnUpdate {
         revision: Revision,
         stored: &StoredCatalog,
         issued: Timestamp,
-        mut seen: Vec<FrontierItem>,
     ) -> Result<Self, PublishError> {
         let revision = revision.with_blocked(reader.blocked_slugs(&signer.publisher())?);
-        seen.sort_by_key(|item| item.publisher);
         let entry = |digest: &_| reader.entry(digest).ok().flatten();
-        let update = revision.sign(signer, issued, seen_root(&seen), stored.tree(), entry)?;
+        let update = revision.sign(signer, issued, stored.tree(), entry)?;
         Ok(Self {
             update,
             base: stored.base(),
-            seen,
         })
     }
 
@@ -186,7 +175,7 @@ impl OwnUpdate {
         transaction
             .open_table(OWN_HEADS)?
             .insert(head.digest().as_bytes(), true)?;
-        own_frontiers::insert(transaction, head, &self.seen)
+        Ok(())
     }
 }
 

@@ -100,14 +100,7 @@ impl Reader {
     ///
     /// [`ReadError`].
     pub fn own_publisher(&self) -> Result<Option<PublisherId>, ReadError> {
-        self.own_publisher_in(&self.begin()?)
-    }
-
-    pub(crate) fn own_publisher_in(
-        &self,
-        transaction: &ReadTransaction,
-    ) -> Result<Option<PublisherId>, ReadError> {
-        let own_publisher = record::read(&transaction.open_table(META)?, META_OWN)?;
+        let own_publisher = record::read(&self.begin()?.open_table(META)?, META_OWN)?;
         Ok(own_publisher.map(PublisherId::from_bytes))
     }
 

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_catalog::{
-    CatalogError, Conflict, Delta, FrontierItem, Head, Leaf, Merge, Ranked, Revision,
-    RevisionError, VerifiedUpdate,
+    CatalogError, Conflict, Delta, Head, Leaf, Merge, Ranked, Revision, RevisionError,
+    VerifiedUpdate,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Signer, Timestamp, Verified};
@@ -86,7 +86,6 @@ pub fn repair(
     signer: &Signer,
     delta: Delta,
     now: Timestamp,
-    seen: Vec<FrontierItem>,
 ) -> Result<RepairOutcome, PublishError> {
     assert_eq!(delta.head.publisher, signer.publisher());
     store.set_time(now);
@@ -133,9 +132,7 @@ pub fn repair(
             )
         });
     let signed = match revision {
-        Some(Ok(revision)) => Some(OwnUpdate::sign(
-            &reader, signer, revision, &stored, now, seen,
-        )?),
+        Some(Ok(revision)) => Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?),
         Some(Err(RevisionError::CatalogTooLarge | RevisionError::SeqExhausted)) | None => None,
         Some(Err(error)) => return Err(error.into()),
     };

@@ -98,8 +98,8 @@ fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), Stor
     }
     copy_all!(
         BLOCKED CHANGES CONFLICTS ENTRIES ENTRY_PLACES ERASURES FORMER HEADS HEAD_HISTORY IDENTITIES
-        INHERITED KEPT LEAVES LOSERS LOST META OWN_FRONTIERS OWN_FRONTIER_BASE OWN_FRONTIER_CHANGES OWN_HEADS
-        PEER_MEMORY QUARANTINE SNAPSHOTS TRUSTED WITNESSES
+        INHERITED KEPT LEAVES LOSERS LOST META OWN_HEADS
+        PEER_MEMORY QUARANTINE SNAPSHOTS TRUSTED
     );
     if from.list_tables()?.count() != to.list_tables()?.count() {
         return Err(StorageError::corrupt(

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Conflict, Leaf, VerifiedUpdate, VerifiedWitness};
+use kreisnetz_catalog::{Conflict, Leaf, VerifiedUpdate};
 use kreisnetz_identity::{Identity, NetworkId, PublisherId, Timestamp};
 use redb::{Database, StorageBackend};
 
@@ -15,9 +15,8 @@ use crate::tables::{
     META_SEQUENCE, OWN_HEADS, PEER_MEMORY, QUARANTINE, SNAPSHOTS, TRUSTED,
 };
 use crate::{
-    ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WitnessOutcome,
-    WriteBatch, alarm, conflicts, database, erasure, identities, layout, losers, migrations,
-    own_frontiers, pins, record, witnesses,
+    ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WriteBatch,
+    alarm, conflicts, database, erasure, identities, layout, losers, migrations, pins, record,
 };
 
 /// Write handle to the store. Only one can exist per file.
@@ -162,27 +161,6 @@ impl Store {
         let applied = batch.put(update, base)??;
         batch.commit()?;
         Ok(applied)
-    }
-
-    /// Stores another county's signed statement that it has seen a catalog.
-    ///
-    /// That county's identity must already be stored, see [`put_identity`](Self::put_identity).
-    ///
-    /// The store keeps one statement per county and publisher.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
-    pub fn put_witness(
-        &mut self,
-        witness: &VerifiedWitness,
-    ) -> Result<WitnessOutcome, StorageError> {
-        let transaction = database::begin_write(&self.database)?;
-        let outcome = witnesses::insert(&transaction, witness)?;
-        if outcome == WitnessOutcome::Stored {
-            transaction.commit()?;
-        }
-        Ok(outcome)
     }
 
     /// Sets the entry versions to keep even after they are replaced or withdrawn.
@@ -391,8 +369,6 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     transaction.open_table(QUARANTINE)?;
     transaction.open_table(SNAPSHOTS)?;
     transaction.open_table(FORMER)?;
-    own_frontiers::create_tables(&transaction)?;
-    witnesses::create_table(&transaction)?;
     pins::create_table(&transaction)?;
     let mut meta = transaction.open_table(META)?;
     record::write(&mut meta, META_FORMAT, &FORMAT.to_be_bytes())?;

@@ -122,27 +122,6 @@ pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_
 /// - The reason, if the change is a withdrawal.
 pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
 
-/// The last [`OWN_FRONTIERS_MAX`] catalog heads that this machine signed, keyed by (epoch, sequence
-/// number).
-pub(crate) const OWN_FRONTIERS: TableDefinition<'_, (u64, u64), &[u8]> =
-    TableDefinition::new("own_frontiers_1");
-
-/// The version vector of the oldest head in [`OWN_FRONTIERS`], by publisher.
-pub(crate) const OWN_FRONTIER_BASE: TableDefinition<'_, Id, &[u8]> =
-    TableDefinition::new("own_frontier_base_1");
-
-/// The changes that each later head made to the version vector in [`OWN_FRONTIER_BASE`].
-///
-/// Maps (epoch, sequence number, publisher) to that publisher's new item in the vector. An empty
-/// value marks a removal.
-pub(crate) const OWN_FRONTIER_CHANGES: TableDefinition<'_, (u64, u64, Id), &[u8]> =
-    TableDefinition::new("own_frontier_changes_1");
-
-/// Maps (publisher, county) to the county's signed statement that it has seen the publisher's
-/// catalog.
-pub(crate) const WITNESSES: TableDefinition<'_, (Id, Id), &[u8]> =
-    TableDefinition::new("witnesses_1");
-
 /// Metadata key for the layout version of the store, a `u64`. The current version is [`FORMAT`].
 pub(crate) const META_FORMAT: &str = "format";
 /// Metadata key for the CBOR-encoded alarm, if one is active.
@@ -164,10 +143,3 @@ pub const FORMAT: u64 = 1;
 
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;
-
-/// Maximum number of this node's own version vectors to keep. Older ones are dropped.
-pub const OWN_FRONTIERS_MAX: u64 = 64;
-
-/// Maximum number of witness statements stored per publisher. It exceeds the number of counties in
-/// Germany.
-pub const WITNESSES_MAX: usize = 512;

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_catalog::{
-    Change, Delta, Head, Leaf, LeafTree, Revision, Since, VerifiedUpdate, parse_head, seen_root,
-    verify_head,
+    Change, Delta, Head, Leaf, LeafTree, Revision, Since, VerifiedUpdate, parse_head, verify_head,
 };
 use kreisnetz_identity::{
     Digest, FIRST_EPOCH, Identity, NetworkId, PublisherId, SecretKey, Signer, Timestamp, Verified,
@@ -137,14 +136,14 @@ impl County {
     }
 
     pub fn publish_at(&mut self, changes: Vec<Change>, issued: Timestamp) -> Verified<Head> {
-        self.sign(self.revise(changes, 0), issued, seen_root(&[]))
+        self.sign(self.revise(changes, 0), issued)
     }
 
     /// Publishes `changes` and returns them as a delta. The head's timestamp is [`START`] plus one
     /// second per sequence number.
     pub fn publish_delta(&mut self, changes: Vec<Change>, purge_floor: u64) -> Delta {
         let (seq, revision) = (self.seq(), self.revise(changes, purge_floor));
-        self.sign(revision, START.plus(seq + 1), seen_root(&[]));
+        self.sign(revision, START.plus(seq + 1));
         self.delta(match seq {
             0 => Since::Start,
             _ => Since::Seq(seq),
@@ -161,11 +160,11 @@ impl County {
     }
 
     /// Signs `revision` and makes it the current catalog.
-    pub fn sign(&mut self, revision: Revision, issued: Timestamp, seen: Digest) -> Verified<Head> {
+    pub fn sign(&mut self, revision: Revision, issued: Timestamp) -> Verified<Head> {
         let empty = LeafTree::default();
         let stored = self.update.as_ref().map_or(&empty, VerifiedUpdate::tree);
         let entry = |digest: &Digest| self.entries.get(digest).cloned();
-        let update = revision.sign(&self.signer, issued, seen, stored, entry);
+        let update = revision.sign(&self.signer, issued, stored, entry);
         let update = self.update.insert(update.expect("valid catalog"));
         self.leaves = update.leaves().to_vec();
         self.entries.extend(update.entries().clone());
@@ -176,7 +175,7 @@ impl County {
     pub fn recover(&mut self, epoch: u64, key: SecretKey) {
         self.signer = Arc::new(signer(self.identity(), &self.root, key, epoch));
         let revision = Revision::first_of_epoch(&self.leaves, Vec::new());
-        self.sign(revision.expect("valid leaves"), START, seen_root(&[]));
+        self.sign(revision.expect("valid leaves"), START);
     }
 
     /// Returns an edited copy of the latest head, signed but not validated.

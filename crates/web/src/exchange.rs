@@ -80,7 +80,7 @@ pub trait Source {
     fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure>;
     /// Equivalent to `kreisnetz show`.
     fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
-    /// Like `show`, but does not suggest an alternative entry or verify witness signatures.
+    /// Like `show`, but does not suggest an alternative entry.
     fn show_brief(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
     /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure>;
@@ -96,8 +96,6 @@ pub trait Source {
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
     /// Returns the stored pictures of an entry. `publisher` is a publisher id.
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
-    /// Returns the file that `kreisnetz proof` writes.
-    fn proof(&self, reference: &str) -> Result<Vec<u8>, Failure>;
     /// Returns the title of an entry, if it is stored.
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }

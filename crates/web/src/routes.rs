@@ -62,7 +62,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
     match (segments.as_slice(), format) {
         (["" | "about" | "accessibility" | "easy"] | ["publishers", _], "")
         | (["entries"], "" | "xlsx" | "json")
-        | (["entries", _, _], "" | "json" | "proof")
+        | (["entries", _, _], "" | "json")
         | (["compare" | "map"], "" | "xlsx")
         | (["record"], "" | "docx")
         | (["licences"], "txt") => route(ui),
@@ -126,7 +126,6 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
             &ui.source
                 .show(&ui.show_request(&format!("{county}/{slug}")))?,
         ),
-        (["entries", county, slug], "proof") => entry::proof(ui, &format!("{county}/{slug}")),
         (["compare"], "") => compare::page(ui),
         (["compare"], "xlsx") => compare::workbook(ui),
         (["record"], "") => paper::record_page(ui),

@@ -8,7 +8,7 @@ use std::time::Duration;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Since, VerifiedWitness};
+use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Since};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_net::exchange::FrameSink;
 use kreisnetz_net::frames::FrameError;
@@ -232,39 +232,6 @@ impl CatalogServer {
                 let read = |identity: &Identity| reader.loser(identity, &head);
                 self.send_catalog(&publisher, Since::Start, read, frames);
             }
-            StoreRead::Witness { publisher } => send_all(frames, self.read_witness(&publisher)),
-        }
-    }
-
-    fn read_witness(&self, publisher: &PublisherId) -> Vec<Vec<u8>> {
-        match self.earliest_witness(publisher) {
-            Ok(witness) => ResponseFrames::witness(witness.map(|witness| witness.encode())),
-            Err(error) => {
-                tracing::error!(event = "integrity_failed", %publisher, %error, "failed to read our witness statement for a peer");
-                ResponseFrames::absent()
-            }
-        }
-    }
-
-    /// Returns our earliest witness statement for the latest version of the publisher's catalog.
-    /// Falls back to our newest statement for any version.
-    fn earliest_witness(
-        &self,
-        publisher: &PublisherId,
-    ) -> Result<Option<VerifiedWitness>, ReadError> {
-        let Some(identity) = self.identity(publisher) else {
-            return Ok(None);
-        };
-        let Some(newest) = self.store_view.reader.head_with_identity(&identity)? else {
-            return Ok(None);
-        };
-        match self
-            .store_view
-            .reader
-            .witness_since(publisher, newest.position())?
-        {
-            None => self.store_view.reader.witness(publisher),
-            found => Ok(found),
         }
     }
 

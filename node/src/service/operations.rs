@@ -1,12 +1,12 @@
-//! Handlers for proofs, the inbox, peers and the process itself.
+//! Handlers for the inbox, peers and the process itself.
 
 use std::time::Duration;
 
-use kreisnetz_api::endpoint::{Cbor, Json, Method};
+use kreisnetz_api::endpoint::{Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment, OpenApiRequest,
-    PeersData, PeersRequest, ProofRequest, ReachData, ReachRequest, ReadRequest, Source,
+    PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest, Source,
     VersionData, VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
@@ -15,8 +15,6 @@ use kreisnetz_query::READ_IDS_KEY;
 use super::{Handler, Node, dial_back, stopping};
 use crate::network_memory;
 
-/// Timeout for collecting the peers' confirmations of a catalog.
-const WITNESSES_TIMEOUT: Duration = Duration::from_secs(5);
 
 impl Handler for VersionRequest {
     async fn handle(self, _node: &Node) -> ApiResult<VersionData> {
@@ -31,24 +29,6 @@ impl Handler for VersionRequest {
 impl Handler for OpenApiRequest {
     async fn handle(self, _node: &Node) -> Result<Json, Failure> {
         Ok(openapi::json(&[Method::Get, Method::Post]))
-    }
-}
-
-impl Handler for ProofRequest {
-    /// Builds the proof for an entry, after asking the peers to confirm its catalog. If they do not
-    /// respond in time, the proof uses only the stored confirmations.
-    async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
-        let reference = self.reference.clone();
-        let publisher = node
-            .read(move |catalogs| catalogs.publisher_of(&reference))
-            .await?;
-        let witnesses =
-            tokio::time::timeout(WITNESSES_TIMEOUT, node.net.witnesses(publisher)).await;
-        for bytes in witnesses.unwrap_or(Ok(Vec::new())).map_err(stopping)? {
-            let outcome = node.storage.put_witness(bytes).await?;
-            tracing::debug!(%publisher, ?outcome, "received a witness");
-        }
-        node.query(self).await
     }
 }
 

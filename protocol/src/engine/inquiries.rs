@@ -1,11 +1,10 @@
-//! Sends inquiries, e.g. for conflicts or witnesses, and handles the responses.
+//! Requests conflicts, offers losing catalogs, and handles the responses.
 
 use kreisnetz_identity::PublisherId;
 
 use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::inquiries::{Inquiry, InquiryKind};
-use crate::limits::WITNESS_PEERS_MAX;
 use crate::requests::Purpose;
 use crate::{Notice, Output, Reason, Request, Response};
 
@@ -23,17 +22,6 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Asks the connected peers for evidence that they have seen the catalog of `publisher`.
-    pub(super) fn seek_witnesses(&mut self, publisher: PublisherId) {
-        let peers = Vec::from_iter(self.sessions.peers().take(WITNESS_PEERS_MAX).cloned());
-        if peers.is_empty() {
-            return self.out(Output::WitnessesGathered { publisher });
-        }
-        for peer in peers {
-            self.inquire(&peer, publisher, InquiryKind::Witness);
-        }
-    }
-
     pub(super) fn start_inquiries(&mut self) {
         while let Some((peer, inquiry)) = self.inquiries.pop(
             |peer| self.sessions.is_connected(peer),
@@ -42,7 +30,6 @@ impl<P: Clone + Ord> Engine<P> {
             let publisher = inquiry.publisher;
             let request = match inquiry.kind {
                 InquiryKind::Conflict => Request::Conflict { publisher },
-                InquiryKind::Witness => Request::Witness { publisher },
                 InquiryKind::Offer(head) => match self.offers.head(publisher, head) {
                     Some(head) => Request::Offer(head.to_vec()),
                     None => continue,
@@ -65,26 +52,8 @@ impl<P: Clone + Ord> Engine<P> {
                 self.conflict_received(peer, publisher, &bytes)?;
             }
             (InquiryKind::Offer(head), Response::End) => self.offers.acknowledged(publisher, head),
-            (InquiryKind::Witness, Response::Witness(bytes)) => self.out(Output::Witnessed {
-                peer: peer.clone(),
-                publisher,
-                bytes,
-            }),
             _ => return Err(Reason::UnexpectedResponse),
         }
-        self.inquiry_ended(inquiry);
         Ok(Flow::Close)
-    }
-
-    /// Emits `WitnessesGathered` if `inquiry` was the last pending witness request about its
-    /// publisher.
-    pub(super) fn inquiry_ended(&mut self, inquiry: Inquiry) {
-        if inquiry.kind == InquiryKind::Witness
-            && !self.inquiries.contains(inquiry)
-            && !self.requests.inquiries().any(|(_, other)| other == inquiry)
-        {
-            let publisher = inquiry.publisher;
-            self.out(Output::WitnessesGathered { publisher });
-        }
     }
 }

@@ -179,7 +179,6 @@ impl<P: Clone + Ord> Engine<P> {
                 self.fetches.batch_failed(sent, batch, now);
             }
             (Purpose::Charter(queue), Abort::Invalid) => self.charters.pause(*queue, now),
-            (Purpose::Inquiry(inquiry), _) => self.inquiry_ended(*inquiry),
             _ => {}
         }
     }

@@ -91,10 +91,6 @@ impl<P: Clone + Ord> Engine<P> {
                 stream,
                 reading: StoreRead::Loser { publisher, head },
             }),
-            Request::Witness { publisher } => self.out(Output::Serve {
-                stream,
-                reading: StoreRead::Witness { publisher },
-            }),
             Request::Charter(held) => {
                 self.respond(stream, vec![self.charters.response(&held).encode()]);
             }

@@ -497,54 +497,6 @@ fn large_networks_reconcile_in_two_round_trips() {
 }
 
 #[test]
-fn waits_until_every_peer_responds_or_disconnects() {
-    let (mut engine, publisher) = (uelzen(), coesfeld().publisher());
-    let all = outputs(&mut engine, Input::WitnessesWanted { publisher });
-    assert!(
-        matches!(all[..], [Output::WitnessesGathered { .. }]),
-        "no peer is connected: {all:?}"
-    );
-    connect(&mut engine, COESFELD);
-    connect(&mut engine, LOERRACH);
-    let all = outputs(&mut engine, Input::WitnessesWanted { publisher });
-    let asked: Vec<RequestId> = all
-        .iter()
-        .filter_map(|output| {
-            if let Output::Request { request, .. } = output {
-                Some(*request)
-            } else {
-                None
-            }
-        })
-        .collect();
-    assert_eq!(asked.len(), 2);
-    let first = outputs(
-        &mut engine,
-        Input::Received {
-            request: asked[0],
-            frame: Response::Witness(vec![1; 900]).encode(),
-        },
-    );
-    assert!(
-        first
-            .iter()
-            .any(|output| matches!(output, Output::Witnessed { bytes, .. } if bytes.len() == 900))
-    );
-    assert!(
-        !first
-            .iter()
-            .any(|output| matches!(output, Output::WitnessesGathered { .. }))
-    );
-    let second = outputs(&mut engine, Input::Disconnected { peer: LOERRACH });
-    assert!(
-        second
-            .iter()
-            .any(|output| matches!(output, Output::WitnessesGathered { .. })),
-        "a disconnected peer is not awaited"
-    );
-}
-
-#[test]
 fn catalog_import_completes_pending_fetch() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let head = first_head(&mut coesfeld);

@@ -65,7 +65,6 @@ fn head(identity: &Identity) -> Vec<String> {
     let mut shown = vec![
         hex::encode(&signed[..signed.len() - payload.len()]),
         head.digest().to_string(),
-        head.seen_root.to_string(),
         head.issued.as_seconds().to_string(),
         hex::encode(head.delegation.bytes()),
         hex::encode(head.delegation.claims().signer.as_bytes()),

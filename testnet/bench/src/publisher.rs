@@ -1,8 +1,6 @@
 //! Synthetic publishers that sign the benchmark catalogs.
 
-use kreisnetz_catalog::{
-    Change, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate, seen_root,
-};
+use kreisnetz_catalog::{Change, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate};
 use kreisnetz_identity::{FIRST_EPOCH, NetworkId, Signer, Timestamp, Verified};
 use kreisnetz_testkit::{identity, prefixed_key, signer};
 
@@ -29,7 +27,7 @@ impl Publisher {
         now: Timestamp,
     ) -> anyhow::Result<VerifiedUpdate> {
         let revision = Revision::next(self.head.as_ref(), held, changes, 0)?;
-        let update = revision.sign(&self.signer, now, seen_root(&[]), held, |_| None)?;
+        let update = revision.sign(&self.signer, now, held, |_| None)?;
         self.head = Some(update.head().clone());
         Ok(update)
     }

@@ -8,7 +8,6 @@ use super::cast::{AUTHOR, READER, REFERENCE, SLUG, VERSION};
 use super::checks::expect_eq;
 use super::{characteristics, products, transfer};
 use crate::failure::Failure;
-use crate::node::Node;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
 
@@ -17,77 +16,46 @@ const NEXT_VERSION: &str = "2.2.0";
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "6. The tour begins, back in the present. Anybody can check offline that Uelzen has published kuubu.",
-            "6. Der Rundgang beginnt, wieder im Heute. Dass kuubu aus Uelzen stammt, lässt sich offline prüfen.",
-        ],
-        verify_proof,
-    )?;
-    story.step(
-        [
-            "7. Uelzen publishes a new version. Counties that use the old one get a message.",
-            "7. Uelzen veröffentlicht eine neue Version. Wer die alte nutzt, erhält eine Nachricht.",
+            "6. The tour begins, back in the present. Uelzen publishes a new version; its users get a message.",
+            "6. Rundgang, wieder im Heute: Uelzen veröffentlicht eine neue Version. Wer die alte nutzt, erfährt es.",
         ],
         publish_update,
     )?;
     story.step(
         [
-            "8. Lüchow-Dannenberg fetches 200 MB. Uelzen is off, one holder lies, one hangs, its own node dies.",
-            "8. 200 MB unterwegs: Uelzen ist aus, ein Knoten fälscht Daten, einer hängt, der Empfänger stürzt ab.",
+            "7. Lüchow-Dannenberg fetches 200 MB. Uelzen is off, one holder lies, one hangs, its own node dies.",
+            "7. 200 MB unterwegs: Uelzen ist aus, ein Knoten fälscht Daten, einer hängt, der Empfänger stürzt ab.",
         ],
         transfer::run,
     )?;
     story.step(
         [
-            "9. The ten characteristics of the Smarte.Land.Regionen programme, one command each.",
-            "9. Die zehn Merkmale des Modellvorhabens Smarte.Land.Regionen, mit je einem Befehl.",
+            "8. The ten characteristics of the Smarte.Land.Regionen programme, one command each.",
+            "8. Die zehn Merkmale des Modellvorhabens Smarte.Land.Regionen, mit je einem Befehl.",
         ],
         characteristics::show,
     )?;
     story.step(
         [
-            "10. Three counties list the products that they buy. Uses and costs are invented.",
-            "10. Drei Kreise tragen ihre gekauften Produkte ein. Nutzung und Kosten sind erfunden.",
+            "9. Three counties list the products that they buy. Uses and costs are invented.",
+            "9. Drei Kreise tragen ihre gekauften Produkte ein. Nutzung und Kosten sind erfunden.",
         ],
         products::show,
     )?;
     story.step(
         [
-            "11. Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs that version.",
-            "11. Uelzen ruft die alte Version von kuubu zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
+            "10. Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs that version.",
+            "10. Uelzen ruft die alte Version von kuubu zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
         ],
         recall,
     )?;
     story.step(
         [
-            "12. In the end, every node holds the same data.",
-            "12. Am Ende haben alle Knoten denselben Stand.",
+            "11. In the end, every node holds the same data.",
+            "11. Am Ende haben alle Knoten denselben Stand.",
         ],
         converge,
     )
-}
-
-/// Creates a proof, then verifies it in an empty home without a node.
-fn verify_proof(story: &mut Story) -> Result<String, StepError> {
-    let folder = tempfile::tempdir().map_err(Failure::at_file(std::env::temp_dir()))?;
-    let file = folder.path().join("kuubu.proof");
-    let file = file.to_string_lossy();
-    story.show(READER, &["proof", REFERENCE, "-o", &file])?;
-    let offline = Node::new(&story.network.testnet.binary, folder.path());
-    let verified = offline.json(&["verify", &file], STALL_MAX)?;
-    let item = &verified["items"][0];
-    // The reader joined after Uelzen had published, so it is a witness. Further ones depend on timing.
-    let witnesses = item["shown"]["witnesses"].as_array().map_or(0, Vec::len);
-    if item["state"] != "valid" || witnesses == 0 {
-        return Err(unexpected("a valid proof with witnesses", item.to_string()));
-    }
-    Ok(story.text(
-        format!(
-            "`kreisnetz verify` accepts the file without a node. Witnessing counties: {witnesses}."
-        ),
-        format!(
-            "`kreisnetz verify` bestätigt die Datei ohne Knoten. Bezeugende Kreise: {witnesses}."
-        ),
-    ))
 }
 
 fn publish_update(story: &mut Story) -> Result<String, StepError> {

@@ -1,8 +1,5 @@
 //! Compares a run with its honest twin, a control run without hostile behaviour. The honest nodes
 //! must end with the same catalogs in both.
-//!
-//! Only positions and leaves are compared. A head's `seen_root` depends on message timing, so it
-//! can differ even between honest runs.
 
 use super::cast::NodeId;
 use super::signed_catalog::SignedCatalog;

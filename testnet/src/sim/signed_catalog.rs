@@ -31,7 +31,6 @@ pub(crate) struct SignedCatalog {
 pub(crate) struct Draft {
     pub(crate) changes: Vec<Change>,
     pub(crate) issued: Timestamp,
-    pub(crate) seen_root: Digest,
 }
 
 impl SignedCatalog {
@@ -47,9 +46,7 @@ impl SignedCatalog {
     ) -> Result<Self, RevisionError> {
         let held = LeafTree::new(before.map_or(&[], |before| &before.leaves));
         let revision = Revision::next(before.map(|before| &*before.head), &held, draft.changes, 0)?;
-        let update = revision.sign(signer, draft.issued, draft.seen_root, &held, |digest| {
-            before?.entry(digest)
-        })?;
+        let update = revision.sign(signer, draft.issued, &held, |digest| before?.entry(digest))?;
         Ok(Self::of(&update, before))
     }
 
@@ -62,11 +59,10 @@ impl SignedCatalog {
         &self,
         signer: &Signer,
         issued: Timestamp,
-        seen_root: Digest,
     ) -> Result<Self, RevisionError> {
         let entries = self.entries.values().map(|entry| entry.to_vec());
         let revision = Revision::first_of_epoch(&self.leaves, entries.collect())?;
-        let update = revision.sign(signer, issued, seen_root, &LeafTree::new(&[]), |_| None)?;
+        let update = revision.sign(signer, issued, &LeafTree::new(&[]), |_| None)?;
         Ok(Self::of(&update, None))
     }
 

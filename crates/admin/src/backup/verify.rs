@@ -128,7 +128,7 @@ impl VerifiedBackup {
                 && !is_blocked(leaf.slug())
         });
         match absent {
-            Some(leaf) => Err(Failure::new(ErrorCode::ProofInvalid)
+            Some(leaf) => Err(Failure::new(ErrorCode::HashMismatch)
                 .detail("absent_entry")
                 .hint("backup")
                 .with("file", &self.data.file)
@@ -161,7 +161,7 @@ impl VerifiedBackup {
 /// # Errors
 ///
 /// `not_found`; `import_invalid` if the file is not a backup; `hash_mismatch` if it is truncated or
-/// modified; `proof_invalid` if the catalog fails verification.
+/// modified; `hash_mismatch` if the catalog fails verification.
 pub(crate) fn verify(path: &Path) -> Result<VerifiedBackup, Failure> {
     let file = open_file(path).map_err(|error| io_failure(path, &error))?;
     let bytes = file
@@ -220,8 +220,9 @@ pub(crate) fn verify(path: &Path) -> Result<VerifiedBackup, Failure> {
 }
 
 fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
-    Failure::new(ErrorCode::ProofInvalid)
-        .detail("backup")
+    Failure::new(ErrorCode::HashMismatch)
+        .detail("catalog")
+        .hint("backup")
         .with("file", file)
 }
 

@@ -59,7 +59,6 @@ impl County {
         let publication = Publication {
             changes,
             issued: clock().now(),
-            seen: Vec::new(),
         };
         let signer = self.signer();
         publish(&mut store::open(&self.home).unwrap(), &signer, publication).unwrap()
@@ -91,13 +90,9 @@ impl County {
             0,
         );
         let entry = |digest: &Digest| held.entries.get(digest).cloned();
-        let signed = revision.unwrap().sign(
-            &self.signer(),
-            clock().now(),
-            held.head.seen_root,
-            &tree,
-            entry,
-        );
+        let signed = revision
+            .unwrap()
+            .sign(&self.signer(), clock().now(), &tree, entry);
         let mut catalog = Catalog::from(signed.unwrap());
         catalog.entries.extend(held.entries);
         catalog
@@ -124,7 +119,7 @@ impl County {
             entries: live,
         };
         let mut store = store::open(&self.home).unwrap();
-        kreisnetz_store::repair(&mut store, &signer, delta, clock().now(), Vec::new()).unwrap();
+        kreisnetz_store::repair(&mut store, &signer, delta, clock().now()).unwrap();
     }
 
     fn backup(&self) -> PathBuf {
@@ -343,7 +338,7 @@ fn incomplete_backup_needs_confirmation_to_restore() {
         file: backup.clone(),
     };
     let failure = crate::backup::run(&county.loaded(), verify).unwrap_err();
-    assert_eq!(failure.code(), ErrorCode::ProofInvalid);
+    assert_eq!(failure.code(), ErrorCode::HashMismatch);
 
     let reader = store::open_reader(&county.home).unwrap();
     let derived = kreisnetz_replica::derived::derive(&reader).unwrap();

@@ -43,8 +43,8 @@ error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
 error-import_invalid-identity = { $file } ist keine Identität: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
 error-signature_invalid-backup = { $file } ist vollständig, aber nicht vom Schlüssel des Kreises signiert: Wer sie in der Hand hatte, kann Einstellungen, Regeln und Entwürfe verändert haben
-error-proof_invalid-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
-error-proof_invalid-backup = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
+error-hash_mismatch-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
+error-hash_mismatch-catalog = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-already_initialised-restore = { $home } ist nicht leer
 
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
@@ -53,6 +53,5 @@ hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisne
 hint-signature_invalid-backup =
     eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
     trotzdem zurückspielen und danach durchsehen: --unsigned
-hint-proof_invalid-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
 hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
 hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER

@@ -108,7 +108,7 @@ hint-unknown_command-restore =
 hint-unknown_command-check =
     den Knoten prüfen: kreisnetz diagnose
     Ihre Entwürfe prüfen: kreisnetz entwurf prüfen
-    einen Nachweis prüfen: kreisnetz prüfen DATEI
+    ein Bündel prüfen: kreisnetz importieren DATEI --dry-run
 hint-unknown_command-follow =
     die letzten Änderungen in den Katalogen: kreisnetz liste neueste
     für Nachrichten zu einem Eintrag Interesse bekunden: kreisnetz nachnutzen EINTRAG
@@ -156,14 +156,12 @@ help-topic-all =
       veröffentlichen, publish       Entwürfe signieren und veröffentlichen
       zurückziehen, withdraw         einen Eintrag zurückziehen
       rückruf, recall                vor Versionen eines Eintrags warnen
-    Mitglieder und Nachweise
+    Mitglieder
       einladen, invite               eine Einladung erstellen
       aufnahme, pending              wer auf Aufnahme wartet
       bürgen, vouch                  für einen Kreis bürgen
       vertrauen, trust               Prüfziffern und lokale Regeln
       satzung, charter               Treuhänder und Sperren des Netzes
-      nachweis, proof                einen Nachweis erstellen
-      prüfen, verify                 einen Nachweis prüfen
     Für die IT
       run · status · doctor · peers · config · backup · recover · migrate
       acknowledge · export · import · version · completions · man · help

@@ -215,8 +215,6 @@ error-hash_mismatch = Der Inhalt weicht vom signierten ab
 error-hash_mismatch-path = { $path }: Der Inhalt weicht vom signierten ab
 error-hash_mismatch-checksum = Die Dateiliste des Anbieters nennt eine falsche Prüfsumme (SHA-256); die Dateien werden nicht herausgegeben
 
-error-proof_invalid = Der Nachweis ist ungültig
-
 error-encoding_invalid = Die Daten haben ein ungültiges Format
 error-encoding_invalid-manifest = Die Dateiliste verletzt eine Regel: { $why } ({ $reason })
 error-encoding_invalid-entry_files = { $ref } verletzt die Regeln für Einträge; die Dateien werden weder abgerufen noch herausgegeben
@@ -225,7 +223,6 @@ error-not_admitted = Der Anbieter ist nicht aufgenommen
 error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
 error-blocked = Der Eintrag oder sein Anbieter ist gesperrt
-error-conflict = es gibt zwei Stände mit derselben Nummer
 error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
@@ -233,16 +230,9 @@ error-blocked-entry = { $ref } wurde von den Treuhändern des Netzes gesperrt un
 error-blocked-charter = { $publisher } wurde von den Treuhändern des Netzes gesperrt
 error-blocked-publisher = { $publisher } ist hier gesperrt
 
-
-
-
-
 error-key_missing = Ein Schlüssel fehlt
 error-key_missing-path = Der Schlüssel { $path } fehlt oder ist nicht lesbar
 error-key_missing-file = Der Schlüssel { $file } fehlt
-
-
-
 
 error-no_holder = Kein verbundener Knoten hat die Datei
 

@@ -86,12 +86,6 @@ help-examples-trust =
 help-examples-recover =
     kreisnetz wiederherstellen --sheet blatt.txt --dry-run
 
-help-examples-proof =
-    kreisnetz nachweis uelzen/kuubu -o kuubu.proof
-
-help-examples-verify =
-    kreisnetz prüfen kuubu.proof
-
 help-examples-peers =
     kreisnetz verbindungen
 

@@ -188,26 +188,6 @@ help-command-show =
       --diff               was sich seit der nachgenutzten Version geändert hat
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
 
-help-command-proof =
-    kreisnetz proof EINTRAG: erstellt einen offline prüfbaren Nachweis
-
-    Die Datei enthält den Eintrag, seinen Weg zum signierten Katalog, die
-    Schlüssel und die Bestätigungen anderer Kreise, denen dieser Katalog vorlag.
-    Auch für einen Namen, der nicht geführt wird oder zurückgezogen ist, gibt es
-    einen Nachweis. Eine vorhandene Datei wird nur mit --yes ersetzt.
-
-      -o, --output DATEI   Zieldatei (Vorgabe: NAME.proof)
-
-help-command-verify =
-    kreisnetz verify DATEI…: prüft Nachweise, ohne Knoten, Datenordner und Netz
-
-    Gibt es hier einen Knoten, werden inzwischen ersetzte Schlüssel gemeldet.
-    Codes: 0 alle gültig, 20 ungültig, 22 zwei Kataloge mit derselben Nummer,
-    3 nur ein Teil der Dateien gültig.
-
-      --digits "4821 …"    die 32 Prüfziffern, die der Kreis am Telefon nannte;
-                           ohne sie werden sie zum Vergleichen gezeigt
-
 help-command-adopt =
     kreisnetz nachnutzen EINTRAG: meldet die Nachnutzung durch Ihren Kreis
 

@@ -126,57 +126,12 @@ show-copies-unknown = Kopien noch nicht geprüft
 show-link = Verweis
 show-signed = Signiert
 show-signature = { $name }, Nr. { $seq }, { $day }
-show-signature-witnessed =
-    { $name }, Nr. { $seq }, { $day }; bezeugt von { $witnesses ->
-        [one] 1 anderen Kreis
-       *[other] { $witnesses } anderen Kreisen
-    }
 show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
 show-silent = Anbieter inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
 publisher-silent = Inaktiv seit
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Anbieter sind aktiv; siehe kreisnetz status
 show-withdrawn = vom Anbieter zurückgezogen
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
-
-proof-says-entry = { $file }: { $name } führt { $ref } im Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
-proof-says-withdrawn = { $file }: { $name } hat { $ref } zurückgezogen ({ TERM($reason, of: "withdraw-reason") }), laut dem Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
-proof-says-absent = { $file }: { $name } führt kein { $ref } im Katalog, den der Kreis am { $day } signiert hat, Nr. { $seq }
-proof-entry = Eintrag
-proof-digest = SHA-256
-proof-witnessed = Bezeugt
-proof-witnessed-by-none = in dieser Datei von keinem anderen Kreis
-proof-witnessed-by =
-    { $count ->
-        [one] von 1 anderen Kreis, am { $day }: { $names }
-       *[other] von { $count } anderen Kreisen, zuerst am { $day }: { $names }
-    }
-proof-witnessed-by-many = von { $count } anderen Kreisen, zuerst am { $day }: { $names } und { $more } weiteren
-proof-digits = Prüfziffern
-proof-digits-same = { $digits }: dieselben wie angegeben
-proof-digits-different = { $digits }: weichen von den angegebenen ab
-proof-digits-unchecked = { $digits }: nicht verglichen; fragen Sie { $name } am Telefon danach
-proof-contradicted = Einen anderen Katalog mit der Nr. { $seq } bezeugen: { $names }. Der Rechner von { $name } wurde zurückgesetzt oder kopiert, oder der Schlüssel wurde gestohlen; der Katalog in diesem Nachweis kann unterlegen sein.
-proof-superseded = { $name } hat den Schlüssel der Epoche { $epoch } inzwischen ersetzt. Dies ist nicht der aktuelle Katalog; dass er vorher signiert wurde, können nur Zeugen belegen.
-proof-witnesses-superseded = Diese Zeugen haben den verwendeten Schlüssel inzwischen ersetzt; ihre Aussagen können gefälscht sein: { $names }
-warning-epochs_unchecked = die Kataloge dieses Knotens waren nicht lesbar, deshalb wurde nicht auf ersetzte Schlüssel geprüft; den Grund nennt kreisnetz status
-proof-limits = Der Nachweis belegt nicht, dass der Katalog noch aktuell, der Schlüssel noch gültig oder der Inhalt sachlich richtig ist.
-proof-written = Geschrieben: { $file }, { $size }
-proof-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
-proof-next = Weiter: kreisnetz verify { $file }
-verify-invalid = { $file } ist kein gültiger Nachweis: { $why }
-proof-fault-too_large = die Datei ist länger, als ein Nachweis sein darf
-proof-fault-form = die Datei ist kein Nachweis, oder sie wurde beschädigt
-proof-fault-version = dafür ist eine neuere Version von kreisnetz nötig
-proof-fault-network = die Datei gehört zu einem anderen Netz
-proof-fault-identity = die Identität des Kreises ist ungültig
-proof-fault-head = der signierte Katalog ist nicht lesbar
-proof-fault-signature = der Schlüssel des Kreises hat diesen Katalog nicht signiert
-proof-fault-leaf = die Katalogzeile gehört zu einem anderen Eintrag
-proof-fault-path = der Eintrag steht nicht im Katalog
-proof-fault-entry = der Eintrag weicht vom signierten Inhalt ab
-proof-fault-neighbours = die Datei zeigt nicht, dass der Name fehlt
-proof-fault-witness = die Bestätigung eines anderen Kreises ist ungültig
-proof-fault-digits = die angegebenen Prüfziffern sind nicht die des Kreises, der signiert hat
 
 status-state = Status
 status-county = Kreis
@@ -296,7 +251,7 @@ adopt-files =
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
 adopt-signed = Nachnutzung signiert, Nr. { $seq }; öffentlich sind auch Kosten, Aufwand und Bemerkung
-warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; nach 30 Tagen löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn; ihre Frist beginnt erst, wenn sie davon erfahren. Nicht erreicht werden Sicherungen, Nachweisdateien, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
+warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; nach 30 Tagen löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn; ihre Frist beginnt erst, wenn sie davon erfahren. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
 warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where } und werden nach 30 Tagen gelöscht. Kopieren Sie vorher heraus, was Sie noch brauchen, und veröffentlichen Sie eine bereinigte Fassung möglichst unter einem neuen Kurznamen.
 warning-draft_not_set_aside = Der Eintrag ist zurückgezogen, aber sein Entwurf ließ sich nicht verschieben. Bitte löschen Sie ihn mit seinen Dateien selbst: { $where }
 withdrawal-blocked = gesperrt

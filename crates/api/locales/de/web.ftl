@@ -210,12 +210,11 @@ web-step-adopt = Nachnutzen
 web-step-adopt-text = Mit diesem Befehl meldet die IT die Nachnutzung und ruft vorhandene Dateien ab:
 web-command-adopt = kreisnetz nachnutzen { $value }
 web-command-update = kreisnetz nachnutzen { $value } --update
-web-files-and-proof = Dateien und Prüfung
+web-files-and-verification = Dateien und Prüfung
 web-verify = Echtheit prüfen
 web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } elektronisch signiert (Katalog Nr. { $seq }). Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
-web-proof = Nachweis herunterladen (ohne Internetverbindung prüfbar)
 web-json = Alle Angaben als JSON
 web-links = Verweise des Anbieters
 

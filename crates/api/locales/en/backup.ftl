@@ -43,8 +43,8 @@ error-import_invalid-backup = { $file } is not a backup: { $why }
 error-import_invalid-identity = { $file } is not an identity: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
 error-signature_invalid-backup = { $file } is complete, but the key of its county did not sign it: anyone who had access to it may have changed settings, policy and drafts
-error-proof_invalid-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
-error-proof_invalid-backup = the catalog in { $file } fails verification
+error-hash_mismatch-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
+error-hash_mismatch-catalog = the catalog in { $file } fails verification
 error-already_initialised-restore = { $home } is not empty
 
 hint-import_invalid-identity = init writes identity.cbor into the home
@@ -53,6 +53,5 @@ hint-hash_mismatch-backup = take another copy of it, or an older one: kreisnetz 
 hint-signature_invalid-backup =
     take another copy of it, or an older one: kreisnetz backup list DIR
     to restore it all the same, and look through it then: --unsigned
-hint-proof_invalid-backup = take another copy of it, or an older one: kreisnetz backup list DIR
 hint-already_initialised-replace = --replace moves what is there aside; --home DIR restores elsewhere
 hint-missing_input-backup_dir = name a folder, or set a default: kreisnetz config set backup.dir DIR

@@ -108,7 +108,7 @@ hint-unknown_command-restore =
 hint-unknown_command-check =
     the node: kreisnetz doctor
     your drafts: kreisnetz draft lint
-    a proof file: kreisnetz verify FILE
+    a bundle: kreisnetz import FILE --dry-run
 hint-unknown_command-follow =
     latest changes to the catalogs: kreisnetz list newest
     to get news about an entry, declare your interest: kreisnetz adopt REF
@@ -149,11 +149,10 @@ help-topic-all =
       init · draft              join with your county · create and edit drafts
       publish · withdraw        sign and publish drafts · withdraw an entry
       recall                    warn against versions of an entry
-    Members and proofs
+    Members
       invite · pending · vouch  invite · list applicants · vouch for one
       trust                     show check digits and set local policy
       charter                   manage trustees and blocks
-      proof · verify            write a proof file · verify it offline
     Run a node
       run · status · doctor · peers · config · backup · recover · migrate
       acknowledge · export · import · version · completions · man · help

@@ -198,8 +198,6 @@ error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-path = { $path }: the bytes are not those that were signed
 error-hash_mismatch-checksum = the publisher's list of files has an incorrect SHA-256; the files are refused
 
-error-proof_invalid = the proof is not valid
-
 error-encoding_invalid = the bytes are not in the permitted encoding
 error-encoding_invalid-manifest = the list of files breaks a rule: { $why } ({ $reason })
 error-encoding_invalid-entry_files = { $ref } breaks the rules for entries; its files are neither fetched nor served
@@ -208,7 +206,6 @@ error-not_admitted = the publisher is not admitted
 error-not_admitted-publisher = { $publisher } is not admitted
 
 error-blocked = the entry or its publisher is blocked
-error-conflict = two heads with one number exist
 error-seq_exhausted = the catalog has reached the highest possible number; the signing key was stolen and can sign nothing more
 error-moved = the county has moved to another machine; this one signs nothing
 error-moved-epoch = the county has moved to another machine (epoch { $epoch }); this one signs nothing
@@ -216,16 +213,9 @@ error-blocked-entry = { $ref } was blocked by the trustees of the network and is
 error-blocked-charter = { $publisher } was blocked by the trustees of the network
 error-blocked-publisher = { $publisher } is blocked here
 
-
-
-
-
 error-key_missing = a key is missing
 error-key_missing-path = the key { $path } is missing or cannot be read
 error-key_missing-file = the key { $file } is missing
-
-
-
 
 error-no_holder = no connected node holds the file
 

@@ -86,12 +86,6 @@ help-examples-trust =
 help-examples-recover =
     kreisnetz recover --sheet sheet.txt --dry-run
 
-help-examples-proof =
-    kreisnetz proof uelzen/kuubu -o kuubu.proof
-
-help-examples-verify =
-    kreisnetz verify kuubu.proof
-
 help-examples-peers =
     kreisnetz peers
 

@@ -183,25 +183,6 @@ help-command-show =
       --diff               show changes since the version your county adopted
       --file PATH -o FILE  download and verify one file without adopting
 
-help-command-proof =
-    kreisnetz proof REF: write a proof that anyone can verify offline
-
-    The file contains the entry, its Merkle path to the signed catalog, the keys,
-    and statements from other counties that have seen that catalog. You can also
-    prove that an entry is absent or withdrawn. Use --yes to overwrite a file.
-
-      -o, --output FILE    output file (default: SLUG.proof)
-
-help-command-verify =
-    kreisnetz verify FILE…: verify proofs without a node, data folder or network
-
-    If this machine has a node, keys that have since been replaced are reported.
-    Exit codes: 0 all valid, 3 some valid, 20 invalid, 22 two catalogs with the
-    same sequence number.
-
-      --digits "4821 …"    the 32 check digits that the county gave you by phone.
-                           If omitted, they are shown for you to compare
-
 help-command-adopt =
     kreisnetz adopt REF: publish a signed statement that your county uses an entry
 

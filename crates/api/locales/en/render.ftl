@@ -132,57 +132,12 @@ show-copies-unknown = copies not checked yet
 show-link = Link
 show-signed = Signed
 show-signature = { $name }, seq { $seq }, { $day }
-show-signature-witnessed =
-    { $name }, seq { $seq }, { $day }; witnessed by { $witnesses ->
-        [one] 1 other county
-       *[other] { $witnesses } other counties
-    }
 show-expired = expired: its deadline or last day has passed
 show-silent = publisher silent since { $day }: no sign of life has arrived since. The entry may be out of date.
 publisher-silent = Silent since
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see kreisnetz status
 show-withdrawn = withdrawn by its publisher
 show-altered = invisible characters were removed from its texts; --json has them
-
-proof-says-entry = { $file }: { $name } lists { $ref } in the catalog that it signed on { $day }, seq { $seq }
-proof-says-withdrawn = { $file }: { $name } says that { $ref } was withdrawn ({ TERM($reason, of: "withdraw-reason") }), in the catalog that it signed on { $day }, seq { $seq }
-proof-says-absent = { $file }: { $name } lists no { $ref } in the catalog that it signed on { $day }, seq { $seq }
-proof-entry = Entry
-proof-digest = SHA-256
-proof-witnessed = Witnessed
-proof-witnessed-by-none = by no other county in this file
-proof-witnessed-by =
-    { $count ->
-        [one] by 1 other county, on { $day }: { $names }
-       *[other] by { $count } other counties, the first on { $day }: { $names }
-    }
-proof-witnessed-by-many = by { $count } other counties, the first on { $day }: { $names }, and { $more } more
-proof-digits = Digits
-proof-digits-same = { $digits }: the same as those given
-proof-digits-different = { $digits } are the signer's
-proof-digits-unchecked = { $digits }: not compared; ask { $name } for them by telephone
-proof-contradicted = Another catalog with the number { $seq } was seen by { $names }. The machine of { $name } was restored or cloned, or its key was stolen; the catalog in this proof may have lost.
-proof-superseded = { $name } has since replaced the key of epoch { $epoch }. This is not its current catalog, and only witnesses can show that it was signed before the replacement.
-proof-witnesses-superseded = These witnesses have since replaced the key that they signed with, so their statements may be forged: { $names }
-warning-epochs_unchecked = this node's catalogs could not be read, so replaced keys were not looked for; kreisnetz status says why
-proof-limits = Not proven: that no newer catalog exists, that no key was revoked since, that what the entry says is true.
-proof-written = Written: { $file }, { $size }
-proof-would = Would write { $file }, { $size }. Nothing was written.
-proof-next = Next: kreisnetz verify { $file }
-verify-invalid = { $file } proves nothing: { $why }
-proof-fault-too_large = it is longer than a proof may be
-proof-fault-form = it is not a proof file, or it was damaged
-proof-fault-version = it needs a newer kreisnetz
-proof-fault-network = it belongs to another network
-proof-fault-identity = the identity of the county is invalid
-proof-fault-head = the signed catalog cannot be read
-proof-fault-signature = the county's key did not sign this catalog
-proof-fault-leaf = the line of the catalog is not that of the entry
-proof-fault-path = the entry is not in the catalog
-proof-fault-entry = the bytes of the entry are not those that were signed
-proof-fault-neighbours = it does not show that the name is missing
-proof-fault-witness = a witness statement is invalid
-proof-fault-digits = the check digits given are not those of the county that signed it
 
 status-state = State
 status-county = County
@@ -306,7 +261,7 @@ adopt-files =
        *[other] { $count } files
     }, { $size } verified; this node now holds them for others
 adopt-signed = Adoption signed, catalog seq { $seq }; it is public, including costs, effort and note
-warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it after 30 days. A node that is switched off or has no connection keeps it; its 30 days start when it learns of the withdrawal. This does not reach backups, proof files, exports, or folders that people saved files to. The slug and the version number stay public.
+warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it after 30 days. A node that is switched off or has no connection keeps it; its 30 days start when it learns of the withdrawal. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
 warning-draft_set_aside = the draft and its files are now in { $where } and will be deleted after 30 days. Copy out what you still need, and publish a cleaned version under a new slug if you can.
 warning-draft_not_set_aside = the entry is withdrawn, but its draft could not be moved; delete it and its files yourself: { $where }
 withdrawal-blocked = blocked

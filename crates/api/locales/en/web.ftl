@@ -214,12 +214,11 @@ web-step-adopt = Adopt
 web-step-adopt-text = IT reports the adoption, which also fetches the files if there are any:
 web-command-adopt = kreisnetz adopt { $value }
 web-command-update = kreisnetz adopt { $value } --update
-web-files-and-proof = Files and verification
+web-files-and-verification = Files and verification
 web-verify = How to check that this is true
 web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right.
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
-web-proof = Download a proof that can be checked offline
 web-json = All data as JSON
 web-links = Links of the publisher
 

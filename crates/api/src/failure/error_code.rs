@@ -109,8 +109,6 @@ error_codes! {
     SignaturesMissing "signatures_missing" 20 422;
     /// The data does not match the signed hash.
     HashMismatch "hash_mismatch" 20 422;
-    /// A proof file failed verification.
-    ProofInvalid "proof_invalid" 20 422;
     /// The data is not canonically encoded.
     EncodingInvalid "encoding_invalid" 20 422;
     /// The publisher is not a member of the network.
@@ -119,8 +117,6 @@ error_codes! {
     Blocked "blocked" 21 403;
     /// The publisher has not republished the files since replacing its signing key.
     FilesUnconfirmed "files_unconfirmed" 21 403;
-    /// The publisher signed two different catalog versions with the same sequence number.
-    Conflict "conflict" 22 409;
     /// The county has moved its node to another machine.
     Moved "moved" 23 409;
     /// The catalog's sequence number has reached its maximum. The county needs a new signing key to

@@ -448,9 +448,6 @@ pub struct SigningHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
-    /// Number of other counties that confirm having seen this head; `null` if they were not
-    /// counted.
-    pub witnesses: Option<u64>,
 }
 
 impl Document for ShowData {

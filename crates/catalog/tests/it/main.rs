@@ -7,6 +7,5 @@ mod conflict;
 mod heads;
 mod later_versions;
 mod merge;
-mod proofs;
 mod signed;
 mod support;

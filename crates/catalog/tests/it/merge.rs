@@ -1,6 +1,6 @@
 //! Fork detection, merging, and deltas across forks.
 
-use kreisnetz_catalog::{CatalogError, Leaf, Merge, Ranked, Revision, Since, is_fork, seen_root};
+use kreisnetz_catalog::{CatalogError, Leaf, Merge, Ranked, Revision, Since, is_fork};
 use kreisnetz_testkit::{County, START, key, put, uelzen, withdraw};
 use proptest::prelude::*;
 
@@ -79,7 +79,7 @@ fn repair(own: &County, foreign: &County, clock: u64) -> County {
     if merged.leaves != next.leaves {
         let entries = own.entries.values().chain(foreign.entries.values());
         let revision = Revision::merged(next.head(), &merged, entries.cloned().collect());
-        next.sign(revision.unwrap(), START.plus(clock), seen_root(&[]));
+        next.sign(revision.unwrap(), START.plus(clock));
     }
     next
 }

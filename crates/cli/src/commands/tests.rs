@@ -7,7 +7,6 @@ mod bundles;
 mod comparing;
 mod lists;
 mod node;
-mod proofs;
 mod publisher;
 mod sheets;
 mod writing;

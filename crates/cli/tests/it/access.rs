@@ -41,7 +41,6 @@ fn drops_root_privileges_before_opening_files() {
             "help",
             "man",
             "pubish",
-            "verify missing.proof",
             "config set --system backup.keep 5 --dry-run",
             "init --found --county 03360 --no-input",
         ] {

@@ -55,6 +55,13 @@ fn air_gapped_node_imports_bundle() {
     // Uelzen stays offline, so the bundle is the only source of its catalog.
     let luechow = &mut town.nodes[1];
     luechow.run(&["import", &path, "--dry-run"]).ok();
+    let altered = luechow.home.join("altered.bundle");
+    let mut altered_bytes = bytes.clone();
+    let title = bytes.windows(10).position(|text| text == b"Grillplatz");
+    altered_bytes[title.unwrap()] ^= 1;
+    fs::write(&altered, altered_bytes).unwrap();
+    let refused = luechow.run(&["import", altered.to_str().unwrap(), "--dry-run", "--json"]);
+    assert_eq!(refused.code, 20, "{refused:?}");
     luechow.start();
     luechow.wait_ready();
     let checked = luechow

@@ -119,7 +119,6 @@ impl MarkedAsset {
              show {county}/ --json
              compare {reference} luechow-dannenberg/bericht
              paper {reference}
-             proof {reference} -o OUT/proof
              search --kind asset --json
              export dcat --all
              export publiccode {reference}
@@ -152,7 +151,7 @@ impl MarkedAsset {
         let (name, reference, digest) = (self.name, self.reference, &self.digest);
         let county = reference.split('/').next().unwrap();
         let pages = format!(
-            "/ /entries /entries.json /entries?kind=adoption /entries/{reference} /entries/{reference}.proof \
+            "/ /entries /entries.json /entries?kind=adoption /entries/{reference} \
              /entries/{reference}/files /entries/luechow-dannenberg/nachnutzung-kuubu \
              /entries/luechow-dannenberg/bericht /publishers/{county} /publishers/luechow-dannenberg \
              /new /new.atom /map?ref={reference} /paper?ref={reference} /dcat/entry/kuubu.ttl"
@@ -258,7 +257,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     let withdrawn = publisher
         .run(&["withdraw", "kuubu", "--reason", "personal-data", "--yes"])
         .ok();
-    for limit in ["backups", "proof files", "saved", "slug", ".withdrawn"] {
+    for limit in ["backups", "exports", "saved", "slug", ".withdrawn"] {
         assert!(withdrawn.stderr.contains(limit), "{limit}: {withdrawn:?}");
     }
     for (node, port) in town.nodes.iter().zip(&ports) {

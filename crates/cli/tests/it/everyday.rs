@@ -73,18 +73,6 @@ fn dash_as_output_file_writes_to_stdout() {
         shown.stdout,
         fs::read(town.nodes[0].home.join("drafts/kuubu").join(file)).unwrap()
     );
-    let proof = reader
-        .command(&["proof", "uelzen/kuubu", "-o", "-"])
-        .current_dir(folder.path())
-        .output()
-        .unwrap();
-    fs::write(folder.path().join("kuubu.proof"), &proof.stdout).unwrap();
-    reader
-        .run(&[
-            "verify",
-            folder.path().join("kuubu.proof").to_str().unwrap(),
-        ])
-        .ok();
     for words in [
         ["charter", "show", "-o", "-", "--json"].as_slice(),
         &["export", "bundle", "-", "--json"],

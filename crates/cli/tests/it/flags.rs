@@ -39,7 +39,6 @@ const WITH_CATALOGS: &[Row] = &[
     ("export dcat --all", "--kind strategy", "-a dcat:Catalog"),
     ("export dcat --all", "--programme uelzen/foerderung", "-a dcat:Catalog"),
     ("export dcat --all", "-o TMP/catalog.ttl", "-@prefix"),
-    ("proof uelzen/kuubu -n", "--output TMP/other.proof", "+other.proof"),
     ("config show", "--origin", "+config.toml"),
     ("status", "--color always", "+\x1b["),
     ("status", "KREISNETZ_UI__COLOR=always", "+\x1b["),

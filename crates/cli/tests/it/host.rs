@@ -76,7 +76,6 @@ fn fifos_are_rejected_without_blocking() {
     for arguments in [
         &["draft", "lint", name][..],
         &["draft", "import", name],
-        &["verify", name],
         &["import", name, "--dry-run"],
         &["backup", "verify", name],
         &["charter", "show", name],

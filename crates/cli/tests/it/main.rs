@@ -50,7 +50,6 @@ mod page_serving;
 mod pictures;
 mod portals;
 mod prerequisites;
-mod proofs;
 mod proposals;
 mod proxy;
 mod public_page;

@@ -218,27 +218,10 @@ fn serves_own_catalog_as_dcat() {
         ),
         (404, 404)
     );
-    // Another county's slug gets a proof of absence or a plain 404, without suggestions.
-    assert_eq!(get(port, "/dcat/entry/kuubu.proof", &[]).0, 200);
+    // Another county's slug gets a plain 404, without suggestions.
+    assert_eq!(get(port, "/dcat/entry/kuubu.ttl", &[]).0, 404);
     let (code, _, body) = get(port, "/dcat/entry/kuubu/files/a.csv", &[]);
     assert!(code == 404 && !body.contains("uelzen"), "{code} {body}");
-    // The record refers to a proof, so clients need not trust the portal.
-    let proof = town.folder().join("rufbus.proof");
-    let url = format!("http://127.0.0.1:{port}/dcat/entry/rufbus.proof");
-    assert!(
-        Command::new("curl")
-            .args(["--silent", "--fail", "--speed-time", CURL_STALL, "--output"])
-            .arg(&proof)
-            .arg(url)
-            .status()
-            .unwrap()
-            .success()
-    );
-    let verified = town.nodes[1]
-        .run(&["verify", proof.to_str().unwrap(), "--json"])
-        .ok()
-        .json();
-    assert_eq!(verified["data"]["valid"], 1, "{verified}");
 
     for (path, code) in [
         ("/dcat/catalog.ttl?seite=1", 400),
@@ -360,7 +343,7 @@ fn downloaded_file_matches_its_dcat_record() {
         "nichts/files/a.csv",
         // A reference is not accepted in place of a slug.
         "entries%2Fluechow-dannenberg%2Fhaushalt/files/haushalt%202026.csv",
-        "luechow-dannenberg%2Fhaushalt.proof",
+        "luechow-dannenberg%2Fhaushalt.ttl",
     ] {
         assert_eq!(
             get(port, &format!("/dcat/entry/{missing}"), &[]).0,

@@ -29,7 +29,6 @@ fn suggests_correction_for_mistyped_reference() {
         "adopt kuubu",
         "adopt uelzen/kubu",
         "compare kuubu uelzen/kuubu",
-        "proof kuubu",
         "export publiccode kuubu",
     ] {
         assert_eq!(

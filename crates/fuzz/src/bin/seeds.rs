@@ -9,7 +9,7 @@ use kreisnetz_admin::backup::{BackupRequest, run};
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::{Moment, SearchRequest};
 use kreisnetz_bundle::Writer;
-use kreisnetz_catalog::{Chain, Conflict, Leaf, Proof, ProofInput, Ranked, Since, Terms, Trustee};
+use kreisnetz_catalog::{Chain, Conflict, Ranked, Since, Terms, Trustee};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, founder};
@@ -108,24 +108,6 @@ fn main() -> Result<()> {
     corpus.keep("charter", &charter(&uelzen)?.encode())?;
     corpus.keep("sheet", RECOVERY_KEY.as_bytes())?;
     corpus.keep("sheet", sheet(&uelzen)?.as_bytes())?;
-
-    let slug = "kuubu".parse()?;
-    let leaf = uelzen
-        .leaves
-        .iter()
-        .find(|leaf| *leaf.slug() == slug)
-        .and_then(Leaf::entry)
-        .context("an entry")?;
-    let live = uelzen.entries.get(&leaf.0).map(Vec::as_slice);
-    let evidence = ProofInput {
-        head: &newest,
-        identity: uelzen.identity(),
-        leaves: &uelzen.leaves,
-        slug: &slug,
-        entry: live,
-        witnesses: Vec::new(),
-    };
-    corpus.keep("proof", &Proof::build(evidence)?.into_bytes())?;
 
     let mut bundle = Vec::new();
     let mut writer = Writer::new(&mut bundle, network())?;
@@ -286,7 +268,6 @@ fn requests(corpus: &Corpus, head: &Verified<kreisnetz_catalog::Head>) -> Result
             publisher,
             head: head.digest(),
         },
-        Request::Witness { publisher },
         Request::Clock,
     ];
     requests

@@ -113,9 +113,6 @@ fn add_record(graph: &mut Graph, catalog: &Catalog<'_>, catalog_iri: &str, entry
     graph.link(&record, foaf::PRIMARY_TOPIC, &iri);
     graph.date(&record, dct::ISSUED, entry.issued());
     graph.date(&record, dct::MODIFIED, entry.modified());
-    if catalog.export_url.is_some() {
-        graph.link(&record, rdfs::SEE_ALSO, &format!("{iri}.proof"));
-    }
 }
 
 fn add_dataset(

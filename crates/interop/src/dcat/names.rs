@@ -51,7 +51,7 @@ vocabulary! {
         FIRST = "first", LAST = "last", NEXT = "next", PREVIOUS = "previous", PAGED_COLLECTION = "PagedCollection", NEXT_PAGE = "nextPage",
     }
     rdf = "http://www.w3.org/1999/02/22-rdf-syntax-ns#" { TYPE = "type" }
-    rdfs = "http://www.w3.org/2000/01/rdf-schema#" { LABEL = "label", COMMENT = "comment", SEE_ALSO = "seeAlso" }
+    rdfs = "http://www.w3.org/2000/01/rdf-schema#" { LABEL = "label", COMMENT = "comment" }
     skos = "http://www.w3.org/2004/02/skos/core#" { CONCEPT = "Concept", PREF_LABEL = "prefLabel" }
     spdx = "http://spdx.org/rdf/terms#" {
         CHECKSUM_OF = "checksum", CHECKSUM = "Checksum", ALGORITHM = "algorithm", ALGORITHM_CLASS = "ChecksumAlgorithm",

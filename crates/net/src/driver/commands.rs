@@ -20,14 +20,6 @@ impl Driver {
                 inputs.into_iter().for_each(|input| self.feed(input));
                 let _ = done.send(());
             }
-            Command::Witnesses { publisher, reply } => {
-                if self
-                    .witnesses
-                    .wanted(self.clocks.waiting.now(), publisher, reply)
-                {
-                    self.feed(Input::WitnessesWanted { publisher });
-                }
-            }
             Command::Admission {
                 admission,
                 owners,

@@ -94,10 +94,6 @@ impl Driver {
             Output::CaughtUp => {
                 self.is_caught_up.send_replace(true);
             }
-            Output::Witnessed {
-                publisher, bytes, ..
-            } => self.witnesses.received(&publisher, bytes),
-            Output::WitnessesGathered { publisher } => self.witnesses.gathered(&publisher),
             Output::Offence { peer, offence } => self.offended(peer, offence),
             Output::Notice(notice) => self.notice(notice),
         }

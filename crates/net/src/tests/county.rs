@@ -8,7 +8,6 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_catalog::{
     Admission, Chain, Delta, Head, Leaf, LeafTree, Ranked, Revision, Since, VerifiedUpdate,
-    seen_root,
 };
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signer, Verified};
 use kreisnetz_protocol::{
@@ -102,7 +101,7 @@ impl Source for SharedStore {
                 self.0.lock().unwrap().frames(&publisher, since)
             }
             StoreRead::Batch(reads) => ResponseFrames::batch(reads, |_, _| None),
-            StoreRead::Loser { .. } | StoreRead::Witness { .. } => ResponseFrames::absent(),
+            StoreRead::Loser { .. } => ResponseFrames::absent(),
         };
         async move {
             for frame in frames {
@@ -232,7 +231,7 @@ impl County {
 
     /// Signs, stores and announces entries with these slugs.
     pub(super) async fn publish(&self, slugs: &[&str], bytes: usize) {
-        let update = self.sign(slugs, bytes, &self.handle.frontier().await.unwrap());
+        let update = self.sign(slugs, bytes);
         let change = SmallDelta::for_gossip(&update, update.head().seq - 1);
         self.handle
             .published(update.head().clone(), change)
@@ -240,12 +239,7 @@ impl County {
             .unwrap();
     }
 
-    fn sign(
-        &self,
-        slugs: &[&str],
-        bytes: usize,
-        others: &[kreisnetz_catalog::FrontierItem],
-    ) -> VerifiedUpdate {
+    fn sign(&self, slugs: &[&str], bytes: usize) -> VerifiedUpdate {
         let mut memory_store = self.memory_store.0.lock().unwrap();
         let own = self.publisher();
         let (prev, held) = match memory_store.held.get(&own) {
@@ -258,12 +252,7 @@ impl County {
             .map(|slug| put(slug, &"x".repeat(bytes)))
             .collect();
         let revision = Revision::next(prev.as_ref(), &held, changes, 0).unwrap();
-        let others: Vec<_> = others
-            .iter()
-            .filter(|item| item.publisher != own)
-            .cloned()
-            .collect();
-        let update = revision.sign(&self.signer, START, seen_root(&others), &held, |_| None);
+        let update = revision.sign(&self.signer, START, &held, |_| None);
         let update = update.unwrap();
         memory_store.keep(&update);
         update

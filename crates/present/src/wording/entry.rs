@@ -350,21 +350,12 @@ pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
 
 fn signature_text(language: Language, data: &ShowData) -> String {
     let head = &data.signed;
-    let witnesses = head.witnesses.unwrap_or_default();
     let args = args![
         "name" => &data.entry.publisher.name,
         "seq" => head.seq.to_string(),
         "day" => utc_day(language, head.issued),
-        "witnesses" => witnesses,
     ];
-    language.text(
-        if witnesses > 0 {
-            "show-signature-witnessed"
-        } else {
-            "show-signature"
-        },
-        &args,
-    )
+    language.text("show-signature", &args)
 }
 
 /// Whether the entry is an asset that claims to be in use, but has no evidence to support the

@@ -6,8 +6,7 @@ use std::sync::Arc;
 use kreisnetz_api::{ApiResponse, Moment, SearchData, SearchRequest, Source};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{
-    Chain, Change, Conflict, Delta, FrontierItem, Head, LeafTree, Revision, Since, VerifiedUpdate,
-    VerifiedWitness, seen_root,
+    Chain, Change, Conflict, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate,
 };
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{
@@ -110,12 +109,7 @@ impl World {
     pub(super) fn publish_at(&mut self, ags: &str, changes: Vec<Change>, issued: Timestamp) {
         let signer = &self.publishers[ags];
         if ags == self.own {
-            let seen = Vec::new();
-            let publication = Publication {
-                changes,
-                issued,
-                seen,
-            };
+            let publication = Publication { changes, issued };
             kreisnetz_store::publish(&mut self.store, signer, publication).unwrap();
             self.pin_adopted();
         } else {
@@ -146,9 +140,7 @@ impl World {
     fn sign(&self, ags: &str, revision: Revision, issued: Timestamp) -> VerifiedUpdate {
         let entry = |digest: &Digest| self.store.reader().entry(digest).unwrap();
         let (signer, held) = (&self.publishers[ags], self.leaves(ags));
-        revision
-            .sign(signer, issued, seen_root(&[]), &held, entry)
-            .unwrap()
+        revision.sign(signer, issued, &held, entry).unwrap()
     }
 
     /// Simulates key theft: another machine signs `changes` to our catalog.
@@ -164,7 +156,7 @@ impl World {
             entries: update.entries().values().cloned().collect(),
         };
         let signer = &self.publishers[self.own];
-        kreisnetz_store::repair(&mut self.store, signer, delta, START, Vec::new()).unwrap();
+        kreisnetz_store::repair(&mut self.store, signer, delta, START).unwrap();
     }
 
     /// Simulates a county re-signing its catalog with a new key on another machine.
@@ -201,21 +193,11 @@ impl World {
     pub(super) fn fork(&mut self, ags: &str) -> Conflict {
         let newest = self.head(ags).unwrap();
         let mut rival = Head::clone(&newest);
-        rival.seen_root = Digest::of(b"elsewhere");
+        rival.issued = rival.issued.plus(1);
         let conflict =
             Conflict::between(&newest, &sign_head(&rival, &self.publishers[ags])).unwrap();
         assert!(self.store.put_conflict(&conflict).unwrap());
         conflict
-    }
-
-    /// Returns a signed statement by county `ags` that it has seen the catalog of county `about`.
-    pub(super) fn witness(&mut self, ags: &str, about: &str, days: u64) -> VerifiedWitness {
-        let signer = &self.publishers[ags];
-        self.store.put_identity(signer.identity()).unwrap();
-        let item = FrontierItem::from_head(&self.head(about).unwrap());
-        let mut head = Head::first(signer, START.plus(days * DAY));
-        head.seen_root = seen_root(&[item]);
-        VerifiedWitness::from_frontier(sign_head(&head, signer), &[item], &item.publisher).unwrap()
     }
 
     /// Returns a reference to the entry's current version.

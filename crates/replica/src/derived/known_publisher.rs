@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use kreisnetz_api::DISPUTED_INFIX;
 use kreisnetz_catalog::SILENT_AFTER_SECONDS;
-use kreisnetz_catalog::{Conflict, FrontierItem, Head};
+use kreisnetz_catalog::{Conflict, Head};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
 use kreisnetz_entries::naming::{Claim, short_id};
@@ -286,11 +286,5 @@ impl KnownPublisher {
             self.identity.class(),
             self.identity.ags(),
         )
-    }
-
-    /// Returns this publisher's item in the version vector, or `None` if it has no catalog.
-    #[must_use]
-    pub fn frontier_item(&self) -> Option<FrontierItem> {
-        self.head.as_ref().map(FrontierItem::from_head)
     }
 }

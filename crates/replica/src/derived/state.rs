@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::SolutionRole;
-use kreisnetz_catalog::{FrontierItem, Head};
+use kreisnetz_catalog::Head;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
@@ -69,14 +69,6 @@ impl Derived {
             .filter_map(|(_, known)| known.last_signed())
             .max()
             .filter(|newest| now.since(*newest) > STALE_AFTER_SECONDS)
-    }
-
-    /// Returns the version vector of all catalogs except that of `own`, ordered by publisher id.
-    pub fn frontier_without(&self, own: PublisherId) -> impl Iterator<Item = FrontierItem> + '_ {
-        self.publishers
-            .iter()
-            .filter(move |(id, _)| **id != own)
-            .filter_map(|(_, known)| known.frontier_item())
     }
 
     /// Whether `subject` is an adoption that names a product.

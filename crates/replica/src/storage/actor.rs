@@ -14,7 +14,7 @@ use super::batch::Batch;
 use super::command::{Command, Exclusive, Put};
 use super::state::{Step, respond, respond_and_stop, respond_or_stop};
 use super::verify::verify;
-use super::{Storage, StorageHandle, admission, store_witness};
+use super::{Storage, StorageHandle, admission};
 use crate::derived::{KnownPublisher, MembershipView};
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::failpoint::Failpoint;
@@ -209,16 +209,6 @@ impl Storage {
                 name,
                 reply,
             } => respond_or_stop(self.record_version(slug, &about, name), reply),
-            Exclusive::PutWitness { bytes, reply } => {
-                let (derived, membership) = (
-                    self.derived.borrow().clone(),
-                    self.membership.borrow().clone(),
-                );
-                match store_witness(&mut self.store, &derived, &membership, &bytes) {
-                    Ok(taken) => respond(reply, Ok(taken)),
-                    Err(error) => respond_and_stop(reply, store::storage_failure(&error)),
-                }
-            }
             Exclusive::Admit { policy, reply } => {
                 if let Some(policy) = policy {
                     self.admission.set_policy(policy);
@@ -246,7 +236,6 @@ impl Storage {
             | Exclusive::Examine { .. }
             | Exclusive::PutRecord { .. }
             | Exclusive::RecordVersion { .. }
-            | Exclusive::PutWitness { .. }
             | Exclusive::ForgetIdentity { .. }
             | Exclusive::Admit { .. } => self.disk_space.can_write(),
             Exclusive::WaitIndexed { .. }

@@ -13,7 +13,7 @@ use kreisnetz_store::HeadInspection;
 use tokio::sync::oneshot;
 
 use super::verify::VerifiedCatalog;
-use super::{PublishCommand, PublishedHead, WitnessResult};
+use super::{PublishCommand, PublishedHead};
 use crate::derived::MembershipView;
 use kreisnetz_home::charter_file::Update;
 
@@ -103,10 +103,6 @@ pub(crate) enum Exclusive {
         name: Option<String>,
         reply: oneshot::Sender<Result<(), Failure>>,
     },
-    PutWitness {
-        bytes: Vec<u8>,
-        reply: oneshot::Sender<Result<WitnessResult, Failure>>,
-    },
     Admit {
         /// The new local policy, or `None` to keep the current one.
         policy: Option<Policy>,
@@ -140,7 +136,6 @@ impl Exclusive {
             Self::NextPosition { reply } => send_error(reply, failure),
             Self::PutRecord { reply, .. } => send_error(reply, failure),
             Self::RecordVersion { reply, .. } => send_error(reply, failure),
-            Self::PutWitness { reply, .. } => send_error(reply, failure),
             Self::Sweep { reply, .. } => send_error(reply, failure),
             Self::Admit { reply, .. } => send_error(reply, failure),
             // These replies cannot carry an error. Dropping the sender makes the caller see

@@ -20,17 +20,12 @@ impl Storage {
         }
         let (head, is_partial) = (delta.head.clone(), delta.since != Since::Start);
         let known = self.foreign_count()?;
-        let seen = self
-            .derived
-            .borrow()
-            .frontier_without(head.publisher)
-            .collect();
         let now = self.clock.now();
         let Some(signer) = &self.signer else {
             return Ok(StoreOutcome::Failed);
         };
         let repaired =
-            Failpoint::Replication.during(|| repair(&mut self.store, signer, delta, now, seen));
+            Failpoint::Replication.during(|| repair(&mut self.store, signer, delta, now));
         let outcome = match repaired {
             Ok(RepairOutcome::Unchanged) => StoreOutcome::Superseded,
             Ok(RepairOutcome::Adopted(update)) => {

@@ -15,7 +15,7 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 
 use super::command::{Command, Exclusive, Put, PutIdentity};
 use super::verify::verify;
-use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead, WitnessResult};
+use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
 use crate::derived::MembershipView;
 use kreisnetz_home::charter_file::Update;
 
@@ -293,16 +293,6 @@ impl StorageHandle {
             reply,
         })
         .await?
-    }
-
-    /// Verifies and stores another member's confirmation that it has seen a catalog.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
-    pub async fn put_witness(&self, bytes: Vec<u8>) -> Result<WitnessResult, Failure> {
-        self.call_exclusive(|reply| Exclusive::PutWitness { bytes, reply })
-            .await?
     }
 
     /// Runs the daily tasks, such as recounting adopters, if the date has changed.

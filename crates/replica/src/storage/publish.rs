@@ -127,7 +127,6 @@ impl Storage {
         let publication = Publication {
             changes: request.changes,
             issued: self.clock.now(),
-            seen: derived.frontier_without(own).collect(),
         };
         let Some(signer) = &self.signer else {
             return respond(reply, Err(store::needs_identity()));

@@ -1,4 +1,4 @@
-//! Tests of forks, moves and witnesses, run through the storage thread.
+//! Tests of forks and moves, run through the storage thread.
 
 #![allow(clippy::unwrap_used)]
 
@@ -7,18 +7,14 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{
-    Chain, Change, Delta, FrontierItem, Head, Ranked, Since, VerifiedWitness, seen_root,
-};
+use kreisnetz_catalog::{Chain, Change, Delta, Head, Ranked, Since};
 use kreisnetz_identity::{Signer, Timestamp, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::Store;
 use kreisnetz_testkit::{County, DAY, charter, network, put, sign_head};
 use tempfile::TempDir;
 
-use super::{
-    ImportPart, PublishCommand, PublishedHead, StorageHandle, StoreView, WitnessResult, open,
-};
+use super::{ImportPart, PublishCommand, PublishedHead, StorageHandle, StoreView, open};
 use crate::index::backlog::Work;
 use kreisnetz_home::system::clock::Clock;
 
@@ -282,29 +278,4 @@ async fn records_conflict_when_another_publisher_forks() {
             .is_some()
     );
     assert_eq!(node.alarm(), 0);
-}
-
-#[tokio::test]
-async fn ignores_attestation_signed_with_an_old_key() {
-    let node = Node::start().await;
-    let head = node.publish("rufbus").await.unwrap().head;
-    let [(_, former), (catalog, current)] = [1, 2].map(|epoch| {
-        let (mut coesfeld, seen) = (
-            County::new(COESFELD).in_epoch(epoch),
-            [FrontierItem::from_head(&head)],
-        );
-        let revision = coesfeld.revise(vec![put("mobil", "mobil")], 0);
-        let signed = coesfeld.sign(revision, NOW, seen_root(&seen));
-        let witness = VerifiedWitness::from_frontier(signed, &seen, &head.publisher).unwrap();
-        (Box::new(coesfeld.delta(Since::Start)), witness.encode())
-    });
-    node.storage.put(catalog).await.unwrap();
-    assert_eq!(
-        node.storage.put_witness(former).await.unwrap(),
-        WitnessResult::Irrelevant
-    );
-    assert!(matches!(
-        node.storage.put_witness(current).await,
-        Ok(WitnessResult::Accepted(_))
-    ));
 }

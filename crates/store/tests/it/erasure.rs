@@ -210,7 +210,7 @@ fn erased_entry_is_also_removed_from_old_forks() {
     assert!(replica.sweep(START.plus(QUARANTINE_SECONDS)));
     assert!(!replica.marker_is_on_disk());
 
-    let merged = repair(&mut owner, &uelzen().signer, loser, START, Vec::new());
+    let merged = repair(&mut owner, &uelzen().signer, loser, START);
     assert!(matches!(merged, Ok(RepairOutcome::Signed(_))));
     assert_eq!(catalog(&owner, &uelzen()).entries.len(), 2);
 }
@@ -220,7 +220,7 @@ fn merge_does_not_restore_erased_entry() {
     let mut owner = store_with(&uelzen(), &[put("kuubu", "1"), erase("kuubu")]);
     let clone = store_with(&uelzen(), &[put("kuubu", "1"), put("kuubu", MARKER)]);
     let foreign = catalog(&clone, &uelzen());
-    repair(&mut owner, &uelzen().signer, foreign, START, Vec::new()).unwrap();
+    repair(&mut owner, &uelzen().signer, foreign, START).unwrap();
     assert_eq!(owner.reader().lost_entries().unwrap(), []);
     assert_eq!(
         owner.reader().entry(&digest("kuubu", MARKER)).unwrap(),
@@ -282,7 +282,7 @@ fn blocked_entry_does_not_prevent_publishing_others() {
     uelzen.publish(&mut owner, vec![put("bus", "1")]).unwrap();
     let clone = store_with(&uelzen, &[put("kuubu", "1"), put("kuubu", MARKER)]);
     let foreign = catalog(&clone, &uelzen);
-    let merged = repair(&mut owner, &uelzen.signer, foreign, START, Vec::new());
+    let merged = repair(&mut owner, &uelzen.signer, foreign, START);
     assert!(matches!(merged, Ok(RepairOutcome::Signed(_))));
     assert_eq!(owner.reader().lost_entries().unwrap(), []);
     assert_eq!(catalog(&owner, &uelzen).entries, [entry("bus", "1")]);

@@ -4,9 +4,7 @@ use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{
-    Change, Delta, FrontierItem, Head, Leaf, Since, VerifiedUpdate, merkle_root,
-};
+use kreisnetz_catalog::{Change, Delta, Head, Leaf, Since, VerifiedUpdate, merkle_root};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signer, Timestamp, Verified};
 use kreisnetz_store::{DeltaStream, Publication, PublishError, Reader, Store, publish};
@@ -128,7 +126,7 @@ impl County {
         store: &mut Store,
         changes: Vec<Change>,
     ) -> Result<Verified<Head>, PublishError> {
-        self.publish_at(store, changes, START, Vec::new())
+        self.publish_at(store, changes, START)
     }
 
     pub(crate) fn publish_at(
@@ -136,17 +134,8 @@ impl County {
         store: &mut Store,
         changes: Vec<Change>,
         issued: Timestamp,
-        seen: Vec<FrontierItem>,
     ) -> Result<Verified<Head>, PublishError> {
-        let update = publish(
-            store,
-            &self.signer,
-            Publication {
-                changes,
-                issued,
-                seen,
-            },
-        )?;
+        let update = publish(store, &self.signer, Publication { changes, issued })?;
         Ok(update.head().clone())
     }
 }

@@ -30,7 +30,7 @@ fn catalog(store: &Store) -> Delta {
 }
 
 fn merge(store: &mut Store, foreign: Delta) -> RepairOutcome {
-    repair(store, &uelzen().signer, foreign, START, Vec::new()).unwrap()
+    repair(store, &uelzen().signer, foreign, START).unwrap()
 }
 
 fn replicate(from: &Store, to: &mut Store) {
@@ -205,7 +205,6 @@ fn recovery_undoes_changes_made_with_stolen_key() {
         &owner.signer,
         catalog(&store_with(&[put("x", "1")])),
         START,
-        Vec::new(),
     );
     assert!(
         matches!(again, Ok(RepairOutcome::Unchanged)),

@@ -13,7 +13,7 @@ fn empty_update_leaves_merkle_root_unchanged() {
         .publish(&mut store, vec![put("kuubu", "1")])
         .unwrap();
     let renewed = uelzen()
-        .publish_at(&mut store, Vec::new(), START.plus(3_650 * DAY), Vec::new())
+        .publish_at(&mut store, Vec::new(), START.plus(3_650 * DAY))
         .unwrap();
     assert_eq!(
         (renewed.seq, renewed.prev, renewed.root),
@@ -62,7 +62,7 @@ fn expired_tombstones_are_purged() {
     county.publish(&mut store, Vec::new()).unwrap();
     let renew = |store: &mut Store, age| {
         let head = county
-            .publish_at(store, Vec::new(), START.plus(age), Vec::new())
+            .publish_at(store, Vec::new(), START.plus(age))
             .unwrap();
         (head.count, head.purge_floor)
     };

@@ -140,15 +140,6 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     })
 }
 
-pub(crate) fn proof(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
-    let bytes = ui.source.proof(reference)?;
-    Ok(Response::new("application/cbor", bytes).attachment(proof_name(reference)))
-}
-
-fn proof_name(reference: &str) -> String {
-    format!("{}.proof", encode_segments(reference).replace('/', "-"))
-}
-
 fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let (data, entry) = (&response.data, &response.data.entry);
     let mut notices = Vec::new();

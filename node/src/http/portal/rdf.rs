@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use kreisnetz_api::CatalogueRequest;
-use kreisnetz_api::endpoint::{Cbor, Rdf};
+use kreisnetz_api::endpoint::Rdf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
 use kreisnetz_interop::dcat::Format;
@@ -18,8 +18,6 @@ use crate::http::reply::{self, IntoReply};
 
 /// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";
-/// File extension in an entry's URL that requests its cryptographic proof.
-const PROOF: &str = "proof";
 
 /// Serves the county's catalog as RDF. The format is taken from the file
 /// extension, or from the `Accept` header if there is no extension.
@@ -58,7 +56,7 @@ pub(super) async fn catalogue(
     rdf_response(result, format)
 }
 
-/// Serves one dataset as RDF, or its proof file.
+/// Serves one dataset as RDF.
 pub(super) async fn entry(
     State(shared): SharedState,
     Path(document): Path<String>,
@@ -72,13 +70,6 @@ pub(super) async fn entry(
     let Ok(slug) = slug.parse::<Slug>() else {
         return reply::error(&not_found(&format!("entry/{document}")));
     };
-    if extension == Some(PROOF) {
-        // A bare slug would get suggestions from other catalogs.
-        let reference = format!("{OWN}/{slug}");
-        // Use stored witnesses only, so that anonymous clients cannot cause requests to peers.
-        let proof = shared.read_for_portals(move |catalogs| catalogs.proof(&reference));
-        return proof.await.map(Cbor).into_reply();
-    }
     let Some(format) = format(extension, &headers) else {
         return reply::error(&not_found(&document));
     };

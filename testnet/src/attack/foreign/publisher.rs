@@ -169,7 +169,6 @@ fn head(
         ("issued", now().into()),
         ("network", cbor::bytes(network)),
         ("publisher", cbor::bytes(publisher)),
-        ("seen_root", cbor::bytes(cbor::sha256(&[]))),
         ("delegation", cbor::bytes(delegation)),
         ("purge_floor", 0.into()),
     ];

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{Since, seen_root};
+use kreisnetz_catalog::Since;
 use kreisnetz_protocol::Request;
 
 use super::{Action, Adversary, AttackContext, Reply};
@@ -73,7 +73,6 @@ impl Equivocator {
                     .into_iter()
                     .collect(),
                 issued: moment(context.now, 0).wall,
-                seen_root: seen_root([]),
             };
             if let Ok(held) =
                 SignedCatalog::sign(&context.cast.part(context.me).signer, Some(before), draft)

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::seen_root;
 use kreisnetz_identity::NetworkId;
 use kreisnetz_protocol::{Hello, Request};
 
@@ -44,7 +43,6 @@ impl Foreign {
         let draft = Draft {
             changes: entries::first(1),
             issued: moment(context.now, 0).wall,
-            seen_root: seen_root([]),
         };
         let part = self.elsewhere.as_ref()?.part(NodeId(0));
         SignedCatalog::sign(&part.signer, None, draft)

@@ -33,7 +33,7 @@ impl Store {
         &mut self,
         (county, signer): (NodeId, &Signer),
         foreign: &SignedCatalog,
-        (now, seen_root): (Timestamp, Digest),
+        now: Timestamp,
     ) -> (Repair, Vec<Leaf>) {
         self.mark_merged(foreign.head.digest());
         let Some(own) = self.catalog(county) else {
@@ -46,7 +46,7 @@ impl Store {
             let entries = foreign.entries.values().map(|entry| entry.to_vec());
             let revision = Revision::merged(&winner.head, &merge, entries.collect()).ok()?;
             let held = LeafTree::new(&own.leaves);
-            let update = revision.sign(signer, now, seen_root, &held, |digest| own.entry(digest));
+            let update = revision.sign(signer, now, &held, |digest| own.entry(digest));
             Some(SignedCatalog::of(&update.ok()?, Some(own)))
         };
         let signed = (merge.leaves != winner.leaves).then(sign).flatten();
@@ -71,7 +71,7 @@ mod tests {
     use std::collections::BTreeSet;
     use std::sync::Arc;
 
-    use kreisnetz_catalog::{Delta, Ranked, Since, seen_root};
+    use kreisnetz_catalog::{Delta, Ranked, Since};
     use kreisnetz_store::Publication;
 
     use super::*;
@@ -101,13 +101,11 @@ mod tests {
             let publication = Publication {
                 changes: changes.clone(),
                 issued: START,
-                seen: Vec::new(),
             };
             kreisnetz_store::publish(&mut self.real, signer, publication).unwrap();
             let draft = Draft {
                 changes,
                 issued: START,
-                seen_root: seen_root([]),
             };
             self.keep(SignedCatalog::sign(signer, before.as_deref(), draft).unwrap());
         }
@@ -130,10 +128,9 @@ mod tests {
                     .map(|entry| entry.to_vec())
                     .collect(),
             };
-            kreisnetz_store::repair(&mut self.real, signer, delta, START, Vec::new()).unwrap();
+            kreisnetz_store::repair(&mut self.real, signer, delta, START).unwrap();
             let (repair, lost) = if self.simulated.is_unmerged(signer, &foreign.head) {
-                self.simulated
-                    .repair((UELZEN, signer), &foreign, (START, seen_root([])))
+                self.simulated.repair((UELZEN, signer), &foreign, START)
             } else {
                 (Repair::Unchanged, Vec::new())
             };

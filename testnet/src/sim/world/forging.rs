@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::seen_root;
 use kreisnetz_identity::next_epoch;
 use kreisnetz_protocol::{Input, NodeOwners};
 
@@ -83,7 +82,6 @@ impl World {
         let draft = Draft {
             changes: entries::first(self.scenario.entries),
             issued: now,
-            seen_root: seen_root([]),
         };
         let Ok(recovered) = SignedCatalog::sign(&signer, None, draft) else {
             return;

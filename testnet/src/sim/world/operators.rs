@@ -268,7 +268,6 @@ impl<'a> Operators<'a> {
         let draft = Draft {
             changes,
             issued: self.wall(publisher),
-            seen_root: self.world.seen_root(publisher),
         };
         let signer = self.world.node(publisher).signer.as_ref();
         let signer = signer.ok_or_else(|| self.impossible(publisher, "its key is destroyed"))?;
@@ -300,7 +299,7 @@ impl<'a> Operators<'a> {
         let (now, known) = (self.wall(node), self.world.node(node).store.rank(node));
         let epoch = next_epoch(now, known.map(|rank| rank.epoch));
         let signer = self.world.cast.part(node).delegate(epoch);
-        let recovered = trusted.recovered(&signer, now, self.world.seen_root(node));
+        let recovered = trusted.recovered(&signer, now);
         let recovered = recovered.map_err(|error| self.impossible(node, error))?;
         self.world.end(node);
         let state = self.world.node_mut(node);

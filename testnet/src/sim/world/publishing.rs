@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Change, Since, seen_root};
-use kreisnetz_identity::{Digest, Verified};
+use kreisnetz_catalog::{Change, Since};
+use kreisnetz_identity::Verified;
 use kreisnetz_protocol::Input;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 
@@ -104,15 +104,7 @@ impl World {
         Draft {
             changes,
             issued: moment(self.now, self.node(node).skew).wall,
-            seen_root: self.seen_root(node),
         }
-    }
-
-    pub(super) fn seen_root(&self, node: NodeId) -> Digest {
-        let own = self.cast.publisher(node);
-        let engine = self.node(node).engine.iter();
-        let items = engine.flat_map(|engine| engine.frontier().items());
-        seen_root(items.filter(|item| item.publisher != own))
     }
 
     /// Signs and commits a publication, then announces it.

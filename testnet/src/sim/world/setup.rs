@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Rank, RevisionError, seen_root};
+use kreisnetz_catalog::{Rank, RevisionError};
 
 use super::{Counts, Rngs, World};
 use crate::sim::acknowledged::Acknowledged;
@@ -71,7 +71,6 @@ pub(crate) fn initial_state(
         let draft = Draft {
             changes,
             issued: START,
-            seen_root: seen_root([]),
         };
         SignedCatalog::sign(&cast.part(node).signer, None, draft).map(Arc::new)
     });

@@ -120,9 +120,8 @@ impl World {
             Err(outcome) => return *outcome,
         };
         let now = moment(self.now, self.node(node).skew).wall;
-        let claims = (now, self.seen_root(node));
         let store = &mut self.node_mut(node).store;
-        let (repair, lost) = store.repair((county, signer), &foreign, claims);
+        let (repair, lost) = store.repair((county, signer), &foreign, now);
         self.acknowledged.reported(county, &lost);
         match repair {
             Repair::Unchanged => StoreOutcome::Superseded,

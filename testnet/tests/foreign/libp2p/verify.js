@@ -117,7 +117,7 @@ export function readHead (bytes, identity) {
   check(Buffer.compare(encode(new Tagged(18, [algorithm, {}, payload, signature])), bytes) === 0, 'head is not of its form')
 
   const head = read(payload)
-  checkFields(head, 'v seq root bytes count epoch issued network publisher seen_root delegation purge_floor')
+  checkFields(head, 'v seq root bytes count epoch issued network publisher delegation purge_floor')
   check(head.v === 1 && head.seq >= 1 && (head.seq === 1) === !head.prev && head.purge_floor < head.seq, 'head is malformed')
   check(head.count <= 20000 && head.bytes <= MAX_BYTES, 'head promises too much')
   check(hex(head.network) === hex(identity.network), 'head is of another network')

@@ -93,7 +93,6 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         prev: None,
         root: "2".repeat(64),
         issued: super::moment("2026-11-11T09:00:00Z"),
-        witnesses: Some(38),
     };
     wrap_response(ShowData {
         entry,
@@ -334,7 +333,6 @@ fn renders_entry_in_both_languages() {
         all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
         "{all}"
     );
-    assert!(all.contains("witnessed by 38 other counties"), "{all}");
 }
 
 #[test]

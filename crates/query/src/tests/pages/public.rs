@@ -94,6 +94,5 @@ fn public_view_hides_internal_entry_kinds() {
             .suggestions()
             .is_empty()
     );
-    assert!(view.proof(typo).unwrap_err().suggestions().is_empty());
     assert!(view.asset(typo).err().unwrap().suggestions().is_empty());
 }

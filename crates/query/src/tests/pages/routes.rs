@@ -44,7 +44,7 @@ fn crawl_all_routes(language: &str, other: &str) {
         .filter_map(|address| address.split('?').next())
         .collect();
     let routes = "/entries.xlsx /entries/uelzen/kuubu /entries/uelzen/kuubu.json \
-        /entries/uelzen/kuubu.proof /compare.xlsx /paper /paper.docx /publishers/uelzen /map \
+        /compare.xlsx /paper /paper.docx /publishers/uelzen /map \
         /map.xlsx /new /new.atom /ours /ours.xlsx /ours.docx /status /about /accessibility /easy /contribute \
         /licences.txt";
     for route in routes.split(' ') {

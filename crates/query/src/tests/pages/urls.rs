@@ -96,7 +96,6 @@ fn hides_content_of_non_members() {
         "/publishers/ID",
         "/entries/ID/fremd",
         "/entries/ID/fremd.json",
-        "/entries/ID/fremd.proof",
         "/compare?ref=uelzen/kuubu&ref=ID/fremd",
         "/compare.xlsx?ref=uelzen/kuubu&ref=ID/fremd",
         "/paper?ref=ID/fremd",
