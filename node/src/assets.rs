@@ -1,12 +1,12 @@
 //! Content-addressed storage, serving and fetching of asset files.
 //!
 //! The catalogs determine the holders of an asset: its publisher, its stewards and its adopters.
-//! [`kreisnetz_protocol::Download`] schedules the requests. This module runs the streams and
-//! verifies each chunk group with `kreisnetz-blobs` before writing it.
+//! `fetch.rs` asks them in turn. `kreisnetz-blobs` verifies each chunk group before writing it.
 
 mod api;
 mod archive;
 mod copies;
+mod download;
 mod erasure;
 mod fetch;
 mod handover;

@@ -21,7 +21,7 @@
 //! multiplicative decrease (`window.rs`), and are retried at other sources with exponential
 //! back-off (`fetch.rs`). Two heads with the same sequence number prove equivocation. The proof is
 //! replicated, and the losing catalog is returned to its publisher to be merged
-//! (`engine/forks.rs`). Asset files are downloaded rarest-first, as in BitTorrent ([`Download`]).
+//! (`engine/forks.rs`). `transfer.rs` has the messages for asset files.
 //!
 //! # Structure
 //!
@@ -97,6 +97,4 @@ pub use quota::{Bucket, Taken};
 pub use serve::{DeltaFrames, ResponseFrames};
 pub use small_delta::SmallDelta;
 pub use time::Moment;
-pub use transfer::{
-    Download, DownloadInput, DownloadOutput, Have, TransferId, TransferRequest, TransferResponse,
-};
+pub use transfer::{Have, TransferRequest, TransferResponse};

@@ -194,33 +194,13 @@ pub const BROKEN_MS: u64 = 2_000;
 pub const BUSY_MS_MAX: u64 = 300_000;
 /// Minimum wait after a `Busy` response, so that a peer cannot make us retry in a tight loop.
 pub const BUSY_MS_MIN: u64 = 100;
-/// Maximum size of a request on a file stream. Current requests need 512 bytes. The rest is
-/// reserved for later versions.
-pub const TRANSFER_REQUEST_BYTES_MAX: usize = 4 * 1024;
+/// Maximum size of a request or response header on a file stream. Current ones need less than 64
+/// bytes. The rest is reserved for later versions.
+pub const TRANSFER_FRAME_BYTES_MAX: usize = 4 * 1024;
 /// Maximum number of 16 KiB file pieces in one request.
 pub const GROUPS_PER_REQUEST: u64 = 64;
-/// Maximum number of file requests in flight per peer and download.
-pub const REQUESTS_PER_HOLDER: usize = 8;
-/// Limit on the number of outstanding 16 KiB chunk groups per peer. A peer that has reached it is
-/// sent no further requests.
-pub const GROUPS_PER_HOLDER: u64 = 4 * GROUPS_PER_REQUEST;
-/// Maximum number of active peers per download.
-pub const HOLDERS_MAX: usize = 16;
-/// Maximum size of a `Have` response.
-pub const HAVE_BYTES_MAX: usize = 64 * 1024;
-/// Time without progress after which a download switches to another peer.
-pub const TRANSFER_STALLED_MS: u64 = 5_000;
-/// Time after which a slow peer's file requests may be reassigned to an idle peer. The time doubles
-/// with each reassignment.
-pub const TRANSFER_STEAL_MS: u64 = 2_000;
-/// Initial back-off after a peer has failed during a file download. It doubles with each failure.
-pub const TRANSFER_BACKOFF_MS: u64 = 1_000;
-/// Number of consecutive failures after which a file download stops using a peer.
-pub const TRANSFER_FAILURES_MAX: u32 = 5;
 /// Minimum rate of a file or catalog transfer, in bytes per second.
 pub const TRANSFER_RATE_MIN: u64 = 8 * 1024;
-/// Period over which the rate of a file transfer is measured.
-pub const TRANSFER_RATE_MS: u64 = 60_000;
 /// Per-peer rate limit on `Manifest` and `Have` requests.
 pub const TRANSFER_LISTS_PER_TEN_SECONDS: u32 = 40;
 
@@ -260,15 +240,6 @@ const _: () = assert!(
     WINDOW_MIN <= WINDOW_START && WINDOW_START <= WINDOW_MAX && WINDOW_MAX <= 1 << 20,
     "the window size must fit its fixed-point representation"
 );
-const _: () = assert!(
-    HAVE_BYTES_MAX <= FRAME_BYTES_MAX && TRANSFER_REQUEST_BYTES_MAX <= FRAME_BYTES_MAX,
-    "transfer messages must fit in a frame"
-);
-const _: () = assert!(
-    46 + GROUPS_PER_REQUEST as usize * (5 + 1) + 16 <= TRANSFER_REQUEST_BYTES_MAX,
-    "a request for non-adjacent groups must fit, at six bytes per group"
-);
-const _: () = assert!(TRANSFER_STEAL_MS < TRANSFER_STALLED_MS && TRANSFER_STALLED_MS < IDLE_MS_MAX);
 const _: () = assert!(
     RETRY_MS_MIN < RETRY_MS_MAX && BACKOFF_MS_MIN < BACKOFF_MS_MAX && IDLE_MS_MAX < REQUEST_MS_MAX
 );

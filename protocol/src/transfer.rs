@@ -1,13 +1,173 @@
-//! Transfer of asset files between nodes: wire messages and download scheduling.
+//! Requests and response headers on a file stream.
 //!
-//! Transfers use a separate stream protocol, and responses arrive in request order. A node can
-//! request an asset's manifest, the set of its files that the peer has, or groups of a file in
-//! bao-tree encoding. [`Download`] decides what to request from which peer, and performs no I/O.
+//! Files travel on a stream protocol of their own, and responses arrive in request order. Each
+//! message is a deterministic CBOR array `[type, body]`.
 
-mod download;
-mod holder;
-mod message;
+use std::ops::Range;
 
-pub use download::{Download, DownloadInput, DownloadOutput};
-pub use holder::TransferId;
-pub use message::{Have, TransferRequest, TransferResponse};
+use kreisnetz_entries::manifest::{FILE_BYTES_MAX, MANIFEST_BYTES_MAX, group_count};
+use kreisnetz_identity::Digest;
+
+use crate::limits::{GROUPS_PER_REQUEST, TRANSFER_FRAME_BYTES_MAX};
+use crate::message::{MessageError, body, peek};
+
+/// A request on a file stream.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum TransferRequest {
+    /// Requests the manifest with this SHA-256 digest.
+    Manifest { digest: Digest },
+    /// Asks how much the peer has of the files in the manifest with this digest.
+    Have { digest: Digest },
+    /// Requests consecutive groups of a file, in bao encoding.
+    Groups {
+        /// BLAKE3 root of the file.
+        root: [u8; 32],
+        /// File size in bytes.
+        size: u64,
+        /// 1 to [`GROUPS_PER_REQUEST`] groups, all within the file.
+        groups: Range<u64>,
+    },
+}
+
+/// The header frame of a response.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum TransferResponse {
+    /// This many bytes of data follow.
+    Follows(u64),
+    Have(Have),
+    /// The peer does not have the manifest or the complete file.
+    Absent,
+    /// Ask again later. Ends the stream.
+    Busy,
+}
+
+/// How much of an asset a peer claims to have.
+#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+pub struct Have {
+    /// Number of complete files.
+    pub files: u64,
+    /// Stored bytes, including those of incomplete files.
+    pub bytes: u64,
+}
+
+mod kind {
+    pub(super) const MANIFEST: u64 = 0;
+    pub(super) const HAVE: u64 = 1;
+    pub(super) const GROUPS: u64 = 2;
+    pub(super) const ABSENT: u64 = 3;
+    pub(super) const BUSY: u64 = 4;
+}
+
+const NOTHING: [u64; 0] = [];
+
+impl TransferRequest {
+    pub fn encode(&self) -> Vec<u8> {
+        match self {
+            Self::Manifest { digest } => kreisnetz_canonical::encode(&(kind::MANIFEST, digest)),
+            Self::Have { digest } => kreisnetz_canonical::encode(&(kind::HAVE, digest)),
+            Self::Groups { root, size, groups } => kreisnetz_canonical::encode(&(
+                kind::GROUPS,
+                (Digest::from_bytes(*root), size, groups.start, groups.end),
+            )),
+        }
+    }
+
+    pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
+        let limit = TRANSFER_FRAME_BYTES_MAX;
+        match peek(bytes, limit)? {
+            kind::MANIFEST => body(bytes, limit).map(|digest| Self::Manifest { digest }),
+            kind::HAVE => body(bytes, limit).map(|digest| Self::Have { digest }),
+            kind::GROUPS => {
+                let (root, size, start, end): (Digest, u64, u64, u64) = body(bytes, limit)?;
+                if !(1..=GROUPS_PER_REQUEST).contains(&end.saturating_sub(start))
+                    || end > group_count(size.min(FILE_BYTES_MAX))
+                {
+                    return Err(MessageError::Malformed(format!(
+                        "expected 1 to {GROUPS_PER_REQUEST} groups within the file"
+                    )));
+                }
+                Ok(Self::Groups {
+                    root: *root.as_bytes(),
+                    size,
+                    groups: start..end,
+                })
+            }
+            unknown => Err(MessageError::UnknownType(unknown)),
+        }
+    }
+}
+
+impl TransferResponse {
+    pub fn encode(&self) -> Vec<u8> {
+        match self {
+            Self::Follows(bytes) => kreisnetz_canonical::encode(&(kind::GROUPS, bytes)),
+            Self::Have(have) => {
+                kreisnetz_canonical::encode(&(kind::HAVE, (have.files, have.bytes)))
+            }
+            Self::Absent => kreisnetz_canonical::encode(&(kind::ABSENT, NOTHING)),
+            Self::Busy => kreisnetz_canonical::encode(&(kind::BUSY, NOTHING)),
+        }
+    }
+
+    pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
+        let limit = TRANSFER_FRAME_BYTES_MAX;
+        match peek(bytes, limit)? {
+            kind::GROUPS => match body(bytes, limit)? {
+                bytes if bytes <= MANIFEST_BYTES_MAX as u64 => Ok(Self::Follows(bytes)),
+                bytes => Err(MessageError::Malformed(format!(
+                    "response of {bytes} bytes exceeds the limit"
+                ))),
+            },
+            kind::HAVE => {
+                body(bytes, limit).map(|(files, bytes)| Self::Have(Have { files, bytes }))
+            }
+            kind::ABSENT => body::<[u64; 0]>(bytes, limit).map(|_| Self::Absent),
+            kind::BUSY => body::<[u64; 0]>(bytes, limit).map(|_| Self::Busy),
+            unknown => Err(MessageError::UnknownType(unknown)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn messages_survive_round_trip() {
+        let digest = Digest::of(b"a");
+        for request in [
+            TransferRequest::Manifest { digest },
+            TransferRequest::Have { digest },
+            TransferRequest::Groups {
+                root: [7; 32],
+                size: FILE_BYTES_MAX,
+                groups: 262_080..262_144,
+            },
+        ] {
+            assert_eq!(TransferRequest::decode(&request.encode()), Ok(request));
+        }
+        for response in [
+            TransferResponse::Follows(2 << 20),
+            TransferResponse::Have(Have { files: 3, bytes: 9 }),
+            TransferResponse::Absent,
+            TransferResponse::Busy,
+        ] {
+            assert_eq!(TransferResponse::decode(&response.encode()), Ok(response));
+        }
+    }
+
+    #[test]
+    fn rejects_request_with_invalid_range() {
+        let decode = |start: u64, end: u64| {
+            let body = (Digest::default(), 2_000_000_u64, start, end);
+            TransferRequest::decode(&kreisnetz_canonical::encode(&(2, body)))
+        };
+        for (start, end) in [(0, 0), (5, 4), (0, 65), (122, 124), (1, u64::MAX)] {
+            assert!(
+                matches!(decode(start, end), Err(MessageError::Malformed(_))),
+                "{start}..{end}"
+            );
+        }
+        assert!(decode(59, 123).is_ok());
+    }
+}

@@ -1,11 +1,12 @@
 //! Identifies a file by its BLAKE3 root and its size.
 
+use std::ops::Range;
+
 use bao_tree::io::BaoContentItem;
 use bao_tree::io::sync::DecodeResponseIter;
 use bao_tree::iter::{BaoChunk, ResponseIterRef};
 use bao_tree::{BaoTree, BlockSize, ChunkNum, ChunkRanges};
-use kreisnetz_catalog::groups::{GROUP_BYTES, Groups, group_count};
-use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::manifest::{GROUP_BYTES, ManifestFile, group_count};
 
 /// Base-2 logarithm of the number of BLAKE3 chunks per group.
 const GROUP_CHUNKS_LOG: u8 = 4;
@@ -41,15 +42,19 @@ impl Blob {
         self.size
     }
 
-    /// Returns the set of all 16 KiB chunk groups of the file.
-    #[must_use]
-    pub fn groups(&self) -> Groups {
-        Groups::all(self.size)
+    /// Returns all groups of the file.
+    pub const fn groups(&self) -> Range<u64> {
+        0..group_count(self.size)
+    }
+
+    /// Returns the number of bytes before `group`.
+    pub fn offset(&self, group: u64) -> u64 {
+        (group * GROUP_BYTES).min(self.size)
     }
 
     /// Returns the transfer size of the chunk groups in `groups`, including their hashes.
     #[must_use]
-    pub fn slice_bytes(&self, groups: &Groups) -> u64 {
+    pub fn slice_bytes(&self, groups: &Range<u64>) -> u64 {
         if groups.is_empty() {
             return 0;
         }
@@ -71,7 +76,7 @@ impl Blob {
 
     /// Whether `slice` is a valid encoding of the given chunk groups of this file.
     #[must_use]
-    pub fn is_valid_slice(&self, groups: &Groups, slice: &[u8]) -> bool {
+    pub fn is_valid_slice(&self, groups: &Range<u64>, slice: &[u8]) -> bool {
         let ranges = chunk_ranges(groups);
         !groups.is_empty()
             && DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges)
@@ -98,11 +103,6 @@ impl Blob {
         BaoTree::new(self.size, BlockSize::from_chunk_log(GROUP_CHUNKS_LOG))
     }
 
-    /// Whether all of the given 16 KiB `groups` lie within the file.
-    pub(crate) fn contains(&self, groups: &Groups) -> bool {
-        groups.end() <= group_count(self.size)
-    }
-
     /// Returns the blob's file name on disk.
     ///
     /// The name includes the size, so a peer cannot overwrite a file by claiming a wrong size.
@@ -118,12 +118,6 @@ impl From<&ManifestFile> for Blob {
 }
 
 /// Converts groups to bao-tree chunk ranges.
-pub(crate) fn chunk_ranges(groups: &Groups) -> ChunkRanges {
-    let mut chunks = ChunkRanges::empty();
-    for range in groups.ranges() {
-        chunks |= ChunkRanges::from(
-            ChunkNum(range.start * GROUP_CHUNKS)..ChunkNum(range.end * GROUP_CHUNKS),
-        );
-    }
-    chunks
+pub(crate) fn chunk_ranges(groups: &Range<u64>) -> ChunkRanges {
+    ChunkRanges::from(ChunkNum(groups.start * GROUP_CHUNKS)..ChunkNum(groups.end * GROUP_CHUNKS))
 }

@@ -2,13 +2,11 @@
 //!
 //! A file is identified by its BLAKE3 root and its size ([`Blob`]). [`scan()`] computes both for
 //! the files of a draft. [`BlobStore`] stores complete and partial files. Partial files are filled
-//! in 16 KiB groups, each verified before it is written ([`PartialFile::receive`]). [`accept_manifest`]
+//! from their start in 16 KiB groups, each verified before it is written ([`PartialFile::receive`]). [`accept_manifest`]
 //! validates a manifest from a peer, and [`Export`] writes an asset to a folder. Files are never
 //! unpacked or executed.
 //!
-//! The crate depends on `kreisnetz-entries` for manifests and on `kreisnetz-catalog` for sets of
-//! groups. It does no networking: `kreisnetz-protocol` plans transfers, and the node connects the
-//! two.
+//! The crate depends on `kreisnetz-entries` for manifests, and does no networking.
 //!
 //! Start with the example, then read `store.rs`.
 //!
@@ -24,7 +22,7 @@
 //! let to = BlobStore::open(coesfeld.path(), Limits::default())?;
 //! let slice = from.slice(&blob, &blob.groups())?;
 //! assert!(blob.is_valid_slice(&blob.groups(), &slice));
-//! to.partial(&blob)?.receive(&blob.groups(), &slice[..], |_| {})?;
+//! to.partial(&blob)?.receive(&blob.groups(), &slice)?;
 //! to.finish(&[blob])?;
 //! assert!(to.is_complete(&blob));
 //! # Ok::<(), Box<dyn std::error::Error>>(())

@@ -18,12 +18,12 @@ pub use retention::{GcStats, Limits, RetainError};
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read};
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bao_tree::io::EncodeError;
 use bao_tree::io::sync::encode_ranges_validated;
-use kreisnetz_catalog::groups::Groups;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_identity::Digest;
 
@@ -51,10 +51,10 @@ pub struct BlobStore {
 /// Error reading part of a file.
 #[derive(Debug, thiserror::Error)]
 pub enum SliceError {
-    /// Some of the requested chunk groups are not stored.
+    /// The file is incomplete, or the groups lie beyond its end.
     #[error("requested groups are not stored")]
     NotStored,
-    /// The file is corrupt on disk, and has been marked as incomplete. Its intact parts are kept.
+    /// The file is corrupt on disk, and has been marked as incomplete. Its intact start is kept.
     #[error("file is corrupt on disk")]
     Corrupt,
     #[error("failed to read file: {0}")]
@@ -117,18 +117,18 @@ impl BlobStore {
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
-    /// Returns which of a file's chunk groups are on disk. If the file is incomplete, the first
-    /// call hashes it to find out.
+    /// Returns the number of groups at the start of a file that are on disk. If the file is
+    /// incomplete, the first call hashes it to find out.
     ///
     /// # Errors
     ///
     /// Fails if the partial file cannot be opened or read.
-    pub fn stored_groups(&self, blob: &Blob) -> Result<Groups, WriteError> {
+    pub fn stored_groups(&self, blob: &Blob) -> Result<u64, WriteError> {
         if self.is_complete(blob) {
-            return Ok(blob.groups());
+            return Ok(blob.groups().end);
         }
         if !self.partial_path(blob).exists() {
-            Ok(Groups::none())
+            Ok(0)
         } else {
             Ok(self.partial(blob)?.stored_groups())
         }
@@ -162,20 +162,7 @@ impl BlobStore {
         PartialFile::open(&self.folder.join("partial"), *blob, state)
     }
 
-    /// Syncs a partial file to disk. Complete files are already synced.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
-    pub fn flush(&self, blob: &Blob) -> Result<(), WriteError> {
-        if self.is_complete(blob) {
-            Ok(())
-        } else {
-            self.partial(blob)?.sync()
-        }
-    }
-
-    /// Syncs the fully received files among `blobs`, and marks them as complete.
+    /// Syncs `blobs`, and marks the fully received ones as complete.
     ///
     /// # Errors
     ///
@@ -184,11 +171,12 @@ impl BlobStore {
         let mut finished = Vec::new();
         for blob in blobs.iter().filter(|blob| !self.is_complete(blob)) {
             let partial = self.partial(blob)?;
-            if partial.stored_groups() == blob.groups() {
-                if blobs.len() <= INDIVIDUAL_SYNCS_MAX {
-                    partial.sync()?;
-                }
+            // Checked before the sync, because a download may still be writing.
+            if partial.stored_groups() == blob.groups().end {
                 finished.push(*blob);
+            }
+            if blobs.len() <= INDIVIDUAL_SYNCS_MAX {
+                partial.sync()?;
             }
         }
         if blobs.len() > INDIVIDUAL_SYNCS_MAX && !finished.is_empty() {
@@ -211,33 +199,21 @@ impl BlobStore {
         }
     }
 
-    /// Reads and verifies chunk groups of a file, and encodes them with their hashes for transfer.
+    /// Reads and verifies groups of a complete file, and encodes them with their hashes.
     ///
     /// # Errors
     ///
     /// Fails if a group is missing or corrupt, or on I/O errors.
-    pub fn slice(&self, blob: &Blob, groups: &Groups) -> Result<Vec<u8>, SliceError> {
-        if !blob.contains(groups) {
+    pub fn slice(&self, blob: &Blob, groups: &Range<u64>) -> Result<Vec<u8>, SliceError> {
+        if groups.end > blob.groups().end {
             return Err(SliceError::NotStored);
         }
-        if let Some((data, outboard)) = self.open_complete(blob)? {
-            return match encode(blob, groups, &data, outboard.as_ref()) {
-                Err(SliceError::Corrupt) => {
-                    self.demote(blob)?;
-                    Err(SliceError::Corrupt)
-                }
-                encoded => encoded,
-            };
+        let (data, outboard) = self.open_complete(blob)?.ok_or(SliceError::NotStored)?;
+        let encoded = encode(blob, groups, &data, outboard.as_ref());
+        if matches!(encoded, Err(SliceError::Corrupt)) {
+            self.demote(blob)?;
         }
-        if !self.partial_path(blob).exists() {
-            return Err(SliceError::NotStored);
-        }
-        let partial = self.partial(blob).map_err(io::Error::other)?;
-        if !groups.difference(&partial.stored_groups()).is_empty() {
-            return Err(SliceError::NotStored);
-        }
-        let (data, outboard) = partial.files();
-        encode(blob, groups, data, outboard)
+        encoded
     }
 
     /// Copies a file into the store unless it is already there. Call [`finish`](Self::finish) to
@@ -320,7 +296,7 @@ impl BlobStore {
 
 fn encode(
     blob: &Blob,
-    groups: &Groups,
+    groups: &Range<u64>,
     data: &File,
     outboard: Option<&File>,
 ) -> Result<Vec<u8>, SliceError> {

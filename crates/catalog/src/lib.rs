@@ -16,7 +16,6 @@ pub mod charter;
 mod conflict;
 mod delta;
 mod frontier;
-pub mod groups;
 mod head;
 mod leaf;
 mod leaf_tree;

@@ -40,7 +40,7 @@ pub(crate) async fn fetch(
             fetched = &mut fetching => break fetched,
             () = tokio::time::sleep(POLL_INTERVAL) => {}
         }
-        let FetchProgress { done, total, .. } = *progress_rx.borrow();
+        let FetchProgress { done, total } = *progress_rx.borrow();
         if total > 0 {
             bar.get_or_insert_with(|| Progress::start("fetch", Unit::Bytes, Some(total)))
                 .update(&mut session.output, done);

@@ -23,9 +23,17 @@ pub const FILE_BYTES_MAX: u64 = 4 * 1024 * 1024 * 1024;
 pub const ASSET_BYTES_MAX: u64 = 16 * 1024 * 1024 * 1024;
 /// Maximum size of an image (roles `screenshot` and `logo`) in bytes.
 pub const IMAGE_BYTES_MAX: u64 = 512 * 1024;
+/// Size of a group, the unit in which files are requested and verified. The last group of a file
+/// may be shorter.
+pub const GROUP_BYTES: u64 = 16 * 1024;
 
 /// Version of the manifest format.
 const VERSION: u64 = 1;
+
+/// Returns the number of groups in a file of `size` bytes. An empty file has none.
+pub const fn group_count(size: u64) -> u64 {
+    size.div_ceil(GROUP_BYTES)
+}
 
 /// Path, size and digests of one file.
 #[derive(Clone, Debug, Eq, PartialEq)]

@@ -201,7 +201,7 @@ impl Assets {
                     size_bytes: file.size(),
                     sha256: hex::encode(file.sha256()),
                     blake3: hex::encode(file.blake3()),
-                    held_bytes: held.bytes(file.size()),
+                    held_bytes: blob.offset(held),
                 })
             };
             manifest.files().iter().map(file).collect()

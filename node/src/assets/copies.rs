@@ -14,17 +14,16 @@ mod schedule;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, RandomState};
+use std::ops::Range;
 use std::time::Duration;
 
-use futures::{AsyncReadExt, StreamExt, stream};
+use futures::{StreamExt, stream};
 use kreisnetz_blobs::{Blob, RetentionReason};
-use kreisnetz_catalog::groups::{Groups, group_count};
-use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::SyncStream;
-use kreisnetz_protocol::{TransferRequest, TransferResponse};
 use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{
@@ -306,7 +305,7 @@ impl Assets {
 
     async fn sample(&self, asset: &AssetFiles) -> Sample {
         let holders = self.likely_holders(asset).await;
-        let found = timeout(RESPONSE_TIMEOUT, self.manifest(asset, &holders)).await;
+        let found = timeout(RESPONSE_TIMEOUT, self.manifest(asset, holders)).await;
         let manifest = found
             .ok()
             .and_then(Result::ok)
@@ -319,7 +318,7 @@ impl Assets {
         let (assets, sample) = (self.clone(), sample.clone());
         let check = move || {
             let is_intact =
-                |(blob, group): &(Blob, Groups)| assets.store.slice(blob, group).is_ok();
+                |(blob, group): &(Blob, Range<u64>)| assets.store.slice(blob, group).is_ok();
             assets.is_stored(&sample.digest) && sample.piece.as_ref().is_none_or(is_intact)
         };
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
@@ -360,7 +359,7 @@ pub(super) struct Sample {
     files: Option<u64>,
     /// The file and the chunk group to request. `None` if the manifest is unavailable or all files
     /// are empty.
-    piece: Option<(Blob, Groups)>,
+    piece: Option<(Blob, Range<u64>)>,
 }
 
 impl Sample {
@@ -376,7 +375,7 @@ impl Sample {
 }
 
 /// Picks a chunk group uniformly at random from all files.
-fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
+fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Range<u64>)> {
     let blobs = manifest.files().iter().map(Blob::from);
     let mut blobs = blobs.filter(|blob| blob.size() > 0);
     let total: u64 = blobs.clone().map(|blob| group_count(blob.size())).sum();
@@ -386,35 +385,19 @@ fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Groups)> {
         group = rest.unwrap_or(group);
         rest.is_none()
     })?;
-    Some((blob, std::iter::once(group..group + 1).collect()))
+    Some((blob, group..group + 1))
 }
 
 /// Returns whether the peer can prove that it has an asset's files, or `None` if the stream fails.
 pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
-    let digest = sample.digest;
-    let TransferResponse::Have(have) =
-        session::round_trip(stream, &TransferRequest::Have { digest }).await?
-    else {
-        return None;
-    };
-    if Some(have.whole.count()) != sample.files {
+    let have = session::have(stream, sample.digest).await?;
+    if Some(have.files) != sample.files {
         return Some(false);
     }
     let Some((blob, groups)) = &sample.piece else {
         return Some(true);
     };
-    let request = TransferRequest::Groups {
-        root: *blob.root(),
-        size: blob.size(),
-        groups: groups.clone(),
-    };
-    match session::round_trip(stream, &request).await? {
-        TransferResponse::Follows(bytes) if bytes == blob.slice_bytes(groups) => {
-            let mut slice = vec![0; usize::try_from(bytes).ok()?];
-            stream.read_exact(&mut slice).await.ok()?;
-            Some(blob.is_valid_slice(groups, &slice))
-        }
-        TransferResponse::Absent => Some(false),
-        _ => None,
-    }
+    session::request_slice(stream, blob, groups).await.ok()?;
+    let slice = session::read_slice(stream, blob, groups).await.ok()?;
+    Some(slice.is_some_and(|slice| blob.is_valid_slice(groups, &slice)))
 }

@@ -1,41 +1,29 @@
-//! Fetches the files of one asset by driving the download state machine.
+//! Fetches the files of one asset: reserves space, gives each holder a turn, and checks the result.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::collections::BTreeSet;
 use std::time::{Duration, SystemTime};
 
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, RetentionReason};
-use kreisnetz_catalog::groups::{GROUP_BYTES, Groups};
+use kreisnetz_blobs::{Blob, BlobStore, RetentionReason, WriteError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_protocol::limits::HOLDERS_MAX;
-use kreisnetz_protocol::{Download, DownloadInput, DownloadOutput};
-use libp2p::PeerId;
-use tokio::sync::{mpsc, watch};
-use tokio::task::JoinSet;
-use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
+use kreisnetz_net::peer_address::Contact;
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep};
 
-use super::Assets;
-use super::holders::Holder;
-use super::session::{Session, SessionEvent, SessionReport, SessionRequest};
+use super::download::{Download, Missing};
+use super::holders::first_answer;
+use super::session::PeerError;
+use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
-/// Capacity of a download's event queue.
-const EVENTS_MAX: usize = 256;
-/// Interval for refreshing the sources of a download.
-const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
-/// A fetch fails after this long without a usable source.
+/// A fetch fails if its rounds over all holders yield no verified byte for this long.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
-/// Number of received bytes after which a partial file is flushed to disk.
-const FLUSH_BYTES: u64 = 64 * 1024 * 1024;
-/// Completed files are synced once their total size reaches this many bytes.
-const SYNC_BYTES: u64 = 64 * 1024 * 1024;
-/// Number of completed files that triggers a sync to disk.
-const SYNC_FILES: usize = 64;
-const SLEEP_MAX: Duration = Duration::from_secs(60);
+/// Pause after a round that yielded nothing.
+const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+/// Interval for checking whether the publisher has been blocked during a fetch.
+const BLOCKED_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The files of an asset to fetch: all of them, or one.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -89,13 +77,11 @@ impl Assets {
     ) -> Result<FetchPlan, Failure> {
         let (manifest, holders) = self.locate(asset).await?;
         let (store, files, wanted) = (self.store.clone(), manifest.clone(), selection.clone());
-        let missing = tokio::task::spawn_blocking(move || missing(&store, &files, &wanted, false))
+        let missing = tokio::task::spawn_blocking(move || missing(&store, &files, &wanted))
             .await
-            .map_err(Failure::internal)??;
-        let bytes: u64 = missing
-            .iter()
-            .map(|(size, groups)| groups.bytes(*size))
-            .sum();
+            .map_err(Failure::internal)?
+            .map_err(|error| write_failure(&error))?;
+        let bytes: u64 = missing.iter().map(Missing::bytes).sum();
         let distinct = distinct_bytes(&manifest, selection);
         Ok(FetchPlan {
             stored_bytes: distinct - bytes,
@@ -112,7 +98,7 @@ impl Assets {
         reason: RetentionReason,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
-        let (manifest, holders) = self.locate(asset).await?;
+        let (manifest, _) = self.manifest(asset, self.all_holders(asset).await).await?;
         let (store, files, wanted, publisher) = (
             self.store.clone(),
             manifest.clone(),
@@ -134,11 +120,14 @@ impl Assets {
             store
                 .set_entry(&files.digest(), publisher, &slug)
                 .map_err(|error| write_failure(&error))?;
-            let missing = missing(&store, &files, &wanted, true)?;
-            let bytes = missing
-                .iter()
-                .map(|(size, groups)| groups.bytes(*size))
-                .sum();
+            let missing =
+                missing(&store, &files, &wanted).map_err(|error| write_failure(&error))?;
+            // Empty files, and those that a previous fetch received but did not finish.
+            let received = missing.iter().filter(|file| file.bytes() == 0);
+            store
+                .finish(&Vec::from_iter(received.map(|file| file.blob)))
+                .map_err(|error| write_failure(&error))?;
+            let bytes = missing.iter().map(Missing::bytes).sum();
             spare
                 .make_space(&store, bytes)
                 .map_err(|error| write_failure(&error))?;
@@ -149,10 +138,12 @@ impl Assets {
         progress.send_replace(FetchProgress {
             done: resumed,
             total: resumed + bytes,
-            sources: 0,
         });
-        let mut transfer = Transfer::new(self, asset, &manifest, missing, holders);
-        transfer.drive(progress).await?;
+        let mut download = Download::new(self.store.clone(), missing, progress);
+        let holders = tokio::select! {
+            holders = self.download(asset, &mut download, resumed + bytes) => holders?,
+            () = self.wait_blocked(&publisher) => return Err(ErrorCode::Blocked.into()),
+        };
         let (assets, files, wanted) = (self.clone(), manifest.clone(), selection.clone());
         tokio::task::spawn_blocking(move || assets.verify_checksums(&files, &wanted))
             .await
@@ -160,9 +151,72 @@ impl Assets {
         Ok(FetchOutcome {
             fetched: bytes,
             resumed,
-            holders: transfer.contributors,
+            holders,
             manifest,
         })
+    }
+
+    /// Gives the holders their turns until no byte of `total` is missing. Returns those that sent
+    /// valid data.
+    async fn download(
+        &self,
+        asset: &AssetFiles,
+        download: &mut Download<'_>,
+        total: u64,
+    ) -> Result<BTreeSet<PublisherId>, Failure> {
+        let ask = |contact: Contact| async move {
+            let mut stream = session::open(&self.net, &contact).await?;
+            let have = session::have(&mut stream, asset.summary.digest).await?;
+            (have.files > 0).then_some(stream)
+        };
+        let (mut senders, mut corrupt) = (BTreeSet::new(), BTreeSet::new());
+        let (mut missing, mut last_progress) = (download.missing_bytes(), Instant::now());
+        while missing > 0 {
+            let before = missing;
+            let mut holders = self.all_holders(asset).await;
+            holders.retain(|holder| !corrupt.contains(&holder.contact.peer()));
+            while missing > 0
+                && let Some((holder, mut stream)) = first_answer(&mut holders, ask).await
+            {
+                let peer = holder.contact.peer();
+                let error = download.receive_from(&mut stream).await?.err();
+                if error == Some(PeerError::Corrupt) {
+                    tracing::warn!(%peer, "holder sent a corrupt chunk group");
+                    corrupt.insert(peer);
+                }
+                if let Some(offence) = error.and_then(PeerError::offence) {
+                    let _ = self.net.offended(peer, offence).await;
+                }
+                if download.missing_bytes() < missing {
+                    missing = download.missing_bytes();
+                    senders.insert(holder.publisher);
+                }
+            }
+            download.finish().await?;
+            if missing < before {
+                last_progress = Instant::now();
+            } else if last_progress.elapsed() < STALL_TIMEOUT {
+                sleep(RETRY_INTERVAL).await;
+            } else {
+                let code = if !corrupt.is_empty() {
+                    ErrorCode::HashMismatch
+                } else if missing == total {
+                    ErrorCode::NoHolder
+                } else {
+                    ErrorCode::FilesIncomplete
+                };
+                return Err(Failure::new(code)
+                    .with("held_bytes", total - missing)
+                    .with("total_bytes", total));
+            }
+        }
+        Ok(senders)
+    }
+
+    async fn wait_blocked(&self, publisher: &PublisherId) {
+        while !self.store_view.membership().is_blocked(publisher) {
+            sleep(BLOCKED_INTERVAL).await;
+        }
     }
 
     /// Verifies the SHA-256 checksums of the downloaded files. Blocking. The transfer itself
@@ -191,47 +245,23 @@ impl Assets {
     }
 }
 
-/// Returns the size and the missing chunk groups of each file in the manifest.
-///
-/// No groups are reported for duplicate files or for files outside `selection`. If `mark_complete`
-/// is set, fully stored files are marked as complete.
+/// Returns the selected files that are not complete, without duplicates.
 fn missing(
     store: &BlobStore,
     manifest: &Manifest,
     selection: &FileSelection,
-    mark_complete: bool,
-) -> Result<Vec<(u64, Groups)>, Failure> {
+) -> Result<Vec<Missing>, WriteError> {
     let mut seen = BTreeSet::new();
-    let mut finish = Vec::new();
-    let mut missing_groups = |blob: Blob| {
-        if !seen.insert(blob) || store.is_complete(&blob) {
-            return Ok(Groups::none());
-        }
-        let missing = blob.groups().difference(&store.stored_groups(&blob)?);
-        if missing.is_empty() && mark_complete {
-            // No data is missing (e.g. an empty file), but the file is not yet marked complete.
-            store.partial(&blob)?;
-            finish.push(blob);
-        }
-        Ok(missing)
-    };
-    let mut missing_in_file = |file: &ManifestFile| {
-        if selection.includes(file) {
-            missing_groups(Blob::from(file))
-        } else {
-            Ok(Groups::none())
-        }
-    };
-    let files = manifest
-        .files()
-        .iter()
-        .map(|file| Ok((file.size(), missing_in_file(file)?)))
-        .collect::<Result<_, _>>();
-    let files = files.map_err(|error| write_failure(&error))?;
-    store
-        .finish(&finish)
-        .map_err(|error| write_failure(&error))?;
-    Ok(files)
+    let files = manifest.files().iter();
+    files
+        .filter(|file| selection.includes(file))
+        .map(Blob::from)
+        .filter(|blob| seen.insert(*blob) && !store.is_complete(blob))
+        .map(|blob| {
+            let stored = store.stored_groups(&blob)?;
+            Ok(Missing { blob, stored })
+        })
+        .collect()
 }
 
 pub(super) fn distinct_bytes(manifest: &Manifest, selection: &FileSelection) -> u64 {
@@ -244,305 +274,6 @@ pub(super) fn distinct_bytes(manifest: &Manifest, selection: &FileSelection) -> 
         .iter()
         .map(Blob::size)
         .sum()
-}
-
-/// A fetch in progress.
-struct Transfer<'a> {
-    assets: &'a Assets,
-    asset: &'a AssetFiles,
-    blobs: Vec<Blob>,
-    download: Download<PeerId>,
-    holders: BTreeMap<PeerId, Holder>,
-    /// Number of fallback sources added so far.
-    fallbacks: usize,
-    sessions: BTreeMap<PeerId, Session>,
-    events: (mpsc::Sender<SessionReport>, mpsc::Receiver<SessionReport>),
-    sessions_started: u64,
-    start: Instant,
-    /// Completed files that are not yet synced.
-    complete: Vec<Blob>,
-    sync_tasks: JoinSet<Result<(), Failure>>,
-    /// The current large file, and the bytes received since its last flush.
-    large_file: Option<(Blob, u64)>,
-    /// Whether a flush to disk is running.
-    is_flushing: Arc<AtomicBool>,
-    contributors: BTreeSet<PublisherId>,
-    /// Peers that sent data that failed verification.
-    corrupt_peers: BTreeSet<PeerId>,
-}
-
-impl<'a> Transfer<'a> {
-    fn new(
-        assets: &'a Assets,
-        asset: &'a AssetFiles,
-        manifest: &Manifest,
-        missing: Vec<(u64, Groups)>,
-        holders: Vec<Holder>,
-    ) -> Self {
-        let mut transfer = Self {
-            assets,
-            asset,
-            blobs: manifest.files().iter().map(Blob::from).collect(),
-            download: Download::new(missing),
-            holders: BTreeMap::new(),
-            fallbacks: 0,
-            sessions: BTreeMap::new(),
-            events: mpsc::channel(EVENTS_MAX),
-            sessions_started: 0,
-            start: Instant::now(),
-            complete: Vec::new(),
-            sync_tasks: JoinSet::new(),
-            large_file: None,
-            is_flushing: Arc::default(),
-            contributors: BTreeSet::new(),
-            corrupt_peers: BTreeSet::new(),
-        };
-        transfer.add_holders(holders);
-        transfer
-    }
-
-    async fn drive(&mut self, progress: &watch::Sender<FetchProgress>) -> Result<(), Failure> {
-        let mut refresh = interval(REFRESH_INTERVAL);
-        refresh.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let (total, mut last_progress, mut remaining) = (
-            progress.borrow().total,
-            Instant::now(),
-            self.download.missing_bytes(),
-        );
-        loop {
-            while let Some(output) = self.download.next_output() {
-                self.handle_output(output).await?;
-            }
-            if self.download.is_complete() {
-                break;
-            }
-            if self.download.missing_bytes() < remaining || !self.download.is_starved() {
-                (last_progress, remaining) = (Instant::now(), self.download.missing_bytes());
-            } else if last_progress.elapsed() > STALL_TIMEOUT {
-                return Err(self.stall_failure(total));
-            }
-            progress.send_if_modified(|current| {
-                let now = FetchProgress {
-                    done: total - remaining,
-                    total,
-                    sources: self.download.sources().count() as u64,
-                };
-                std::mem::replace(current, now) != now
-            });
-            let deadline = self.to_instant(self.download.deadline());
-            tokio::select! {
-                Some((peer, number, news)) = self.events.1.recv() => self.on_session_event(peer, number, news)?,
-                Some(finished) = self.sync_tasks.join_next() => finished.map_err(Failure::internal)??,
-                () = sleep_until(deadline) => self.feed(DownloadInput::DeadlineReached),
-                _ = refresh.tick() => {
-                    if self.assets.store_view.membership().is_blocked(&self.asset.subject.0) {
-                        return Err(ErrorCode::Blocked.into());
-                    }
-                    self.add_holders(self.assets.likely_holders(self.asset).await);
-                    if self.start.elapsed() >= REFRESH_INTERVAL && self.add_fallbacks().await {
-                        last_progress = Instant::now();
-                    }
-                    self.feed(DownloadInput::Refresh);
-                }
-            }
-        }
-        self.sync_completed();
-        while let Some(finished) = self.sync_tasks.join_next().await {
-            finished.map_err(Failure::internal)??;
-        }
-        progress.send_replace(FetchProgress {
-            done: total,
-            total,
-            sources: self.contributors.len() as u64,
-        });
-        Ok(())
-    }
-
-    /// Adds fallback sources if the download has no usable source. Returns whether any were added.
-    async fn add_fallbacks(&mut self) -> bool {
-        if !self.download.is_starved() {
-            return false;
-        }
-        let mut more = self.assets.fallbacks(self.asset).await;
-        more.retain(|holder| !self.holders.contains_key(&holder.contact.peer()));
-        more.truncate(HOLDERS_MAX);
-        let added = more.len();
-        self.fallbacks += added;
-        self.add_holders(more);
-        added > 0
-    }
-
-    fn add_holders(&mut self, holders: Vec<Holder>) {
-        for holder in holders {
-            let peer = holder.contact.peer();
-            self.holders.entry(peer).or_insert(holder);
-            // Report the holder even if it is already known: the download may have had no free slot
-            // for it earlier.
-            self.feed(DownloadInput::Holder { peer });
-        }
-    }
-
-    fn feed(&mut self, input: DownloadInput<PeerId>) {
-        let now = u64::try_from(self.start.elapsed().as_millis()).unwrap_or(u64::MAX);
-        self.download.handle(now, input);
-    }
-
-    fn to_instant(&self, millis: u64) -> Instant {
-        let now = Instant::now();
-        let due = self
-            .start
-            .checked_add(Duration::from_millis(millis))
-            .unwrap_or(now + SLEEP_MAX);
-        due.clamp(now + Duration::from_millis(1), now + SLEEP_MAX)
-    }
-
-    fn on_session_event(
-        &mut self,
-        peer: PeerId,
-        number: u64,
-        news: SessionEvent,
-    ) -> Result<(), Failure> {
-        let input = match news {
-            SessionEvent::WriteFailed(error) => return Err(write_failure(&error)),
-            SessionEvent::Input(input) => input,
-        };
-        if self
-            .sessions
-            .get(&peer)
-            .is_none_or(|session| session.number != number)
-        {
-            return Ok(());
-        }
-        match &input {
-            DownloadInput::Verified { groups, .. } => {
-                self.contributors
-                    .extend(self.holders.get(&peer).map(|holder| holder.publisher));
-                self.flush(groups.count() * GROUP_BYTES);
-            }
-            DownloadInput::WrongGroup { .. } => drop(self.corrupt_peers.insert(peer)),
-            _ => {}
-        }
-        self.feed(input);
-        Ok(())
-    }
-
-    async fn handle_output(&mut self, output: DownloadOutput<PeerId>) -> Result<(), Failure> {
-        match output {
-            DownloadOutput::RequestHave { peer } => {
-                self.send_request(peer, SessionRequest::Have(self.asset.summary.digest))
-            }
-            DownloadOutput::Request {
-                peer,
-                request,
-                file,
-                groups,
-            } => {
-                let blob = self.blobs[file];
-                if blob.size() > FLUSH_BYTES
-                    && self
-                        .large_file
-                        .is_none_or(|(large_file, _)| large_file != blob)
-                {
-                    self.large_file = Some((blob, 0));
-                }
-                self.send_request(
-                    peer,
-                    SessionRequest::Groups {
-                        request,
-                        blob,
-                        groups,
-                    },
-                );
-            }
-            DownloadOutput::Drop { peer } => drop(self.sessions.remove(&peer)),
-            DownloadOutput::Offence { peer, offence } => {
-                let _ = self.assets.net.offended(peer, offence).await;
-            }
-            DownloadOutput::FileComplete { file } => {
-                self.complete.push(self.blobs[file]);
-                if self.complete.len() >= SYNC_FILES
-                    || self.complete.iter().map(Blob::size).sum::<u64>() >= SYNC_BYTES
-                {
-                    self.sync_completed();
-                }
-            }
-        }
-        Ok(())
-    }
-
-    fn send_request(&mut self, peer: PeerId, ask: SessionRequest) {
-        let Some(holder) = self.holders.get(&peer) else {
-            return;
-        };
-        let spawn = || {
-            self.sessions_started += 1;
-            Session::spawn(
-                self.sessions_started,
-                self.assets.net.clone(),
-                holder.contact.clone(),
-                Arc::clone(&self.assets.store),
-                self.events.0.clone(),
-            )
-        };
-        self.sessions.entry(peer).or_insert_with(spawn).send(ask);
-    }
-
-    /// Flushes a large file to disk in the background.
-    fn flush(&mut self, received: u64) {
-        let Some((blob, bytes)) = &mut self.large_file else {
-            return;
-        };
-        *bytes += received;
-        if *bytes >= FLUSH_BYTES && !self.is_flushing.swap(true, Ordering::Relaxed) {
-            *bytes = 0;
-            let (store, blob, is_flushing) = (
-                Arc::clone(&self.assets.store),
-                *blob,
-                Arc::clone(&self.is_flushing),
-            );
-            self.sync_tasks.spawn_blocking(move || {
-                let flushed = store.flush(&blob).map_err(|error| write_failure(&error));
-                is_flushing.store(false, Ordering::Relaxed);
-                flushed
-            });
-        }
-    }
-
-    /// Syncs the completed files to disk in the background.
-    fn sync_completed(&mut self) {
-        let (store, complete) = (
-            Arc::clone(&self.assets.store),
-            std::mem::take(&mut self.complete),
-        );
-        if !complete.is_empty() {
-            self.sync_tasks.spawn_blocking(move || {
-                store
-                    .finish(&complete)
-                    .map_err(|error| write_failure(&error))
-            });
-        }
-    }
-
-    fn stall_failure(&self, total: u64) -> Failure {
-        let remaining = self.download.missing_bytes();
-        let code = match () {
-            () if !self.corrupt_peers.is_empty()
-                && self.corrupt_peers.len() + self.fallbacks >= self.holders.len() =>
-            {
-                ErrorCode::HashMismatch
-            }
-            () if remaining == total
-                && self.contributors.is_empty()
-                && self.download.sources().next().is_none() =>
-            {
-                ErrorCode::NoHolder
-            }
-            () => ErrorCode::FilesIncomplete,
-        };
-        Failure::new(code)
-            .with("held_bytes", total - remaining)
-            .with("total_bytes", total)
-    }
 }
 
 /// Deletes unreferenced files and logs the result.

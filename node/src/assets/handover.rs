@@ -9,11 +9,9 @@ use std::time::Duration;
 use futures::future::join_all;
 use kreisnetz_api::HandoverAsset;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::groups::Groups;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_protocol::{Have, TransferRequest, TransferResponse};
 use kreisnetz_replica::derived::copies::{self, Audit};
 use kreisnetz_replica::files::AssetFiles;
 use tokio::time::timeout;
@@ -158,12 +156,8 @@ impl Assets {
             for &index in indices {
                 let manifest = &uploads[index].manifest;
                 let digest = uploads[index].asset.summary.digest;
-                let TransferResponse::Have(have) =
-                    session::round_trip(&mut stream, &TransferRequest::Have { digest }).await?
-                else {
-                    return None;
-                };
-                let bytes = stored_bytes(manifest, &have);
+                let have = session::have(&mut stream, digest).await?;
+                let bytes = have.bytes.min(manifest.bytes());
                 let is_confirmed = bytes == manifest.bytes()
                     && challenge(&mut stream, &Sample::new(digest, Some(manifest))).await?;
                 probes.push(Probe {
@@ -192,19 +186,4 @@ impl Assets {
         let (key, bytes) = (copies::key(&own), copies::encode(&audits));
         self.storage.put_record(&key, bytes).await
     }
-}
-
-/// Returns the number of bytes of an asset that a peer claims to have stored. The result never
-/// exceeds the size of the asset.
-fn stored_bytes(manifest: &Manifest, have: &Have) -> u64 {
-    let files = (0_u64..).zip(manifest.files());
-    files
-        .map(|(index, file)| match have.partial.get(&index) {
-            _ if have.whole.contains(index) => file.size(),
-            Some(groups) => Groups::all(file.size())
-                .intersection(groups)
-                .bytes(file.size()),
-            None => 0,
-        })
-        .sum()
 }

@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
 use kreisnetz_catalog::{Candidate, shortlist, stewards};
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::peer_address::Contact;
 use libp2p::PeerId;
 use libp2p::multiaddr::Protocol;
+use tokio::time::sleep;
 
 use super::Assets;
 use kreisnetz_replica::address_book::MemberNode;
@@ -22,6 +25,11 @@ const DEFAULT_PLEDGE_GIB: u64 = 1;
 /// as possible replica holders, and large networks postpone audits of unwatched assets.
 pub(super) const WARM_UP: Duration = Duration::from_secs(600);
 
+/// How long to wait for a holder's answer before also asking the next one.
+const HEDGE_DELAY: Duration = Duration::from_secs(1);
+/// Maximum number of holders that are asked at once. Each answer can be a manifest.
+const IN_FLIGHT_MAX: usize = 8;
+
 /// A node that may hold files.
 #[derive(Clone, Debug)]
 pub(super) struct Holder {
@@ -29,7 +37,40 @@ pub(super) struct Holder {
     pub(super) contact: Contact,
 }
 
+/// Asks `holders` in order, and returns the first for which `ask` returns `Some`. Removes those that
+/// have answered or failed, so that another call continues with the rest.
+pub(super) async fn first_answer<T, F: Future<Output = Option<T>>>(
+    holders: &mut Vec<Holder>,
+    ask: impl Fn(Contact) -> F,
+) -> Option<(Holder, T)> {
+    let (mut remaining, mut pending) = (holders.clone().into_iter(), FuturesUnordered::new());
+    loop {
+        if let Some(holder) = remaining.next() {
+            let answer = ask(holder.contact.clone());
+            pending.push(async move { (holder, answer.await) });
+        }
+        let (holder, answer) = tokio::select! {
+            Some(answered) = pending.next() => answered,
+            () = sleep(HEDGE_DELAY), if remaining.len() > 0 && pending.len() < IN_FLIGHT_MAX => continue,
+            else => return None,
+        };
+        holders.retain(|other| other.contact.peer() != holder.contact.peer());
+        if let Some(answer) = answer {
+            return Some((holder, answer));
+        }
+    }
+}
+
 impl Assets {
+    /// Returns every node to ask for an asset's files, the likely holders first.
+    pub(super) async fn all_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
+        let mut holders = self.likely_holders(asset).await;
+        holders.extend(self.fallbacks(asset).await);
+        let mut seen = BTreeSet::new();
+        holders.retain(|holder| seen.insert(holder.contact.peer()));
+        holders
+    }
+
     /// Returns the nodes that probably have an asset's files.
     pub(super) async fn likely_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
         let (publisher, digest) = asset.key();
@@ -45,7 +86,7 @@ impl Assets {
     }
 
     /// Returns further nodes to ask for an asset's files if the likely sources fail.
-    pub(super) async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
+    async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
         let ((publisher, digest), candidates) = (asset.key(), self.candidates());
         let as_live = candidates.iter().map(|candidate| Candidate {
             is_silent: false,

@@ -10,14 +10,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::AsyncReadExt;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
+use kreisnetz_protocol::{Offence, Reason};
 use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
@@ -455,18 +454,13 @@ impl Assets {
     /// Downloads and verifies a file that fits into one request.
     async fn request_file(&self, holder: &Holder, blob: Blob) -> Option<Vec<u8>> {
         let mut stream = session::open(&self.net, &holder.contact).await?;
-        let request = TransferRequest::Groups {
-            root: *blob.root(),
-            size: blob.size(),
-            groups: blob.groups(),
-        };
-        let expected = blob.slice_bytes(&blob.groups());
-        let response = session::round_trip(&mut stream, &request).await?;
-        if !matches!(response, TransferResponse::Follows(bytes) if bytes == expected) {
-            return None;
-        }
-        let mut slice = vec![0; usize::try_from(expected).ok()?];
-        stream.read_exact(&mut slice).await.ok()?;
+        let groups = blob.groups();
+        session::request_slice(&mut stream, &blob, &groups)
+            .await
+            .ok()?;
+        let slice = session::read_slice(&mut stream, &blob, &groups)
+            .await
+            .ok()??;
         let content = blob.decode(&slice);
         if content.is_none() {
             let offence = Offence::of(Reason::WrongGroup);

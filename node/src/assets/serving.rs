@@ -14,18 +14,15 @@ use kreisnetz_net::limits::{FILE_RESPONSES_MAX, FILE_RESPONSES_TO_GUESTS_MAX};
 use kreisnetz_net::storing::FileSource;
 use kreisnetz_net::streams::SyncStream;
 use kreisnetz_net::translate;
-use kreisnetz_protocol::limits::{
-    HAVE_BYTES_MAX, IDLE_MS_MAX, TRANSFER_LISTS_PER_TEN_SECONDS, TRANSFER_REQUEST_BYTES_MAX,
-};
+use kreisnetz_protocol::limits::{TRANSFER_FRAME_BYTES_MAX, TRANSFER_LISTS_PER_TEN_SECONDS};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use libp2p::PeerId;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep_until, timeout_at};
 
+use super::session::idle_deadline;
 use super::withheld::{self, Withheld};
 
-/// Retry delay sent to a peer when all slots are in use, in milliseconds.
-const BUSY_RETRY_MS: u64 = 1_000;
 /// Size of one write. The peer must accept each write within the idle timeout.
 const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 
@@ -166,8 +163,7 @@ impl FileServer {
         reader: &mut (impl futures::AsyncRead + Unpin),
         limiter: &mut RequestLimiter,
     ) -> Result<Option<PreparedResponse>, StreamError> {
-        let Some(request) =
-            frames::read(reader, TRANSFER_REQUEST_BYTES_MAX, idle_deadline()).await?
+        let Some(request) = frames::read(reader, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?
         else {
             return Ok(None);
         };
@@ -175,9 +171,9 @@ impl FileServer {
             MessageError::UnknownType(_) => StreamError::Closed,
             MessageError::Malformed(_) => StreamError::Offence(Offence::of(Reason::Malformed)),
         })?;
-        let busy = |millis| PreparedResponse {
+        let busy = || PreparedResponse {
             response: Response {
-                header: TransferResponse::Busy(millis),
+                header: TransferResponse::Busy,
                 body: Vec::new(),
             },
             _slot: None,
@@ -188,7 +184,7 @@ impl FileServer {
                 |guest| self.allows_guest_request(guest),
             )
         {
-            return Ok(Some(busy(10_000)));
+            return Ok(Some(busy()));
         }
         let mut withheld = self.withheld.subscribe();
         let withheld = timeout_at(idle_deadline(), withheld.wait_for(Option::is_some))
@@ -196,10 +192,10 @@ impl FileServer {
             .ok()
             .and_then(|withheld| withheld.ok()?.clone());
         let Some(withheld) = withheld else {
-            return Ok(Some(busy(BUSY_RETRY_MS)));
+            return Ok(Some(busy()));
         };
         let Some(slot) = self.slots.try_acquire(guest.is_none()) else {
-            return Ok(Some(busy(BUSY_RETRY_MS)));
+            return Ok(Some(busy()));
         };
         let store = Arc::clone(&self.store);
         let response =
@@ -228,7 +224,7 @@ impl FileServer {
         frames::write(
             writer,
             &response.header.encode(),
-            HAVE_BYTES_MAX,
+            TRANSFER_FRAME_BYTES_MAX,
             idle_deadline(),
         )
         .await?;
@@ -242,7 +238,7 @@ impl FileServer {
             .await
             .map_err(|_| StreamError::Closed)?
             .map_err(|_| StreamError::Closed)?;
-        if matches!(response.header, TransferResponse::Busy(_)) {
+        if response.header == TransferResponse::Busy {
             Err(StreamError::Closed)
         } else {
             Ok(())
@@ -305,33 +301,22 @@ fn build_response(store: &BlobStore, withheld: &Withheld, request: &TransferRequ
     }
 }
 
-/// Returns which files of a manifest are stored, fully or partially.
 fn have(store: &BlobStore, digest: &Digest) -> Have {
     let Ok(Some(manifest)) = store.manifest(digest) else {
         return Have::default();
     };
     let mut have = Have::default();
-    for (index, file) in (0_u64..).zip(manifest.files()) {
-        let blob = Blob::from(file);
-        if store.is_complete(&blob) {
-            have.whole.insert(index..index + 1);
-        } else if let Ok(held) = store.stored_groups(&blob)
-            && !held.is_empty()
-        {
-            have.partial.insert(index, held);
-        }
+    for blob in manifest.files().iter().map(Blob::from) {
+        have.files += u64::from(store.is_complete(&blob));
+        have.bytes += blob.offset(store.stored_groups(&blob).unwrap_or_default());
     }
-    have.fitting()
+    have
 }
 
 /// Whether to send corrupt data, for integration tests. Always `false` in release builds.
 fn sends_corrupt_data() -> bool {
     cfg!(debug_assertions)
         && std::env::var_os("KREISNETZ_TEST_FILES").is_some_and(|value| value == "corrupt")
-}
-
-fn idle_deadline() -> Instant {
-    Instant::now() + Duration::from_millis(IDLE_MS_MAX)
 }
 
 /// Limits the rate of `Have` and `Manifest` requests. The limit applies per stream for members, and

@@ -7,7 +7,6 @@ mod boundary;
 mod charter;
 mod clocks;
 mod documentation;
-mod download;
 mod forks;
 mod later_versions;
 mod membership;

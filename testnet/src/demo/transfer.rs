@@ -45,7 +45,7 @@ const STALLED_HOLDER: &str = "vorpommern-greifswald";
 /// Environment variables that slow the transfer down, so that it can be interrupted.
 const THROTTLE_ENV: [(&str, &str); 2] = [
     ("KREISNETZ_ASSETS__STEWARD", "false"),
-    ("KREISNETZ_ASSETS__UPLOAD_RATE", "8MiB"),
+    ("KREISNETZ_ASSETS__UPLOAD_RATE", "32MiB"),
 ];
 /// Interval between two measurements of the data that has arrived.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -148,9 +148,16 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     let node = story.node(READER)?;
     let started = Instant::now();
     // Each `(n, county, signal)` fires once 1/n of the data has arrived.
-    let mut faults = [(8, STALLED_HOLDER, Signal::STOP), (3, READER, Signal::KILL)]
-        .into_iter()
-        .peekable();
+    let mut faults = vec![(8, STALLED_HOLDER, Signal::STOP)];
+    // The honest holders wait, so that the one that freezes is the one that is sending.
+    for county in HOLDERS {
+        if ![CORRUPT_HOLDER, STALLED_HOLDER].contains(&county) {
+            signal(story, county, Signal::STOP)?;
+            faults.push((8, county, Signal::CONT));
+        }
+    }
+    faults.push((3, READER, Signal::KILL));
+    let mut faults = faults.into_iter().peekable();
     let mut signalled = Vec::new();
     let blobs = story.member(READER)?.home.join("blobs");
     let before = disk_usage(&blobs);
@@ -196,11 +203,10 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     let elapsed = started.elapsed().as_secs_f64();
     verify_checksums(to, &to.join("SHA256SUMS"))?;
     let [missing, resumed] = [missing, resumed].map(|bytes| bytes / 1_000_000);
-    let [files, holders] =
-        ["files", "holders"].map(|key| adopted[key].as_array().map_or(0, Vec::len));
+    let files = adopted["files"].as_array().map_or(0, Vec::len);
     Ok(story.text(
-        format!("{files} files from {holders} counties in {elapsed:.0} s: {resumed} MB before kill -9, {missing} MB after. sha256sum agrees."),
-        format!("{files} Dateien von {holders} Kreisen in {elapsed:.0} s: {resumed} MB vor kill -9, {missing} MB danach. sha256sum stimmt zu."),
+        format!("{files} files in {elapsed:.0} s: {resumed} MB before kill -9, {missing} MB after. sha256sum agrees."),
+        format!("{files} Dateien in {elapsed:.0} s: {resumed} MB vor kill -9, {missing} MB danach. sha256sum stimmt zu."),
     ))
 }
 

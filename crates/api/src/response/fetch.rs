@@ -56,6 +56,4 @@ pub struct FetchProgress {
     pub done: u64,
     /// Total size in bytes.
     pub total: u64,
-    /// Number of nodes currently sending.
-    pub sources: u64,
 }

@@ -6,7 +6,6 @@ use std::os::unix::fs::FileExt;
 use std::time::SystemTime;
 
 use kreisnetz_blobs::{Blob, ReadError, RetentionReason, read_complete};
-use kreisnetz_catalog::groups::Groups;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::PublisherId;
 
@@ -87,8 +86,8 @@ fn forged_blob_size_cannot_corrupt_stored_file() {
 
     let fetching = TestStore::empty();
     let partial = fetching.store.partial(&real).unwrap();
-    partial.receive(&real.groups(), &slice[..], |_| {}).unwrap();
-    assert!(fetching.store.slice(&forged, &Groups::all(1)).is_err());
+    partial.receive(&real.groups(), &slice).unwrap();
+    assert!(fetching.store.slice(&forged, &(0..1)).is_err());
     fetching.store.finish(&[real]).unwrap();
     fetching.store.read(&manifest_file("a", &bytes)).unwrap();
 }

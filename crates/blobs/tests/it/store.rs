@@ -1,26 +1,21 @@
 //! Transferring files group by group.
-#![allow(clippy::single_range_in_vec_init)]
 
 use std::fs;
 use std::ops::Range;
 
 use kreisnetz_blobs::{Blob, ImportError, ReceiveError, SliceError, read_complete};
-use kreisnetz_catalog::groups::{GROUP_BYTES, Groups};
+use kreisnetz_entries::manifest::GROUP_BYTES;
 
 use crate::support::{TestStore, blob, content, manifest_file};
 
 const GROUP: usize = GROUP_BYTES as usize;
-
-fn groups(ranges: &[Range<u64>]) -> Groups {
-    ranges.iter().cloned().collect()
-}
 
 /// Copies `groups` from one store to another.
 fn transfer(
     from: &TestStore,
     to: &TestStore,
     blob: &Blob,
-    groups: &Groups,
+    groups: &Range<u64>,
 ) -> Result<(), ReceiveError> {
     let slice = from.store.slice(blob, groups).unwrap();
     assert_eq!(
@@ -28,10 +23,7 @@ fn transfer(
         blob.slice_bytes(groups),
         "slice length should be predictable"
     );
-    to.store
-        .partial(blob)
-        .unwrap()
-        .receive(groups, &slice[..], |_| {})
+    to.store.partial(blob).unwrap().receive(groups, &slice)
 }
 
 fn file_name(blob: &Blob) -> String {
@@ -70,29 +62,19 @@ fn transfers_files_of_all_sizes() {
 }
 
 #[test]
-fn chunks_can_be_transferred_in_any_order() {
+fn only_the_start_counts_and_only_complete_files_are_served() {
     let bytes = content(2, 10 * GROUP + 77);
     let blob = blob(&bytes);
-    let (from, middle, to) = (
-        TestStore::with_files(&[&bytes]),
-        TestStore::empty(),
-        TestStore::empty(),
-    );
-    for part in [groups(&[7..9]), groups(&[0..1, 3..4]), groups(&[10..11])] {
-        transfer(&from, &middle, &blob, &part).unwrap();
+    let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+    for part in [0..3, 1..4, 7..9] {
+        transfer(&from, &to, &blob, &part).unwrap();
     }
-    assert_eq!(
-        middle.store.stored_groups(&blob).unwrap(),
-        groups(&[0..1, 3..4, 7..9, 10..11])
-    );
-    transfer(&middle, &to, &blob, &groups(&[7..8, 10..11])).unwrap();
+    to.store.finish(&[blob]).unwrap();
+    assert_eq!(to.store.stored_groups(&blob).unwrap(), 4);
     assert!(matches!(
-        middle.store.slice(&blob, &groups(&[6..8])),
+        to.store.slice(&blob, &(0..1)),
         Err(SliceError::NotStored)
     ));
-    transfer(&from, &to, &blob, &groups(&[0..7, 8..10])).unwrap();
-    to.store.finish(&[blob]).unwrap();
-    assert_eq!(read_stored(&to, &blob), bytes);
 }
 
 #[test]
@@ -123,20 +105,20 @@ fn corrupt_data_is_never_written_to_disk() {
             .store
             .partial(&blob)
             .unwrap()
-            .receive(&blob.groups(), &wrong[..], |_| {})
+            .receive(&blob.groups(), &wrong)
             .unwrap_err();
         assert!(
-            matches!(error, ReceiveError::InvalidGroup { .. }),
+            matches!(error, ReceiveError::Invalid),
             "at {offset}: {error}"
         );
         let held = to.store.stored_groups(&blob).unwrap();
-        assert!(held.count() < 7, "at {offset}");
+        assert!(held < 7, "at {offset}");
         let written = fs::read(to.folder.path().join("partial").join(file_name(&blob))).unwrap();
         for group in 0..7 {
             let range = group * GROUP..bytes.len().min((group + 1) * GROUP);
             let is_empty = written[range.clone()].iter().all(|byte| *byte == 0);
             assert!(
-                if held.contains(group as u64) {
+                if (group as u64) < held {
                     written[range.clone()] == bytes[range]
                 } else {
                     is_empty
@@ -151,26 +133,12 @@ fn corrupt_data_is_never_written_to_disk() {
 fn resumes_after_restart() {
     let bytes = content(4, 40 * GROUP);
     let blob = blob(&bytes);
-    let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
-    transfer(&from, &to, &blob, &groups(&[0..5, 9..10])).unwrap();
-    // Truncate the slice inside a group. The preceding groups must be kept.
-    let slice = from.store.slice(&blob, &groups(&[20..40])).unwrap();
-    let error = to
-        .store
-        .partial(&blob)
-        .unwrap()
-        .receive(&groups(&[20..40]), &slice[..7 * GROUP], |_| {})
-        .unwrap_err();
-    assert!(matches!(error, ReceiveError::Truncated(_)), "{error}");
-    let before = to.store.stored_groups(&blob).unwrap();
-    let to = to.reopened();
-    assert_eq!(
-        to.store.stored_groups(&blob).unwrap(),
-        before,
-        "stored groups should survive a restart"
-    );
-    assert!(before.count() >= 6 + 5, "{before:?}");
-    transfer(&from, &to, &blob, &blob.groups().difference(&before)).unwrap();
+    let (from, mut to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+    for part in [0..1, 1..5, 5..16, 16..32, 32..39, 39..40] {
+        transfer(&from, &to, &blob, &part).unwrap();
+        to = to.reopened();
+        assert_eq!(to.store.stored_groups(&blob).unwrap(), part.end);
+    }
     to.store.finish(&[blob]).unwrap();
     assert_eq!(read_stored(&to, &blob), bytes);
 }
@@ -180,21 +148,18 @@ fn detects_and_repairs_torn_writes() {
     let bytes = content(5, 12 * GROUP);
     let blob = blob(&bytes);
     let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
-    transfer(&from, &to, &blob, &groups(&[0..8])).unwrap();
+    transfer(&from, &to, &blob, &(0..8)).unwrap();
     let path = to.folder.path().join("partial").join(file_name(&blob));
     let mut torn = fs::read(&path).unwrap();
     torn[3 * GROUP..3 * GROUP + 4096].fill(0);
     fs::write(&path, torn).unwrap();
     let to = to.reopened();
-    assert_eq!(
-        to.store.stored_groups(&blob).unwrap(),
-        groups(&[0..3, 4..8])
-    );
+    assert_eq!(to.store.stored_groups(&blob).unwrap(), 3);
 
     // Without the outboard, no group can be verified.
     fs::write(path.with_extension("tree"), []).unwrap();
     let to = to.reopened();
-    assert!(to.store.stored_groups(&blob).unwrap().is_empty());
+    assert_eq!(to.store.stored_groups(&blob).unwrap(), 0);
     transfer(&from, &to, &blob, &blob.groups()).unwrap();
     to.store.finish(&[blob]).unwrap();
     assert_eq!(read_stored(&to, &blob), bytes);
@@ -213,10 +178,7 @@ fn survives_crash_between_renames() {
     )
     .unwrap();
     let to = to.reopened();
-    assert_eq!(
-        to.store.partial(&blob).unwrap().stored_groups(),
-        blob.groups()
-    );
+    assert_eq!(to.store.partial(&blob).unwrap().stored_groups(), 5);
     to.store.finish(&[blob]).unwrap();
     assert!(to.store.is_complete(&blob));
 }
@@ -232,7 +194,7 @@ fn threads_can_complete_the_same_file_concurrently() {
     // Concurrent, uncoordinated fetches of the same asset.
     let fetch = || {
         for blob in &blobs {
-            if !to.store.stored_groups(blob).unwrap().is_empty() && to.store.is_complete(blob) {
+            if to.store.stored_groups(blob).unwrap() > 0 && to.store.is_complete(blob) {
                 continue;
             }
             transfer(&from, &to, blob, &blob.groups()).unwrap();
@@ -254,7 +216,7 @@ fn threads_can_complete_the_same_file_concurrently() {
 }
 
 #[test]
-fn flipped_bit_invalidates_only_one_chunk_group() {
+fn groups_before_a_flipped_bit_are_kept() {
     let bytes = content(7, 9 * GROUP);
     let blob = blob(&bytes);
     let fixture = TestStore::with_files(&[&bytes]);
@@ -262,18 +224,15 @@ fn flipped_bit_invalidates_only_one_chunk_group() {
     let mut flipped = bytes.clone();
     flipped[4 * GROUP + 9] ^= 4;
     fs::write(&path, flipped).unwrap();
-    assert!(fixture.store.slice(&blob, &groups(&[0..4])).is_ok());
+    assert!(fixture.store.slice(&blob, &(0..4)).is_ok());
     assert!(matches!(
         fixture.store.slice(&blob, &blob.groups()),
         Err(SliceError::Corrupt)
     ));
     assert!(!fixture.store.is_complete(&blob));
-    assert_eq!(
-        fixture.store.stored_groups(&blob).unwrap(),
-        groups(&[0..4, 5..9])
-    );
+    assert_eq!(fixture.store.stored_groups(&blob).unwrap(), 4);
     let other = TestStore::with_files(&[&bytes]);
-    transfer(&other, &fixture, &blob, &groups(&[4..5])).unwrap();
+    transfer(&other, &fixture, &blob, &(4..9)).unwrap();
     fixture.store.finish(&[blob]).unwrap();
     assert_eq!(read_stored(&fixture, &blob), bytes);
 }
@@ -293,7 +252,7 @@ fn import_fails_if_the_source_has_changed() {
         ));
         fixture.store.finish(&[blob]).unwrap();
         assert!(!fixture.store.is_complete(&blob));
-        assert!(fixture.store.stored_groups(&blob).unwrap().is_empty());
+        assert_eq!(fixture.store.stored_groups(&blob).unwrap(), 0);
     }
     fixture.store.import(&blob, &bytes[..]).unwrap();
     fixture.store.finish(&[blob]).unwrap();
@@ -316,14 +275,14 @@ fn wrong_size_fails_verification() {
     ] {
         let forged = Blob::new(*honest.root(), size);
         let to = TestStore::empty();
-        let result =
-            to.store
-                .partial(&forged)
-                .unwrap()
-                .receive(&forged.groups(), &slice[..], |_| {});
+        let result = to
+            .store
+            .partial(&forged)
+            .unwrap()
+            .receive(&forged.groups(), &slice);
         assert!(result.is_err(), "{size}");
         assert!(
-            to.store.stored_groups(&forged).unwrap().count() < forged.groups().count(),
+            to.store.stored_groups(&forged).unwrap() < forged.groups().end,
             "{size}"
         );
     }
@@ -334,11 +293,11 @@ fn rejects_reads_past_the_end_of_a_file() {
     let bytes = content(10, 2 * GROUP);
     let fixture = TestStore::with_files(&[&bytes]);
     assert!(matches!(
-        fixture.store.slice(&blob(&bytes), &groups(&[0..3])),
+        fixture.store.slice(&blob(&bytes), &(0..3)),
         Err(SliceError::NotStored)
     ));
     assert!(matches!(
-        fixture.store.slice(&blob(b"other"), &groups(&[0..1])),
+        fixture.store.slice(&blob(b"other"), &(0..1)),
         Err(SliceError::NotStored)
     ));
 }

@@ -1,4 +1,4 @@
-//! Asset file transfer between real nodes: multiple sources, verification, resumption and saving.
+//! Asset file transfer between real nodes: verification, resumption and saving.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -143,19 +143,12 @@ fn assert_checksums(folder: &Path) {
 #[test]
 fn download_completes_despite_bad_peers_and_a_crash() {
     let (files, all) = asset_size();
-    let mut town = town(7, if files > 100 { "10MiB" } else { "2MiB" });
+    let mut town = town(5, if files > 100 { "10MiB" } else { "2MiB" });
     town.nodes[0]
         .run(&["config", "set", "assets.upload_rate", "none"])
         .ok();
-    let is_corrupt = |node: &Node| node.slug == "potsdam-mittelmark";
-    for node in &mut town.nodes {
-        let variables: &[(&str, &str)] = if is_corrupt(node) {
-            &[("KREISNETZ_TEST_FILES", "corrupt")]
-        } else {
-            &[]
-        };
-        node.start_with(variables);
-    }
+    let (stalling, corrupt, honest) = (2, 3, 4);
+    town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], files, all);
     town.nodes[0].publish();
@@ -175,8 +168,10 @@ fn download_completes_despite_bad_peers_and_a_crash() {
             .unwrap()
             .len()
     };
-    wait_for("five adopters", || adopters() == 5);
-    assert_eq!(town.nodes[0].stop(), 0);
+    wait_for("three adopters", || adopters() == 3);
+    for index in [0, corrupt, honest] {
+        assert_eq!(town.nodes[index].stop(), 0);
+    }
 
     let folder = tempfile::tempdir().unwrap();
     let to = folder.path().join("kuubu");
@@ -195,10 +190,16 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         .stderr(Stdio::null())
         .spawn()
         .unwrap();
-    // Suspend one holder mid-transfer. Its connections stay open but carry no data.
+    // Suspend the only holder mid-transfer. Its connections stay open but carry no data.
     let blobs = town.nodes[1].home.join("blobs");
     wait_for("the first bytes", || blob_disk_usage(&blobs) > 0);
-    town.nodes[6].signal(Signal::STOP);
+    town.nodes[stalling].signal(Signal::STOP);
+    town.nodes[corrupt].start_with(&[("KREISNETZ_TEST_FILES", "corrupt")]);
+    wait_for("the corrupt holder to be detected", || {
+        let log = town.nodes[1].log();
+        log.contains("holder sent a corrupt chunk group")
+    });
+    town.nodes[honest].start();
     wait_until(
         "a third of the files",
         || blob_disk_usage(&blobs),
@@ -255,22 +256,33 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         u64_field(&adopted, "resumed_bytes") + u64_field(&adopted, "fetched_bytes"),
         u64_field(&adopted, "total_bytes")
     );
-    let log = town.nodes[1].log();
-    assert!(
-        log.contains("holder sent a corrupt chunk group"),
-        "the corrupt holder was queried and detected"
-    );
-    let honest = adopted["holders"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .filter(|holder| holder["slug"] != "potsdam-mittelmark")
-        .count();
-    assert!(honest >= 2, "{}", adopted["holders"]);
+    let holders = adopted["holders"].as_array().unwrap();
+    let holders = Vec::from_iter(holders.iter().map(|holder| &holder["slug"]));
+    assert_eq!(holders, [town.nodes[honest].slug]);
 
     // A second run fetches nothing.
     let again = adopt(&town.nodes[1], &["--to", &to_text]).ok().json()["data"].clone();
     assert_eq!(u64_field(&again, "fetched_bytes"), 0);
+}
+
+#[test]
+fn download_fails_if_the_holder_has_only_the_manifest() {
+    let mut town = town(2, "none");
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    write_asset(&town.nodes[0], 5, 300_000);
+    town.nodes[0].publish();
+    wait_known(&[&town.nodes[1]]);
+    // The empty file stays, so the holder claims a file and then answers "absent" for all others.
+    fs::remove_dir_all(town.nodes[0].home.join("drafts/kuubu")).unwrap();
+    for file in fs::read_dir(town.nodes[0].home.join("blobs/files")).unwrap() {
+        let file = file.unwrap();
+        if file.metadata().unwrap().len() > 0 {
+            fs::remove_file(file.path()).unwrap();
+        }
+    }
+    adopt(&town.nodes[1], &["--dry-run"]).ok();
+    adopt(&town.nodes[1], &[]).fails(30, "no_holder");
 }
 
 #[test]

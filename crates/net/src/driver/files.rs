@@ -12,9 +12,6 @@ use crate::ip_block::{IpBlock, ip_of};
 use crate::limits::NEGOTIATION_MAX;
 use crate::streams::{OpenError, StreamEvent, SyncStream, refuse};
 
-/// The retry delay that we send to a peer that has too many file streams.
-const BUSY_MS: u64 = 2_000;
-
 /// Reply channel for a request to open a stream.
 pub(super) type Waiting = oneshot::Sender<Result<SyncStream, OpenError>>;
 
@@ -51,7 +48,7 @@ impl Driver {
                 });
             }
             StreamEvent::Excess { stream } => {
-                let busy = TransferResponse::Busy(BUSY_MS).encode();
+                let busy = TransferResponse::Busy.encode();
                 self.tasks.spawn(async move {
                     let _ = refuse(stream, &busy, Instant::now() + NEGOTIATION_MAX).await;
                 });

@@ -85,7 +85,7 @@ impl Asset {
     }
 
     fn groups(&self) -> Value {
-        Value::Array(vec![self.root(), self.size(), first()])
+        Value::Array(vec![self.root(), self.size(), 0.into(), 1.into()])
     }
 
     fn manifest(&self) -> Vec<u8> {
@@ -120,7 +120,7 @@ impl Asset {
             MANIFEST if *body == self.digest() => Some(follows(self.manifest())),
             HAVE if *body == self.digest() => Some(vec![sync::message(
                 HAVE,
-                Value::Array(vec![first(), Value::Array(Vec::new())]),
+                Value::Array(vec![1.into(), self.size()]),
             )]),
             GROUPS if *body == self.groups() => {
                 self.requests.fetch_add(1, Ordering::Relaxed);
@@ -168,11 +168,6 @@ impl Asset {
             ],
         )
     }
-}
-
-/// Encodes the index range `0..1`.
-fn first() -> Value {
-    Value::Array(vec![0.into(), 1.into()])
 }
 
 fn entry<'a>(

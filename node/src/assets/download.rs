@@ -1,0 +1,350 @@
+//! Streams the missing parts of files from one holder at a time.
+//!
+//! Each file grows from its start, so the next holder continues where the previous one stopped.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::{AsyncRead, AsyncWrite};
+use kreisnetz_api::FetchProgress;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_blobs::{Blob, BlobStore, ReceiveError, WriteError};
+use kreisnetz_protocol::limits::IDLE_MS_MAX;
+use kreisnetz_replica::files::write_failure;
+use tokio::sync::watch;
+use tokio::task::{JoinSet, spawn_blocking};
+use tokio::time::Instant;
+
+use super::session::{self, PeerError};
+
+/// Number of groups in one request: 256 KiB, which take 32 seconds at the minimum rate.
+const REQUEST_GROUPS: u64 = 16;
+/// Number of requests that are sent ahead, so that the holder does not wait for a round trip.
+const IN_FLIGHT_MAX: usize = 16;
+/// After this time the next holder gets its turn, so that one cannot keep a download slow.
+const TURN_MAX: Duration = Duration::from_secs(60);
+/// Received data is synced to disk after this many bytes, or after [`SYNC_FILES`] files.
+const SYNC_BYTES: u64 = 64 * 1024 * 1024;
+const SYNC_FILES: usize = 64;
+
+/// A file of which only the first `stored` groups are on disk.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Missing {
+    pub(super) blob: Blob,
+    pub(super) stored: u64,
+}
+
+impl Missing {
+    pub(super) fn bytes(&self) -> u64 {
+        self.blob.size() - self.blob.offset(self.stored)
+    }
+
+    fn requests(self) -> impl Iterator<Item = Range<u64>> {
+        let end = self.blob.groups().end;
+        let starts = (self.stored..end).step_by(REQUEST_GROUPS as usize);
+        starts.map(move |start| start..end.min(start + REQUEST_GROUPS))
+    }
+}
+
+pub(super) struct Download<'a> {
+    store: Arc<BlobStore>,
+    files: Vec<Missing>,
+    /// Counts only bytes that are verified and written.
+    progress: &'a watch::Sender<FetchProgress>,
+    unsynced_files: Vec<Blob>,
+    unsynced_bytes: u64,
+    /// At most one sync, which runs while more data arrives.
+    syncing: JoinSet<Result<(), WriteError>>,
+}
+
+impl<'a> Download<'a> {
+    pub(super) fn new(
+        store: Arc<BlobStore>,
+        files: Vec<Missing>,
+        progress: &'a watch::Sender<FetchProgress>,
+    ) -> Self {
+        Self {
+            store,
+            files,
+            progress,
+            unsynced_files: Vec::new(),
+            unsynced_bytes: 0,
+            syncing: JoinSet::new(),
+        }
+    }
+
+    pub(super) fn missing_bytes(&self) -> u64 {
+        self.files.iter().map(Missing::bytes).sum()
+    }
+
+    /// Gives one holder its turn, and stores what it sends. The inner error is the holder's; the
+    /// outer one is local, such as a full disk.
+    pub(super) async fn receive_from(
+        &mut self,
+        stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
+    ) -> Result<Result<(), PeerError>, Failure> {
+        let mut requests = VecDeque::new();
+        for (index, file) in self.files.iter().enumerate() {
+            requests.extend(file.requests().map(|groups| (index, groups)));
+        }
+        let mut in_flight = VecDeque::new();
+        let (started, mut last_progress) = (Instant::now(), Instant::now());
+        while started.elapsed() < TURN_MAX
+            && last_progress.elapsed() < Duration::from_millis(IDLE_MS_MAX)
+        {
+            while in_flight.len() < IN_FLIGHT_MAX
+                && let Some((index, groups)) = requests.pop_front()
+            {
+                let blob = self.files[index].blob;
+                if let Err(error) = session::request_slice(stream, &blob, &groups).await {
+                    return Ok(Err(error));
+                }
+                in_flight.push_back((index, groups));
+            }
+            let Some((index, groups)) = in_flight.pop_front() else {
+                break;
+            };
+            let Missing { blob, stored } = self.files[index];
+            match session::read_slice(stream, &blob, &groups).await {
+                Ok(Some(slice)) if groups.start == stored => {
+                    if !self.store_slice(index, groups, slice).await? {
+                        return Ok(Err(PeerError::Corrupt));
+                    }
+                    last_progress = Instant::now();
+                }
+                // The holder lacks this file, or lacked it when we asked for an earlier part.
+                Ok(_) => {
+                    let count = requests.partition_point(|(next, _)| *next == index);
+                    requests.drain(..count);
+                }
+                Err(error) => return Ok(Err(error)),
+            }
+        }
+        Ok(Ok(()))
+    }
+
+    /// Verifies and writes the next groups of a file. Returns whether they are valid.
+    async fn store_slice(
+        &mut self,
+        index: usize,
+        groups: Range<u64>,
+        slice: Vec<u8>,
+    ) -> Result<bool, Failure> {
+        let (store, blob, end) = (Arc::clone(&self.store), self.files[index].blob, groups.end);
+        let bytes = blob.offset(end) - blob.offset(groups.start);
+        let written = spawn_blocking(move || store.partial(&blob)?.receive(&groups, &slice));
+        match written.await.map_err(Failure::internal)? {
+            Ok(()) => self.files[index].stored = end,
+            Err(ReceiveError::Invalid) => return Ok(false),
+            Err(ReceiveError::Write(error)) => return Err(write_failure(&error)),
+        }
+        self.progress.send_modify(|progress| progress.done += bytes);
+        self.unsynced_bytes += bytes;
+        if self.unsynced_files.last() != Some(&blob) {
+            self.unsynced_files.push(blob);
+        }
+        if self.unsynced_bytes >= SYNC_BYTES || self.unsynced_files.len() >= SYNC_FILES {
+            self.start_sync().await?;
+        }
+        Ok(true)
+    }
+
+    /// Syncs what has arrived, and marks the fully received files as complete.
+    pub(super) async fn finish(&mut self) -> Result<(), Failure> {
+        self.start_sync().await?;
+        self.wait_synced().await
+    }
+
+    async fn start_sync(&mut self) -> Result<(), Failure> {
+        self.wait_synced().await?;
+        let store = Arc::clone(&self.store);
+        let files = std::mem::take(&mut self.unsynced_files);
+        self.unsynced_bytes = 0;
+        self.syncing.spawn_blocking(move || store.finish(&files));
+        Ok(())
+    }
+
+    async fn wait_synced(&mut self) -> Result<(), Failure> {
+        if let Some(synced) = self.syncing.join_next().await {
+            let synced = synced.map_err(Failure::internal)?;
+            synced.map_err(|error| write_failure(&error))?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io;
+    use std::pin::Pin;
+    use std::task::{Context, Poll};
+
+    use kreisnetz_blobs::Limits;
+    use kreisnetz_net::frames::LENGTH_BYTES;
+    use kreisnetz_protocol::{TransferRequest, TransferResponse};
+    use tempfile::TempDir;
+
+    use super::*;
+
+    const REQUEST_BYTES: u64 = 256 * 1024;
+
+    /// The stream to a holder that answers each request at once, or never if `answer` returns
+    /// `None`. `answer` gets the number of the request and the correct slice.
+    struct Holder<'a, F> {
+        store: &'a BlobStore,
+        answer: F,
+        requests: usize,
+        written: Vec<u8>,
+        unread: VecDeque<u8>,
+    }
+
+    type Answer = Option<(TransferResponse, Vec<u8>)>;
+
+    fn follows(slice: Vec<u8>) -> Answer {
+        Some((TransferResponse::Follows(slice.len() as u64), slice))
+    }
+
+    fn absent() -> Answer {
+        Some((TransferResponse::Absent, Vec::new()))
+    }
+
+    impl<F: Fn(usize, Vec<u8>) -> Answer + Unpin> AsyncWrite for Holder<'_, F> {
+        fn poll_write(
+            mut self: Pin<&mut Self>,
+            _: &mut Context<'_>,
+            bytes: &[u8],
+        ) -> Poll<io::Result<usize>> {
+            self.written.extend(bytes);
+            Poll::Ready(Ok(bytes.len()))
+        }
+
+        fn poll_flush(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
+            let frame = std::mem::take(&mut self.written);
+            let request = TransferRequest::decode(&frame[LENGTH_BYTES..]).unwrap();
+            let TransferRequest::Groups { root, size, groups } = request else {
+                panic!("{request:?}");
+            };
+            let slice = self.store.slice(&Blob::new(root, size), &groups).unwrap();
+            if let Some((header, body)) = (self.answer)(self.requests, slice) {
+                let header = header.encode();
+                let length = u32::try_from(header.len()).unwrap().to_be_bytes();
+                self.unread.extend([&length[..], &header, &body].concat());
+            }
+            self.requests += 1;
+            Poll::Ready(Ok(()))
+        }
+
+        fn poll_close(self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
+            Poll::Ready(Ok(()))
+        }
+    }
+
+    impl<F: Unpin> AsyncRead for Holder<'_, F> {
+        fn poll_read(
+            mut self: Pin<&mut Self>,
+            _: &mut Context<'_>,
+            buffer: &mut [u8],
+        ) -> Poll<io::Result<usize>> {
+            if self.unread.is_empty() {
+                return Poll::Pending;
+            }
+            Poll::Ready(io::Read::read(&mut self.unread, buffer))
+        }
+    }
+
+    fn store() -> (TempDir, Arc<BlobStore>) {
+        let folder = tempfile::tempdir().unwrap();
+        let store = BlobStore::open(folder.path(), Limits::default()).unwrap();
+        (folder, Arc::new(store))
+    }
+
+    /// Downloads a file of 21 requests and a file of one, first from a holder that answers with
+    /// `answer` and then from an honest one. Returns the result of the first turn, and the progress
+    /// after it.
+    async fn download(
+        answer: impl Fn(usize, Vec<u8>) -> Answer + Unpin,
+    ) -> (Result<(), PeerError>, u64) {
+        let ((_source, source), (_target, target)) = (store(), store());
+        let contents = [20 * REQUEST_BYTES + 1, 100]
+            .map(|size| Vec::from_iter((0..size).map(|index| (index % 251) as u8)));
+        let blobs = contents.each_ref().map(|content| {
+            let blob = Blob::new(*blake3::hash(content).as_bytes(), content.len() as u64);
+            source.import(&blob, &content[..]).unwrap();
+            blob
+        });
+        source.finish(&blobs).unwrap();
+        let progress = watch::Sender::default();
+        let files = blobs.map(|blob| Missing { blob, stored: 0 }).to_vec();
+        let mut download = Download::new(Arc::clone(&target), files, &progress);
+        let total = download.missing_bytes();
+
+        let result = download.receive_from(&mut holder(&source, answer)).await;
+        let done = progress.borrow().done;
+        assert_eq!(done + download.missing_bytes(), total);
+
+        let mut honest = holder(&source, |_, slice| follows(slice));
+        assert_eq!(download.receive_from(&mut honest).await.unwrap(), Ok(()));
+        download.finish().await.unwrap();
+        assert_eq!(progress.borrow().done, total, "nothing is fetched twice");
+        assert!(blobs.iter().all(|blob| target.is_complete(blob)));
+        (result.unwrap(), done)
+    }
+
+    fn holder<F: Fn(usize, Vec<u8>) -> Answer>(store: &BlobStore, answer: F) -> Holder<'_, F> {
+        Holder {
+            store,
+            answer,
+            requests: 0,
+            written: Vec::new(),
+            unread: VecDeque::new(),
+        }
+    }
+
+    #[tokio::test]
+    async fn resumes_after_a_holder_lies() {
+        let flipped = download(|number, mut slice| {
+            if number == 2 {
+                slice[100_000] ^= 1;
+            }
+            follows(slice)
+        });
+        assert_eq!(flipped.await, (Err(PeerError::Corrupt), 2 * REQUEST_BYTES));
+        let too_short = download(|_, slice| follows(slice[1..].to_vec()));
+        assert_eq!(too_short.await, (Err(PeerError::Corrupt), 0));
+    }
+
+    #[tokio::test]
+    async fn resumes_after_a_holder_stalls() {
+        let between_responses = download(|number, slice| follows(slice).filter(|_| number < 3));
+        let inside_a_response = download(|number, slice| {
+            let header = TransferResponse::Follows(slice.len() as u64);
+            (number == 0).then(|| (header, slice[..50_000].to_vec()))
+        });
+        assert_eq!(
+            tokio::join!(between_responses, inside_a_response),
+            (
+                (Err(PeerError::Stalled), 3 * REQUEST_BYTES),
+                (Err(PeerError::Stalled), 0)
+            )
+        );
+    }
+
+    #[tokio::test]
+    async fn lacking_files_is_no_offence_and_no_progress() {
+        assert_eq!(download(|_, _| absent()).await, (Ok(()), 0));
+        // The holder completes the first file after our first request, and has the second.
+        let late = download(|number, slice| match number {
+            0 => absent(),
+            _ => follows(slice),
+        });
+        assert_eq!(late.await, (Ok(()), 100));
+    }
+
+    #[tokio::test]
+    async fn being_busy_is_no_offence() {
+        let (result, done) = download(|_, _| Some((TransferResponse::Busy, Vec::new()))).await;
+        assert_eq!((result.unwrap_err().offence(), done), (None, 0));
+    }
+}
