@@ -62,14 +62,11 @@ impl Target {
             let trustees = charter.trustees.iter();
             return Ok(parse_contacts(trustees.flat_map(|it| &it.addresses)));
         }
-        let addresses = if text.starts_with('/') {
-            vec![text.to_owned()]
+        let address = if text.starts_with('/') {
+            Some(text.to_owned())
         } else if let Ok(socket) = text.parse::<SocketAddr>() {
             let (ip, port) = (Multiaddr::from(socket.ip()), socket.port());
-            vec![
-                format!("{ip}/tcp/{port}"),
-                format!("{ip}/udp/{port}/quic-v1"),
-            ]
+            Some(format!("{ip}/tcp/{port}"))
         } else {
             let host = text.strip_prefix("https://").unwrap_or(text);
             let host = host.split('/').next().unwrap_or_default();
@@ -79,17 +76,13 @@ impl Target {
             };
             port.filter(|_| name.contains('.'))
                 .map(|port| format!("/dns/{name}/tcp/{port}/https"))
-                .into_iter()
-                .collect()
         };
-        let targets: Option<Vec<Self>> = addresses.iter().map(|text| Self::parse(text)).collect();
-        targets
-            .filter(|targets| !targets.is_empty())
-            .ok_or_else(|| {
-                Failure::new(ErrorCode::Usage)
-                    .detail("doctor_target")
-                    .with("value", text)
-            })
+        let target = address.as_deref().and_then(Self::parse);
+        target.map(|target| vec![target]).ok_or_else(|| {
+            Failure::new(ErrorCode::Usage)
+                .detail("doctor_target")
+                .with("value", text)
+        })
     }
 
     /// Returns the peer addresses listed in the `bootstrap` setting and in the charter, except our
@@ -199,10 +192,7 @@ mod tests {
         }
         assert_eq!(
             from_argument("[2003:e5::1]:4480"),
-            [
-                "/ip6/2003:e5::1/tcp/4480",
-                "/ip6/2003:e5::1/udp/4480/quic-v1"
-            ]
+            ["/ip6/2003:e5::1/tcp/4480",]
         );
         for invalid in ["", "uelzen", "/ip4/84.10.0/tcp", "https://a.de:x"] {
             assert!(Target::from_argument(invalid).is_err(), "{invalid}");

@@ -5,7 +5,7 @@
 
 use std::net::Ipv4Addr;
 
-use crate::founders::addresses_at;
+use crate::founders::address_at;
 use crate::home::toml_array;
 use crate::state::{Member, Testnet};
 
@@ -22,7 +22,7 @@ pub(crate) fn variables(testnet: &Testnet, member: &Member) -> Vec<(&'static str
     }
     let is_reader = member.publisher.is_empty();
     if member.cut_off {
-        let own = toml_array(&addresses_at(CUT_OFF_IP, member.port));
+        let own = toml_array(&[address_at(CUT_OFF_IP, member.port)]);
         variables.extend([
             ("KREISNETZ_NETWORK__LISTEN", own.clone()),
             ("KREISNETZ_NETWORK__EXTERNAL", own),
@@ -40,8 +40,9 @@ fn bootstrap(testnet: &Testnet, member: &Member) -> String {
     let peers = (testnet.nodes.iter())
         .filter(|peer| peer.cut_off && peer.slug != member.slug)
         .take(BOOTSTRAP_PEERS);
-    let addresses = peers.flat_map(|peer| {
-        addresses_at(CUT_OFF_IP, peer.port).map(|address| format!("{address}/p2p/{}", peer.peer_id))
+    let addresses = peers.map(|peer| {
+        let address = address_at(CUT_OFF_IP, peer.port);
+        format!("{address}/p2p/{}", peer.peer_id)
     });
     toml_array(&addresses.collect::<Vec<_>>())
 }

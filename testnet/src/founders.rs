@@ -45,15 +45,10 @@ pub(crate) fn charter(
     Chain::found(network_id(seed), terms)
 }
 
-/// Returns the QUIC and TCP addresses of a port on 127.0.0.1.
-pub(crate) fn listen_addresses(port: u16) -> [String; 2] {
-    addresses_at(Ipv4Addr::LOCALHOST, port)
+pub(crate) fn listen_address(port: u16) -> String {
+    address_at(Ipv4Addr::LOCALHOST, port)
 }
 
-/// Returns the QUIC and TCP addresses of a port on `ip`.
-pub(crate) fn addresses_at(ip: Ipv4Addr, port: u16) -> [String; 2] {
-    [
-        format!("/ip4/{ip}/udp/{port}/quic-v1"),
-        format!("/ip4/{ip}/tcp/{port}"),
-    ]
+pub(crate) fn address_at(ip: Ipv4Addr, port: u16) -> String {
+    format!("/ip4/{ip}/tcp/{port}")
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_catalog::{Chain, CharterError};
 
 use crate::counties::County;
-use crate::founders::listen_addresses;
+use crate::founders::listen_address;
 use crate::node::{CallError, Node};
 use crate::wait::STALL_MAX;
 
@@ -133,7 +133,7 @@ pub(crate) fn join(
 /// Fails if a setting is rejected.
 pub(crate) fn listen(node: &Node, port: u16) -> Result<(), HomeError> {
     for key in ["network.listen", "network.external"] {
-        set_config(node, key, &toml_array(&listen_addresses(port)))?;
+        set_config(node, key, &toml_array(&[listen_address(port)]))?;
     }
     set_config(node, "network.private_ranges", r#"["127.0.0.0/8"]"#)
 }

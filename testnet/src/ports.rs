@@ -1,10 +1,10 @@
-//! Reserves loopback ports that are free for both UDP (QUIC) and TCP.
+//! Reserves loopback ports.
 //!
 //! Ports are chosen below the ephemeral range, which starts at 32,768 (see ip(7)). Otherwise an
 //! outbound connection could take the port of a node that has not started yet.
 
 use std::io;
-use std::net::{Ipv4Addr, TcpListener, UdpSocket};
+use std::net::{Ipv4Addr, TcpListener};
 use std::sync::atomic::{AtomicU16, Ordering};
 
 /// First port of the range that the testnet uses. The tests in `crates/cli` use the ports above
@@ -22,7 +22,6 @@ static TRIED: AtomicU16 = AtomicU16::new(0);
 pub(crate) struct ReservedPort {
     number: u16,
     _tcp: TcpListener,
-    _udp: UdpSocket,
 }
 
 impl ReservedPort {
@@ -48,12 +47,7 @@ impl ReservedPort {
         let offset = (start + u32::from(TRIED.fetch_add(1, Ordering::Relaxed))) % u32::from(COUNT);
         let number = FIRST + u16::try_from(offset).unwrap_or_default();
         let tcp = TcpListener::bind((Ipv4Addr::LOCALHOST, number))?;
-        let udp = UdpSocket::bind((Ipv4Addr::LOCALHOST, number))?;
-        Ok(Self {
-            number,
-            _tcp: tcp,
-            _udp: udp,
-        })
+        Ok(Self { number, _tcp: tcp })
     }
 
     pub(crate) fn number(&self) -> u16 {
@@ -61,10 +55,8 @@ impl ReservedPort {
     }
 }
 
-/// Returns whether `port` is free for both TCP and UDP.
 pub(crate) fn is_free(port: u16) -> bool {
-    let address = (Ipv4Addr::LOCALHOST, port);
-    TcpListener::bind(address).is_ok() && UdpSocket::bind(address).is_ok()
+    TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
 }
 
 #[cfg(test)]

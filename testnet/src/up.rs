@@ -9,7 +9,7 @@ use kreisnetz_identity::PublisherId;
 use crate::binary;
 use crate::counties::County;
 use crate::failure::Failure;
-use crate::founders::{self, listen_addresses};
+use crate::founders::{self, listen_address};
 use crate::home::{self, Identity};
 use crate::logs;
 use crate::network::Network;
@@ -120,8 +120,8 @@ pub(crate) fn found_network(
     let ports = ports.map_err(Failure::NoFreePort)?;
     let identities = create_homes(network, counties, on_progress)?;
     let dialable = |(identity, port): (&Identity, &ReservedPort)| {
-        let addresses = listen_addresses(port.number());
-        Vec::from(addresses.map(|address| format!("{address}/p2p/{}", identity.peer_id)))
+        let address = listen_address(port.number());
+        vec![format!("{address}/p2p/{}", identity.peer_id)]
     };
     let addresses: Vec<Vec<String>> = identities.iter().zip(&ports).map(dialable).collect();
     let is_sparse = counties.len() > FULL_MESH_NODES_MAX;

@@ -55,7 +55,7 @@ impl Founder {
         let wanted = sockets(&founder.addresses).filter(|it| it.port() != HTTPS_PORT);
         let wanted: BTreeSet<_> = wanted.map(listen_socket).collect();
         if wanted.iter().any(|it| !ports.contains(&it.port())) {
-            founder.listen = wanted.into_iter().flat_map(multiaddresses).collect();
+            founder.listen = wanted.into_iter().map(multiaddress).collect();
         }
         let is_web = founder.addresses.iter().any(|it| it.ends_with("/https"));
         if is_web && config.network.https_listen.is_empty() {
@@ -119,7 +119,7 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
         {
             return Err(failure(ErrorCode::Usage, "host"));
         }
-        found.into_values().flat_map(multiaddresses).collect()
+        found.into_values().map(multiaddress).collect()
     };
     let rules = DialRules::new(&[], &[]);
     let is_valid = |text: &String| {
@@ -229,12 +229,9 @@ fn listen_socket(public: SocketAddr) -> SocketAddr {
     SocketAddr::new(ip, public.port())
 }
 
-fn multiaddresses(socket: SocketAddr) -> impl Iterator<Item = String> {
+fn multiaddress(socket: SocketAddr) -> String {
     let family = if socket.is_ipv4() { "ip4" } else { "ip6" };
-    let (ip, port) = (socket.ip(), socket.port());
-    let quic = (port != HTTPS_PORT).then(|| format!("/{family}/{ip}/udp/{port}/quic-v1"));
-    quic.into_iter()
-        .chain([format!("/{family}/{ip}/tcp/{port}")])
+    format!("/{family}/{}/tcp/{}", socket.ip(), socket.port())
 }
 
 #[cfg(test)]
@@ -245,16 +242,10 @@ mod tests {
     #[test]
     fn converts_hosts_to_multiaddresses() {
         for (host, expected) in [
-            (
-                "84.200.69.80",
-                "/ip4/84.200.69.80/udp/4490/quic-v1 /ip4/84.200.69.80/tcp/4490",
-            ),
+            ("84.200.69.80", "/ip4/84.200.69.80/tcp/4490"),
             ("84.200.69.80:443", "/ip4/84.200.69.80/tcp/443"),
             ("[2a00::1]:443", "/ip6/2a00::1/tcp/443"),
-            (
-                "2a00::1",
-                "/ip6/2a00::1/udp/4490/quic-v1 /ip6/2a00::1/tcp/4490",
-            ),
+            ("2a00::1", "/ip6/2a00::1/tcp/4490"),
             ("https://Uelzen.de", "/dns/uelzen.de/tcp/443/https"),
             (
                 "https://uelzen.de/kreisnetz/",

@@ -139,7 +139,7 @@ const ADDRESS_BYTES_MAX: usize = 128;
 
 /// Returns whether `text` is a multiaddress that entries may contain. Two forms are accepted:
 ///
-/// - An address that starts with `/ip4/…` or `/ip6/…`, followed by `/tcp/PORT` or `/udp/PORT`.
+/// - An address that starts with `/ip4/…` or `/ip6/…`, followed by `/tcp/PORT`.
 /// - `/dns/NAME/tcp/443/https`, for a node behind a web server.
 pub(crate) fn is_address(text: &str) -> bool {
     let web = text.strip_prefix("/dns/");
@@ -153,7 +153,7 @@ pub(crate) fn is_address(text: &str) -> bool {
         Some("ip6") => address.parse::<Ipv6Addr>().is_ok(),
         _ => false,
     };
-    let transport = matches!(parts.next(), Some("tcp" | "udp"));
+    let transport = parts.next() == Some("tcp");
     let port = parts.next().is_some_and(|port| {
         is_digits(port, port.len()) && port.parse::<u16>().is_ok_and(|port| port > 0)
     });
@@ -290,7 +290,7 @@ mod tests {
             !is_peer_id("12D3KooW") && !is_peer_id(&"1".repeat(61)) && !is_peer_id(&"0".repeat(50))
         );
         for text in [
-            "/ip4/203.0.113.10/udp/4480/quic-v1",
+            "/ip4/203.0.113.10/tcp/4480",
             "/ip6/2001:db8::1/tcp/4480",
             "/ip4/10.0.0.1/tcp/1/p2p/12D3KooWabc/p2p-circuit",
             "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https",

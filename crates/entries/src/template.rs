@@ -174,7 +174,7 @@ fn describe(shape: &Shape) -> String {
         Shape::Phone => "+49581820".to_owned(),
         Shape::FilePath => "docs/anleitung.pdf".to_owned(),
         Shape::PeerId => "12D3KooW…".to_owned(),
-        Shape::Address => "/ip4/203.0.113.10/udp/4480/quic-v1".to_owned(),
+        Shape::Address => "/ip4/203.0.113.10/tcp/4480".to_owned(),
         Shape::Digest => "SHA-256".to_owned(),
         Shape::Signature => "Ed25519".to_owned(),
         Shape::List { element, max } => format!("[1..{max}] {}", describe(element)),

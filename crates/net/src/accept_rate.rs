@@ -1,7 +1,8 @@
 //! Rate-limits inbound connections per IP block. No I/O.
 //!
-//! TCP and QUIC have separate budgets, because the source address of an initial QUIC datagram can
-//! be spoofed. With a shared budget, an attacker could exhaust a county's TCP budget that way.
+//! TCP and HTTPS have separate budgets, because the sender of an HTTPS request can be forged if the
+//! web server passes `X-Forwarded-For` on unchanged. With a shared budget, an attacker could exhaust
+//! a county's TCP budget that way.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -32,8 +33,8 @@ const SWEEP_EVERY: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Default)]
 struct BlockState {
-    /// The "theoretical arrival time" (GCRA, ITU-T I.371) for each transport.
-    tat: [Duration; 4],
+    /// The "theoretical arrival time" (GCRA, ITU-T I.371) for each `Carrier`.
+    tat: [Duration; 3],
     near_member_until: Duration,
 }
 
@@ -122,9 +123,9 @@ mod tests {
     }
 
     #[test]
-    fn quic_and_tcp_budgets_are_separate() {
+    fn https_and_tcp_budgets_are_separate() {
         let mut arrivals = AcceptRate::default();
-        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Quic), 40);
+        assert_eq!(arrived(&mut arrivals, at(0), Carrier::Https), 40);
         assert_eq!(arrived(&mut arrivals, at(0), Carrier::Tcp), 40);
     }
 
@@ -145,11 +146,11 @@ mod tests {
         let mut arrivals = AcceptRate::default();
         for number in 0..2 * u32::try_from(BLOCKS_MAX).unwrap() {
             let block = IpBlock::Ip(IpAddr::V4(Ipv4Addr::from(number)));
-            arrivals.take(at(5), block, Carrier::Quic);
+            arrivals.take(at(5), block, Carrier::Https);
         }
         assert_eq!(arrivals.blocks.len(), BLOCKS_MAX);
-        assert!(!arrivals.take(at(5), STRANGER, Carrier::Quic));
-        assert!(arrivals.take(at(9), STRANGER, Carrier::Quic));
+        assert!(!arrivals.take(at(5), STRANGER, Carrier::Https));
+        assert!(arrivals.take(at(9), STRANGER, Carrier::Https));
         assert_eq!(arrivals.blocks.len(), 1, "idle blocks are evicted");
     }
 }

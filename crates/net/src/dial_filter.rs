@@ -1,13 +1,12 @@
 //! A libp2p transport that only dials addresses allowed by [`DialRules`].
 //!
-//! It wraps TCP and QUIC directly, so every address is checked just before the socket is opened,
+//! It wraps TCP directly, so every address is checked just before the socket is opened,
 //! regardless of its origin. Listen addresses are set by the operator and are not filtered.
 
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
-use libp2p::core::transport::{DialOpts, ListenerId, PortUse, TransportError, TransportEvent};
-use libp2p::multiaddr::Protocol;
+use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::{Multiaddr, Transport};
 
 use super::dial_rules::DialRules;
@@ -51,10 +50,6 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
             tracing::debug!(%refusal, "address not dialled");
             return Err(TransportError::MultiaddrNotSupported(address));
         }
-        let options = DialOpts {
-            port_use: port_use(&address, options.port_use),
-            ..options
-        };
         self.inner.dial(address, options)
     }
 
@@ -64,14 +59,6 @@ impl<T: Transport + Unpin> Transport for DialFilter<T> {
     ) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
         Pin::new(&mut self.inner).poll(context)
     }
-}
-
-/// Decides whether to reuse the listening port when dialling `address`.
-///
-/// QUIC always reuses it, because a new endpoint costs 3 MB.
-fn port_use(address: &Multiaddr, requested: PortUse) -> PortUse {
-    let is_quic = address.iter().any(|part| part == Protocol::QuicV1);
-    if is_quic { PortUse::Reuse } else { requested }
 }
 
 #[cfg(test)]
@@ -84,15 +71,7 @@ mod tests {
     use libp2p::core::transport::{DialOpts, PortUse};
     use libp2p::{Multiaddr, Transport, tcp};
 
-    use super::{DialFilter, DialRules, port_use};
-
-    #[test]
-    fn only_quic_dials_from_the_listening_port() {
-        let quic: Multiaddr = "/ip4/192.0.2.1/udp/4001/quic-v1".parse().unwrap();
-        let tcp: Multiaddr = "/ip4/192.0.2.1/tcp/4001".parse().unwrap();
-        assert_eq!(port_use(&quic, PortUse::New), PortUse::Reuse);
-        assert_eq!(port_use(&tcp, PortUse::New), PortUse::New);
-    }
+    use super::{DialFilter, DialRules};
 
     /// Dials `listener` through the filter and returns whether it received a connection.
     fn is_reached(listener: &TcpListener, private_ranges: &[&str]) -> bool {

@@ -28,7 +28,7 @@ pub enum Refusal {
     /// Relay circuits are not supported.
     #[error("circuits are not dialled")]
     Circuit,
-    #[error("neither TCP nor QUIC version 1")]
+    #[error("not TCP")]
     Transport,
     #[error("port {0} is neither 443 nor 1024 and above")]
     Port(u16),
@@ -45,7 +45,7 @@ pub enum Refusal {
 /// A parsed multiaddress.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) enum Destination {
-    /// `/ip4/…/tcp/…` or `/ip4/…/udp/…/quic-v1`: a direct connection.
+    /// `/ip4/…/tcp/…`: a direct connection.
     Socket(SocketAddr),
     /// `/ip4/…/tcp/…/http`: a socket that is dialled through the proxy, or a listener behind a web
     /// server. Such addresses are never advertised to peers.
@@ -138,10 +138,7 @@ impl DialRules {
     /// Returns the routes to `address`: direct and, if possible, through the proxy.
     pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
         let through_proxy = match Destination::of(address) {
-            Ok(Destination::Socket(socket))
-                if self.is_behind_proxy(socket)
-                    && matches!(address.iter().nth(1), Some(Protocol::Tcp(_))) =>
-            {
+            Ok(Destination::Socket(socket)) if self.is_behind_proxy(socket) => {
                 let mut parts: Vec<Protocol<'_>> = address.iter().collect();
                 parts.insert(2, Protocol::Http);
                 Some(parts.into_iter().collect())
@@ -195,7 +192,7 @@ pub fn display_address(address: &Multiaddr) -> String {
     }
 }
 
-/// Parses an address of the form `/ip{4,6}/…/{tcp/N,udp/N/quic-v1}[/p2p/ID]`.
+/// Parses an address of the form `/ip{4,6}/…/tcp/N[/p2p/ID]`.
 ///
 /// # Errors
 ///
@@ -210,10 +207,8 @@ pub fn socket_of(address: &Multiaddr) -> Result<SocketAddr, Refusal> {
         Some(Protocol::Ip6(ip)) => IpAddr::V6(ip),
         _ => return Err(Refusal::NotAnIp),
     };
-    let port = match parts.next() {
-        Some(Protocol::Tcp(port)) => port,
-        Some(Protocol::Udp(port)) if parts.next() == Some(Protocol::QuicV1) => port,
-        _ => return Err(Refusal::Transport),
+    let Some(Protocol::Tcp(port)) = parts.next() else {
+        return Err(Refusal::Transport);
     };
     match (parts.next(), parts.next()) {
         (None | Some(Protocol::P2p(_)), None) => Ok(SocketAddr::new(ip, port)),
@@ -244,12 +239,12 @@ mod tests {
     #[test]
     fn allows_public_and_configured_addresses() {
         for text in [
-            "/ip4/84.200.69.81/udp/4480/quic-v1",
+            "/ip4/84.200.69.81/tcp/4480",
             "/ip4/84.200.69.81/tcp/443/p2p/{id}",
             "/ip4/84.200.69.81/tcp/1024",
-            "/ip6/2003:e5::1/udp/443/quic-v1/p2p/{id}",
+            "/ip6/2003:e5::1/tcp/443/p2p/{id}",
             "/ip4/127.0.0.1/tcp/4480",
-            "/ip6/fd00::7/udp/4480/quic-v1",
+            "/ip6/fd00::7/tcp/4480",
         ] {
             assert!(rules().check(&address(text)).is_ok(), "{text}");
         }
@@ -270,19 +265,13 @@ mod tests {
             ),
             ("/ip4/84.200.69.81", Refusal::Transport),
             ("/ip4/84.200.69.81/udp/4480", Refusal::Transport),
-            ("/ip4/84.200.69.81/udp/4480/quic", Refusal::Transport),
             ("/ip4/84.200.69.81/tcp/4480/ws", Refusal::Transport),
-            (
-                "/ip4/84.200.69.81/udp/4480/quic-v1/webtransport",
-                Refusal::Transport,
-            ),
             (
                 "/ip4/84.200.69.81/tcp/4480/p2p/{id}/tcp/22",
                 Refusal::Transport,
             ),
             ("/ip4/84.200.69.81/tcp/22", Refusal::Port(22)),
             ("/ip4/84.200.69.81/tcp/1023", Refusal::Port(1023)),
-            ("/ip4/84.200.69.81/udp/53/quic-v1", Refusal::Port(53)),
             ("/ip4/84.200.69.81/tcp/0", Refusal::Port(0)),
             ("/ip4/127.0.0.1/tcp/22", Refusal::Port(22)),
             ("/ip4/127.0.0.9/tcp/4480", not_public("127.0.0.9")),
@@ -295,7 +284,6 @@ mod tests {
                 not_public("::ffff:127.0.0.1"),
             ),
             ("/ip4/84.200.69.80/tcp/4480", Refusal::Ourselves),
-            ("/ip4/84.200.69.80/udp/4480/quic-v1", Refusal::Ourselves),
         ] {
             assert_eq!(rules().check(&address(text)), Err(reason), "{text}");
         }
@@ -307,7 +295,7 @@ mod tests {
         for last in 0..100_u8 {
             for text in [
                 format!("/ip4/10.{last}.0.1/tcp/4480"),
-                format!("/ip4/127.0.{last}.9/udp/4480/quic-v1"),
+                format!("/ip4/127.0.{last}.9/tcp/4480"),
                 format!("/ip4/169.254.169.{}/tcp/8080", 155 + last),
                 format!("/ip6/fe80::{last:x}/tcp/4480"),
             ] {

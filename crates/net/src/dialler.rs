@@ -1071,7 +1071,7 @@ mod tests {
     #[test]
     fn reports_most_informative_failure() {
         let mut dialler = dialler(1);
-        let quic: Multiaddr = "/ip4/80.10.0.1/udp/4480/quic-v1".parse().unwrap();
+        let silent: Multiaddr = "/ip4/80.10.0.1/tcp/443".parse().unwrap();
         let private: Multiaddr = "/ip4/10.0.0.1/tcp/4480".parse().unwrap();
         dialler.learn(
             AddressSource::Entry,
@@ -1087,7 +1087,7 @@ mod tests {
             "the others have no address that may be dialled"
         );
         let end = DialOutcome::Failed(vec![
-            (quic, DialFailure::TimedOut),
+            (silent, DialFailure::TimedOut),
             (address(0), DialFailure::Refused),
         ]);
         dialler.failed(at(15), numbered(0), end, || 0);

@@ -46,7 +46,6 @@ use super::dialler::Dialler;
 use super::exchange::{TASK_EVENTS_MAX, TaskEvent};
 use super::handle::{COMMANDS_MAX, Command, EVENTS_MAX, NetworkEvent, NetworkHandle};
 use super::limits::{LARGE_RESPONSES_TO_GUESTS_MAX, SERVED_FILE_STREAMS_MAX};
-use super::listening::Listeners;
 use super::memory::NetworkMemory;
 use super::peer_address::Contact;
 use super::slots::Slots;
@@ -123,7 +122,6 @@ pub enum DriverError {
 pub struct Driver {
     engine: Engine<PeerId>,
     swarm: Swarm<Behaviour>,
-    listeners: Listeners,
     topic: super::gossip::Topic,
     rules: DialRules,
     dialler: Dialler,
@@ -240,7 +238,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         wall: Clock::wall(),
     };
     let now = clocks.wall.now();
-    let (mut swarm, listeners) = build(&settings.network, settings.memory.standing(now))?;
+    let mut swarm = build(&settings.network, settings.memory.standing(now))?;
     swarm
         .behaviour_mut()
         .set_members(settings.owners.peers().copied().collect());
@@ -284,7 +282,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     let driver = Driver {
         engine,
         swarm,
-        listeners,
         topic: settings.network.topic,
         rules,
         dialler,
@@ -430,7 +427,6 @@ impl Driver {
         for dead in self.connections.take_dead(self.clocks.waiting.now()) {
             self.swarm.close_connection(dead);
         }
-        self.listeners.reopen(&mut self.swarm);
         self.repeat_visits();
         self.end_visits();
         self.evict_unlisted_peer();

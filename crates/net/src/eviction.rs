@@ -11,7 +11,7 @@ use std::time::Duration;
 use libp2p::PeerId;
 
 /// A connection counts as a retry if it arrives within this window after a refusal. The first
-/// second is excluded, because a single dial can arrive over both TCP and QUIC.
+/// second is excluded, because a single dial can arrive over several routes.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
 /// Protection period after a member gains a connection slot. During this time, the member cannot be

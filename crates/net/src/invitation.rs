@@ -80,12 +80,10 @@ impl Invitation {
             let usable = nodes.iter().flat_map(Contact::addresses).filter(is_usable);
             let (web, direct): (Vec<&Multiaddr>, Vec<&Multiaddr>) =
                 usable.partition(|address| is_web(address));
-            // IPv4 and TCP pass most firewalls, and some proxies pass only web addresses.
-            let direct = direct.into_iter().min_by_key(|address| {
-                let is_udp = address.iter().any(|it| matches!(it, Protocol::Udp(_)));
-                let is_ipv6 = address.iter().any(|it| matches!(it, Protocol::Ip6(_)));
-                (is_udp, is_ipv6)
-            });
+            // IPv4 passes most firewalls, and some proxies pass only web addresses.
+            let direct = direct
+                .into_iter()
+                .min_by_key(|address| address.iter().any(|it| matches!(it, Protocol::Ip6(_))));
             let best = web.first().copied().into_iter().chain(direct);
             let new: Vec<Multiaddr> = best
                 .filter(|it| !addresses.contains(*it))
@@ -286,10 +284,10 @@ mod tests {
     }
 
     #[test]
-    fn selects_tcp_and_https_addresses() {
-        let quic = "/ip4/84.200.69.80/udp/4480/quic-v1";
+    fn selects_ipv4_and_https_addresses() {
+        let ipv6 = "/ip6/2003:e5::1/tcp/4480";
         let [second, third, fourth] = [1, 2, 3].map(|it| format!("/ip4/84.200.70.{it}/tcp/4480"));
-        let members: [&[&str]; 6] = [&[quic, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
+        let members: [&[&str]; 6] = [&[ipv6, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
         let invitation = invitation(&members).unwrap();
         let addresses = invitation.addresses().iter().map(ToString::to_string);
         assert_eq!(Vec::from_iter(addresses), [TCP, &second, &third, WEB]);

@@ -61,10 +61,7 @@ mod tests {
 
     #[test]
     fn ipv6_addresses_are_grouped_by_prefix() {
-        assert_eq!(
-            block("/ip4/127.0.0.9/tcp/1"),
-            block("/ip4/127.0.0.9/udp/2/quic-v1")
-        );
+        assert_eq!(block("/ip4/127.0.0.9/tcp/1"), block("/ip4/127.0.0.9/tcp/2"));
         assert_ne!(block("/ip4/127.0.0.9/tcp/1"), block("/ip4/127.0.0.8/tcp/1"));
         assert_eq!(
             block("/ip6/2a02:2e0:7:1::1/tcp/1"),

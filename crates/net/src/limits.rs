@@ -26,8 +26,7 @@ pub const NEGOTIATION_MAX: Duration = Duration::from_secs(10);
 /// Idle timeout for connections. It must exceed the interval between catalog comparisons.
 pub const IDLE_CONNECTION: Duration = Duration::from_secs(600);
 
-/// Maximum total number of streams per connection. Beyond it, yamux closes the connection, and QUIC
-/// makes the peer wait.
+/// Maximum total number of streams per connection. Beyond it, yamux closes the connection.
 pub const CONNECTION_STREAMS_MAX: usize = 32;
 
 /// Number of streams per connection that are set aside for gossipsub, identify and ping.
@@ -82,37 +81,17 @@ const _: () = assert!(
     "the stream limits must cover the engine's requests"
 );
 
-/// QUIC receive window per stream.
-pub const QUIC_STREAM_BYTES_MAX: u32 = 1024 * 1024;
-
-/// QUIC receive window per connection.
-pub const QUIC_CONNECTION_BYTES_MAX: u32 = 4 * 1024 * 1024;
-
-/// QUIC keep-alive interval. Short enough to preserve NAT mappings that expire after 30 s.
-pub const QUIC_KEEP_ALIVE: Duration = Duration::from_secs(15);
-
-/// A QUIC connection is closed if a keep-alive goes unacknowledged for this long.
-pub const QUIC_IDLE_MAX: Duration = Duration::from_secs(25);
-
 /// A TCP connection is closed if nothing is received for this long. The kernel would otherwise
 /// retry for 15 minutes.
 pub const TCP_SILENCE_MAX: Duration = Duration::from_secs(42);
 
-/// Maximum time for which an unresponsive peer still counts as connected.
-pub const DEAD_CONNECTION_MAX: Duration = Duration::from_secs(45);
-
-const _: () = assert!(
-    QUIC_KEEP_ALIVE.as_secs() + QUIC_IDLE_MAX.as_secs() < DEAD_CONNECTION_MAX.as_secs()
-        && TCP_SILENCE_MAX.as_secs() < DEAD_CONNECTION_MAX.as_secs(),
-    "idle timeouts must be below DEAD_CONNECTION_MAX"
-);
 const _: () = assert!(
     PING_EVERY.as_secs() + 15 < TCP_SILENCE_MAX.as_secs(),
     "the TCP idle timeout must allow for a slow ping"
 );
 
-/// Maximum number of concurrent inbound handshakes. The limit is per transport, so that spoofed
-/// QUIC handshakes cannot block TCP.
+/// Maximum number of concurrent inbound handshakes. The limit is per transport, so that a flood
+/// over TCP or HTTPS leaves the other open.
 pub const PENDING_IN_MAX: usize = 256;
 
 /// Number of pending handshakes at which stricter per-IP limits apply.

@@ -1,20 +1,17 @@
-//! Opens the listening sockets, and reopens any socket that closes. Either all sockets are opened
-//! or none.
+//! Opens the listening sockets: either all of them or none.
 //!
 //! libp2p sets `SO_REUSEPORT`, which lets several processes share a TCP port. It also buries OS
 //! errors in wrappers. To get a clear error, we therefore bind each address with a plain socket
 //! first.
 
 use std::io::{self, ErrorKind};
-use std::net::{SocketAddr, TcpListener, UdpSocket};
+use std::net::{SocketAddr, TcpListener};
 
-use libp2p::core::transport::ListenerId;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, Swarm};
 
 use super::behaviour::Behaviour;
 use super::dial_rules::Destination;
-use super::translate::{self, Carrier};
 
 /// Why listening on an address failed.
 #[derive(Debug, thiserror::Error)]
@@ -27,8 +24,7 @@ pub enum ListenReason {
     Forbidden,
     #[error("the machine has no such address")]
     NoSuchAddress,
-    /// The address is neither `/ip…/tcp/…` nor `/ip…/udp/…/quic-v1`.
-    #[error("neither /ip4|ip6/…/tcp/… nor /ip4|ip6/…/udp/…/quic-v1")]
+    #[error("not of the form /ip4|ip6/…/tcp/…")]
     Unsupported,
     #[error("{0}")]
     Other(String),
@@ -42,38 +38,6 @@ pub struct ListenError {
     pub reason: ListenReason,
 }
 
-/// A swarm's listeners, with their configured addresses.
-#[derive(Debug, Default)]
-pub struct Listeners {
-    open: Vec<(ListenerId, Multiaddr)>,
-    ended: Vec<Multiaddr>,
-}
-
-impl Listeners {
-    /// Marks a listener as closed, so that it can be reopened. QUIC listeners close on their first
-    /// socket error and do not recover on their own.
-    pub fn ended(&mut self, listener: ListenerId) {
-        self.ended.extend(
-            self.open
-                .extract_if(.., |(id, _)| *id == listener)
-                .map(|(_, address)| address),
-        );
-    }
-
-    /// Reopens closed listeners. Failures are retried on the next call.
-    pub fn reopen(&mut self, swarm: &mut Swarm<Behaviour>) {
-        for address in std::mem::take(&mut self.ended) {
-            match swarm.listen_on(address.clone()) {
-                Ok(id) => self.open.push((id, address)),
-                Err(error) => {
-                    tracing::debug!(%address, %error, "failed to reopen listener");
-                    self.ended.push(address);
-                }
-            }
-        }
-    }
-}
-
 /// Listens on all addresses.
 ///
 /// Unavailable IPv6 addresses are skipped if another address works.
@@ -81,10 +45,7 @@ impl Listeners {
 /// # Errors
 ///
 /// Reports the first address that fails. The caller should then drop the swarm.
-pub fn listen(
-    swarm: &mut Swarm<Behaviour>,
-    addresses: &[Multiaddr],
-) -> Result<Listeners, ListenError> {
+pub fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[Multiaddr]) -> Result<(), ListenError> {
     let mut usable = Vec::new();
     let mut skipped = None;
     for address in addresses {
@@ -100,14 +61,12 @@ pub fn listen(
     if let (true, Some(error)) = (usable.is_empty(), skipped) {
         return Err(error);
     }
-    let mut listeners = Listeners::default();
     for address in usable {
-        let listener = swarm
+        swarm
             .listen_on(address.clone())
             .map_err(|error| failure(address, ListenReason::Other(error.to_string())))?;
-        listeners.open.push((listener, address.clone()));
     }
-    Ok(listeners)
+    Ok(())
 }
 
 fn failure(address: &Multiaddr, reason: ListenReason) -> ListenError {
@@ -127,10 +86,7 @@ fn probe(address: &Multiaddr) -> Result<(), ListenReason> {
     else {
         return Err(ListenReason::Unsupported);
     };
-    let bound = match translate::carrier(address) {
-        Carrier::Quic => UdpSocket::bind(socket).map(drop),
-        _ => TcpListener::bind(socket).map(drop),
-    };
+    let bound = TcpListener::bind(socket).map(drop);
     bound.map_err(|error| reason(&error, socket))
 }
 
@@ -148,12 +104,12 @@ fn reason(error: &io::Error, socket: SocketAddr) -> ListenReason {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::net::{TcpListener, UdpSocket};
+    use std::net::TcpListener;
 
     use super::{ListenReason, probe};
 
     #[test]
-    fn detects_busy_tcp_and_quic_ports() {
+    fn detects_busy_port() {
         let tcp = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("/ip4/127.0.0.1/tcp/{}", tcp.local_addr().unwrap().port());
         assert!(matches!(
@@ -162,14 +118,6 @@ mod tests {
         ));
         drop(tcp);
         assert!(probe(&address.parse().unwrap()).is_ok());
-
-        let udp = UdpSocket::bind("127.0.0.1:0").unwrap();
-        let port = udp.local_addr().unwrap().port();
-        let address = format!("/ip4/127.0.0.1/udp/{port}/quic-v1");
-        assert!(matches!(
-            probe(&address.parse().unwrap()),
-            Err(ListenReason::Busy)
-        ));
     }
 
     #[test]

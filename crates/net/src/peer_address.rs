@@ -1,5 +1,5 @@
 //! Peer addresses as written in local files and `node` entries:
-//! `/ip4/…/udp/4480/quic-v1/p2p/12D3Koo…`.
+//! `/ip4/…/tcp/4480/p2p/12D3Koo…`.
 
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! Keep-alive pings for TCP connections.
 //!
 //! Both sides close a TCP connection after receiving nothing for
-//! [`TCP_SILENCE_MAX`](super::limits::TCP_SILENCE_MAX), much like QUIC's idle timeout. A ping and
-//! its reply reset both timers, so only the dialling side pings frequently.
+//! [`TCP_SILENCE_MAX`](super::limits::TCP_SILENCE_MAX). A ping and its reply reset both timers, so
+//! only the dialling side pings frequently.
 
 use std::task::{Context, Poll};
 use std::time::Duration;

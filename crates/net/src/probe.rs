@@ -71,15 +71,17 @@ impl Probe {
         let dial = self.transport.dial(route.clone(), options);
         let lacks_route = lacks_ipv6_route(route);
         async move {
-            let dial = dial.map_err(|error| match transport_failure(&error) {
-                failure if lacks_route && failure != DialFailure::NotAllowed => DialFailure::NoIpv6,
-                failure => failure,
-            })?;
-            if lacks_route {
-                return Err(DialFailure::NoIpv6);
+            let dialled = match dial {
+                Ok(dial) => dial.await.map_err(|error| DialFailure::from(&error)),
+                Err(error) => Err(transport_failure(&error)),
+            };
+            match dialled {
+                Ok((peer, _)) => Ok(peer),
+                Err(failure) if lacks_route && failure != DialFailure::NotAllowed => {
+                    Err(DialFailure::NoIpv6)
+                }
+                Err(failure) => Err(failure),
             }
-            let (peer, _) = dial.await.map_err(|error| DialFailure::from(&error))?;
-            Ok(peer)
         }
     }
 
@@ -112,8 +114,8 @@ impl Probe {
     }
 }
 
-/// Whether `address` is an IPv6 address to which this machine has no route. A QUIC dial cannot
-/// detect this and just times out.
+/// Whether `address` is an IPv6 address to which this machine has no route. Connecting a UDP socket
+/// asks the kernel for the route and sends nothing.
 fn lacks_ipv6_route(address: &Multiaddr) -> bool {
     let connect = |to| UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(to);
     matches!(Destination::of(address), Ok(Destination::Socket(to)) if to.is_ipv6() && connect(to).is_err())

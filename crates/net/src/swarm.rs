@@ -18,7 +18,7 @@ use super::https::WebServers;
 use super::limits::{
     ADDRESSES_PER_DIAL_MAX, EVENT_BUFFER, IDLE_CONNECTION, NEGOTIATING_STREAMS_MAX, NOTIFY_BUFFER,
 };
-use super::listening::{self, ListenError, Listeners};
+use super::listening::{self, ListenError};
 use super::proxy::Proxy;
 use super::reputation::Reputation;
 use super::transport::{self, TransportError};
@@ -108,7 +108,7 @@ fn with_cause(error: &libp2p::swarm::DialError) -> String {
 pub fn build(
     settings: &NetworkSettings,
     standing: Reputation,
-) -> Result<(Swarm<Behaviour>, Listeners), StartError> {
+) -> Result<Swarm<Behaviour>, StartError> {
     let key = Keypair::ed25519_from_bytes(settings.transport_key.seed().as_mut_slice())?;
     let rules = dial_rules(settings);
     let behaviour = Behaviour::new(BehaviourSettings {
@@ -124,20 +124,18 @@ pub fn build(
     let transport = transport::build(&key, &rules, servers.unwrap_or_default())?;
     let peer = PeerId::from(key.public());
     let mut swarm = Swarm::new(transport, behaviour, peer, config());
-    let listeners = if settings.inbound {
+    if settings.inbound {
         let https = settings
             .https
             .iter()
             .map(|https| http_address(https.listen));
         let addresses: Vec<Multiaddr> = settings.listen.iter().cloned().chain(https).collect();
-        listening::listen(&mut swarm, &addresses)?
-    } else {
-        Listeners::default()
-    };
+        listening::listen(&mut swarm, &addresses)?;
+    }
     for address in &settings.external {
         swarm.add_external_address(address.clone());
     }
-    Ok((swarm, listeners))
+    Ok(swarm)
 }
 
 pub fn dial_rules(settings: &NetworkSettings) -> DialRules {

@@ -22,8 +22,6 @@ pub enum Direction {
 /// The transport of a connection.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Carrier {
-    /// QUIC version 1.
-    Quic,
     /// TCP with TLS 1.3 and yamux.
     Tcp,
     /// TLS 1.3 and yamux through a proxy tunnel.
@@ -87,7 +85,6 @@ pub fn carrier(address: &Multiaddr) -> Carrier {
     address
         .iter()
         .find_map(|part| match part {
-            Protocol::QuicV1 => Some(Carrier::Quic),
             Protocol::Http => Some(Carrier::Tunnel),
             Protocol::Https => Some(Carrier::Https),
             _ => None,
@@ -148,10 +145,6 @@ mod tests {
         assert_eq!(
             carrier(&"/dns/kreisnetz.de/tcp/443/https".parse().unwrap()),
             Carrier::Https
-        );
-        assert_eq!(
-            carrier(&"/ip4/127.0.0.1/udp/4480/quic-v1".parse().unwrap()),
-            Carrier::Quic
         );
         assert_eq!(
             carrier(&"/ip4/127.0.0.1/tcp/4480".parse().unwrap()),

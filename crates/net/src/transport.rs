@@ -1,5 +1,4 @@
-//! The transport stack: QUIC version 1, and TLS 1.3 with yamux over TCP, a proxy tunnel or HTTPS
-//! requests.
+//! The transport stack: TLS 1.3 with yamux over TCP, a proxy tunnel or HTTPS requests.
 //!
 //! It is assembled manually because the dial filter must wrap the sockets directly, and because
 //! libp2p's builder sets different timeouts. Deliberately absent: Noise (no post-quantum key
@@ -13,7 +12,7 @@ use libp2p::core::transport::timeout::{TransportTimeout, TransportTimeoutError};
 use libp2p::core::transport::{Boxed, OrTransport};
 use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
-use libp2p::{PeerId, Transport, quic, tcp, tls, yamux};
+use libp2p::{PeerId, Transport, tcp, tls, yamux};
 use tokio::io::BufReader;
 use tokio::net::TcpStream;
 use tokio_io_timeout::TimeoutStream;
@@ -25,13 +24,10 @@ use super::dial_filter::DialFilter;
 use super::dial_rules::DialRules;
 use super::https::{HttpTransport, WebServers};
 use super::limits::{
-    CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX,
-    QUIC_CONNECTION_BYTES_MAX, QUIC_IDLE_MAX, QUIC_KEEP_ALIVE, QUIC_STREAM_BYTES_MAX,
-    TCP_SILENCE_MAX,
+    CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, TCP_SILENCE_MAX,
 };
-use super::staggered_dial::{Handshakes, StaggeredDial};
+use super::staggered_dial::StaggeredDial;
 use super::tls::Tls;
-use super::translate::{Carrier, carrier};
 
 /// Size of the socket read buffer. Without it, rustls makes one system call per 4 KiB.
 const READ_BYTES: usize = 32 * 1024;
@@ -49,7 +45,7 @@ pub struct TransportError(#[from] tls::certificate::GenError);
 #[error("{0}")]
 struct NotOpened(#[source] io::Error);
 
-/// Builds the transports, with dial filters and handshake timeouts.
+/// Builds the transport, with a dial filter and handshake timeouts.
 ///
 /// # Errors
 ///
@@ -60,49 +56,27 @@ pub(super) fn build(
     servers: WebServers,
 ) -> Result<Boxed<(PeerId, StreamMuxerBox)>, TransportError> {
     warm_up_rng();
-    let quic = DialFilter::new(quic::tokio::Transport::new(quic_config(key)), rules.clone())
-        .map(|(peer, connection), _| (peer, StreamMuxerBox::new(connection)))
-        .map_err(|error| {
-            if let quic::Error::HandshakeTimedOut = error {
-                ErrorKind::TimedOut.into()
-            } else {
-                io::Error::other(error)
-            }
-        });
-    let handshakes = Handshakes::default();
-    let (begun, completed) = (handshakes.clone(), handshakes.clone());
     let tcp = DialFilter::new(
         tcp::tokio::Transport::new(tcp::Config::new().nodelay(true)),
         rules.clone(),
     )
-    .map(move |stream, endpoint| {
-        if endpoint.is_dialer() {
-            begun.begin(endpoint.get_remote_address());
-        }
-        BufReader::with_capacity(READ_BYTES, with_idle_timeout(stream)).compat()
-    });
+    .map(|stream, _| BufReader::with_capacity(READ_BYTES, with_idle_timeout(stream)).compat());
     let http = HttpTransport::new(key.public().into(), rules.clone(), servers);
     let streams = OrTransport::new(tcp, http)
         .map_err(|error| NotOpened(error.into_inner()))
         .upgrade(Version::V1Lazy)
         .authenticate(Tls::new(key)?)
         .multiplex(Coalesced(yamux_config()))
-        .map(move |(peer, connection), endpoint| {
-            if endpoint.is_listener() && carrier(endpoint.get_remote_address()) == Carrier::Tcp {
-                completed.arrived(peer);
-            }
+        .map(|(peer, connection), _| {
             let connection = CloseTimeout::new(connection, CLOSE_MAX);
             (peer, StreamMuxerBox::new(connection))
         })
         .map_err(io::Error::other);
-    let either = OrTransport::new(quic, streams)
-        .map(|output, _| output.into_inner())
-        .map_err(|error| error.into_inner());
     let inbound =
-        TransportTimeout::with_ingoing_timeout(either, HANDSHAKE_IN_MAX).map_err(flatten_timeout);
+        TransportTimeout::with_ingoing_timeout(streams, HANDSHAKE_IN_MAX).map_err(flatten_timeout);
     let outbound = TransportTimeout::with_outgoing_timeout(inbound, HANDSHAKE_OUT_MAX)
         .map_err(flatten_timeout);
-    Ok(StaggeredDial::new(outbound, handshakes).boxed())
+    Ok(StaggeredDial::new(outbound).boxed())
 }
 
 /// Converts a transport timeout into `ErrorKind::TimedOut`.
@@ -113,7 +87,7 @@ fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
     }
 }
 
-/// Adds read and write timeouts to a TCP stream. QUIC has its own idle timeout.
+/// Adds read and write timeouts to a TCP stream.
 fn with_idle_timeout(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpStream>>> {
     let mut stream = TimeoutStream::new(TcpStream::from(stream));
     stream.set_read_timeout(Some(TCP_SILENCE_MAX));
@@ -128,18 +102,6 @@ pub fn warm_up_rng() {
         // Any error will resurface in the first handshake.
         let _ = aws_lc_rs::rand::fill(&mut [0; 1]);
     });
-}
-
-fn quic_config(key: &Keypair) -> quic::Config {
-    let mut config = quic::Config::new(key);
-    // Use the longer timeout. The outer wrapper applies the shorter one to inbound handshakes.
-    config.handshake_timeout = HANDSHAKE_OUT_MAX;
-    config.max_idle_timeout = u32::try_from(QUIC_IDLE_MAX.as_millis()).unwrap_or(u32::MAX);
-    config.keep_alive_interval = QUIC_KEEP_ALIVE;
-    config.max_concurrent_stream_limit = u32::try_from(CONNECTION_STREAMS_MAX).unwrap_or(u32::MAX);
-    config.max_stream_data = QUIC_STREAM_BYTES_MAX;
-    config.max_connection_data = QUIC_CONNECTION_BYTES_MAX;
-    config
 }
 
 /// Returns the yamux configuration. Its stream limit also bounds the total receive window.

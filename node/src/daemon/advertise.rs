@@ -231,7 +231,7 @@ mod tests {
     fn publishes_only_public_listen_addresses() {
         let listening = addresses(&[
             "/ip6/2003:e5::1/tcp/4480",
-            "/ip4/84.200.69.80/udp/4480/quic-v1",
+            "/ip4/84.200.69.80/tcp/4480",
             "/ip4/127.0.0.1/tcp/4480",
             "/ip4/192.168.178.2/tcp/4480",
             "/ip6/fe80::1/tcp/4480",
@@ -239,10 +239,7 @@ mod tests {
         let logged = reach(&[], &[]).this_node(&listening);
         assert_eq!(
             logged.addresses,
-            [
-                "/ip4/84.200.69.80/udp/4480/quic-v1",
-                "/ip6/2003:e5::1/tcp/4480"
-            ]
+            ["/ip4/84.200.69.80/tcp/4480", "/ip6/2003:e5::1/tcp/4480"]
         );
         assert_eq!(
             reach(&[], &["192.168.0.0/16"])

@@ -88,7 +88,7 @@ fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
 fn names_in(address: &str) -> Vec<String> {
     let is_separator = |c: char| !c.is_alphanumeric() && !NAME_CHARACTERS.contains(c);
     let words = address.split(is_separator);
-    let known = ["http", "https", "quic-v1", "none"];
+    let known = ["http", "https", "none"];
     words
         .filter(|word| word.len() > 3 && !known.contains(word) && word.parse::<u64>().is_err())
         .map(str::to_owned)

@@ -32,7 +32,6 @@ const LONG_TIMEOUT: Duration = Duration::from_secs(33);
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(super) enum Route {
     Tcp,
-    Udp,
     Tcp443,
     /// An opaque tunnel through the proxy.
     Tunnel,
@@ -40,19 +39,12 @@ pub(super) enum Route {
 }
 
 impl Route {
-    pub(super) const ALL: [Self; 5] = [
-        Self::Tcp,
-        Self::Udp,
-        Self::Tcp443,
-        Self::Tunnel,
-        Self::Https,
-    ];
+    pub(super) const ALL: [Self; 4] = [Self::Tcp, Self::Tcp443, Self::Tunnel, Self::Https];
 
     /// Returns the id of this route's diagnostic check.
     pub(super) const fn as_str(self) -> &'static str {
         match self {
             Self::Tcp => "tcp",
-            Self::Udp => "udp",
             Self::Tcp443 => "tcp_443",
             Self::Tunnel => "tunnel",
             Self::Https => "https",
@@ -61,7 +53,6 @@ impl Route {
 
     fn from_address(address: &Multiaddr) -> Self {
         match carrier(address) {
-            Carrier::Quic => Self::Udp,
             Carrier::Tcp if address.iter().nth(1) == Some(Protocol::Tcp(PORT_HTTPS)) => {
                 Self::Tcp443
             }
@@ -195,8 +186,7 @@ async fn test_proxy(
     targets: &[&Target],
 ) -> Option<(String, Result<(), ProxyError>)> {
     let mut addresses: Vec<&Multiaddr> = targets.iter().map(|target| &target.address).collect();
-    // Proxies cannot carry UDP. Try HTTPS targets first, as proxies are meant for those.
-    addresses.retain(|address| Route::from_address(address) != Route::Udp);
+    // Try HTTPS targets first, as proxies are meant for those.
     addresses.sort_by_key(|address| Route::from_address(address) != Route::Https);
     addresses.truncate(PROBES_PER_ROUTE_MAX);
     let results = addresses.into_iter().map(async |address| {

@@ -43,7 +43,7 @@ pub(super) fn checks(
         let mut dials = results.dials.iter().filter(|dial| dial.route == route);
         dials.any(|dial| dial.result.is_ok())
     };
-    let is_https_needed = ![Route::Tcp, Route::Udp, Route::Tcp443, Route::Tunnel]
+    let is_https_needed = ![Route::Tcp, Route::Tcp443, Route::Tunnel]
         .into_iter()
         .any(is_open);
     let is_cut_off = is_https_needed && !is_open(Route::Https);
@@ -216,8 +216,7 @@ impl CheckBuilder {
         let attempts: Vec<String> = attempts.collect();
         let port = address.rsplit(':').next().unwrap_or_default();
         let args = args!["tries" => attempts.join(", "), "address" => *address, "port" => port, "reason" => cause(*first, address, results)];
-        let bypasses_proxy =
-            results.proxy.is_some() && matches!(route, Route::Tcp | Route::Udp | Route::Tcp443);
+        let bypasses_proxy = results.proxy.is_some() && matches!(route, Route::Tcp | Route::Tcp443);
         self.add_pass_fail(
             route.as_str(),
             "closed",
@@ -345,15 +344,7 @@ fn cause(failure: DialFailure, address: &str, results: &ProbeResults) -> &'stati
     if let Some(Some([Ok(_), _])) = web.map(|web| &web.follow_up) {
         return "full";
     }
-    // A closed UDP port just times out; TCP to the same port reveals the cause.
-    let others = results.dials.iter().filter(|dial| dial.address == address);
-    let refused = others
-        .filter_map(|dial| dial.result.err())
-        .find(|other| *other == DialFailure::Refused);
-    refused
-        .filter(|_| failure == DialFailure::TimedOut)
-        .unwrap_or(failure)
-        .as_str()
+    failure.as_str()
 }
 
 fn https_error(error: &io::Error) -> Option<&HttpsError> {
@@ -378,16 +369,16 @@ mod tests {
     const SOCKET: &str = "84.10.0.1:4480";
     const WEB: &str = "https://kreisnetz.landkreis-uelzen.de";
 
-    /// Returns the hint for the first of the given failed dials.
-    fn hint(address: &str, dials: &[(Route, DialFailure)], web: Option<WebResult>) -> String {
-        let dialled = dials.iter().map(|(route, failure)| DialResult {
-            route: *route,
+    /// Returns the hint for a failed dial.
+    fn hint(address: &str, route: Route, failure: DialFailure, web: Option<WebResult>) -> String {
+        let dial = DialResult {
+            route,
             address: address.to_owned(),
             expected: None,
-            result: Err(*failure),
-        });
+            result: Err(failure),
+        };
         let results = ProbeResults {
-            dials: dialled.collect(),
+            dials: vec![dial],
             web,
             ..ProbeResults::default()
         };
@@ -397,15 +388,13 @@ mod tests {
             Timestamp::from_seconds(0),
             Language::English,
         );
-        let check = checks
-            .into_iter()
-            .find(|check| check.id == dials[0].0.as_str());
+        let check = checks.into_iter().find(|check| check.id == route.as_str());
         check.unwrap().hint.unwrap()
     }
 
     #[test]
     fn hint_depends_on_the_kind_of_failure() {
-        for route in [Route::Tcp, Route::Udp, Route::Tcp443, Route::Https] {
+        for route in [Route::Tcp, Route::Tcp443, Route::Https] {
             for (failure, start) in [
                 (DialFailure::Refused, "ask the other county"),
                 (DialFailure::TimedOut, "check with the other county"),
@@ -413,19 +402,10 @@ mod tests {
                 (DialFailure::NoIpv6, "this machine has no IPv6"),
                 (DialFailure::NotAllowed, "ask the other county for a public"),
             ] {
-                let hint = hint(SOCKET, &[(route, failure)], None);
+                let hint = hint(SOCKET, route, failure, None);
                 assert!(hint.starts_with(start), "{route:?} {failure:?}: {hint}");
             }
         }
-    }
-
-    #[test]
-    fn hint_for_refused_connection_mentions_address_change() {
-        let dials = [
-            (Route::Udp, DialFailure::TimedOut),
-            (Route::Tcp, DialFailure::Refused),
-        ];
-        assert!(hint(SOCKET, &dials, None).contains("has moved"));
     }
 
     #[test]
@@ -445,7 +425,7 @@ mod tests {
             greeting: visit(),
             follow_up: Some([visit(), visit()]),
         };
-        let hint = hint(WEB, &[(Route::Https, DialFailure::TimedOut)], Some(web));
+        let hint = hint(WEB, Route::Https, DialFailure::TimedOut, Some(web));
         assert!(
             hint.contains("full") && !hint.contains("data centre"),
             "{hint}"
@@ -464,7 +444,7 @@ mod tests {
             greeting,
             follow_up: None,
         };
-        let hint = hint(WEB, &[(Route::Https, DialFailure::NoNode)], Some(web));
+        let hint = hint(WEB, Route::Https, DialFailure::NoNode, Some(web));
         assert!(hint.starts_with("ask the other county"), "{hint}");
     }
 

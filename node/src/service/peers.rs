@@ -91,7 +91,6 @@ const fn state(link: &Link) -> PeerState {
 
 const fn transport(carrier: Carrier) -> PeerTransport {
     match carrier {
-        Carrier::Quic => PeerTransport::Quic,
         Carrier::Tcp | Carrier::Tunnel => PeerTransport::Tcp,
         Carrier::Https => PeerTransport::Https,
     }

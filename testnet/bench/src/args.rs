@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, Parser, Subcommand};
 use kreisnetz_protocol::limits::HEADS_BURST;
 
 /// Benchmarks that compare kreisnetz with other implementations.
@@ -52,10 +52,6 @@ pub(crate) struct Sync {
     /// second run against the same source node.
     #[arg(long, default_value_t = 1)]
     pub(crate) runs: usize,
-    /// Transport between the two kreisnetz nodes. By default, both transports are available and the
-    /// node chooses.
-    #[arg(long, value_enum, default_value_t = Transport::Both)]
-    pub(crate) transport: Transport,
     /// Repeats each run with search indexing paused on the receiving node.
     ///
     /// The difference shows how much indexing slows down the initial sync.
@@ -116,28 +112,6 @@ pub(crate) struct Common {
     /// directory.
     #[arg(long)]
     pub(crate) folder: Option<PathBuf>,
-}
-
-/// The transports over which the receiving node can reach the sending node.
-#[derive(Clone, Copy, Debug, Eq, PartialEq, ValueEnum)]
-pub(crate) enum Transport {
-    /// QUIC only.
-    Quic,
-    /// TCP only, with TLS and yamux.
-    Tcp,
-    /// Both QUIC and TCP, leaving the choice to the node.
-    Both,
-}
-
-impl Transport {
-    /// Returns addresses to listen on.
-    pub(crate) const fn listen(self) -> &'static [&'static str] {
-        match self {
-            Self::Quic => &["/ip4/127.0.0.1/udp/0/quic-v1"],
-            Self::Tcp => &["/ip4/127.0.0.1/tcp/0"],
-            Self::Both => &["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"],
-        }
-    }
 }
 
 impl Common {

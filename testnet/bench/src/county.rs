@@ -31,8 +31,6 @@ use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
-use crate::args::Transport;
-
 /// How long to wait for an event, or for an entry to appear in search results.
 const PATIENCE: Duration = Duration::from_secs(600);
 
@@ -64,21 +62,12 @@ pub(crate) struct County {
 
 impl County {
     /// Starts a node on `home` with indexing enabled.
-    pub(crate) fn start(
-        home: &Home,
-        network: &Chain,
-        transport: Transport,
-    ) -> anyhow::Result<Self> {
-        Self::start_with(home, network, transport, Index::Follows)
+    pub(crate) fn start(home: &Home, network: &Chain) -> anyhow::Result<Self> {
+        Self::start_with(home, network, Index::Follows)
     }
 
     /// Starts a node on `home` with the given indexing mode.
-    pub(crate) fn start_with(
-        home: &Home,
-        network: &Chain,
-        transport: Transport,
-        index: Index,
-    ) -> anyhow::Result<Self> {
+    pub(crate) fn start_with(home: &Home, network: &Chain, index: Index) -> anyhow::Result<Self> {
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(WORKER_THREADS)
             .enable_all()
@@ -104,11 +93,7 @@ impl County {
         let settings = DriverSettings {
             network: NetworkSettings {
                 transport_key: key,
-                listen: transport
-                    .listen()
-                    .iter()
-                    .map(|address| address.parse())
-                    .collect::<Result<_, _>>()?,
+                listen: vec!["/ip4/127.0.0.1/tcp/0".parse()?],
                 external: Vec::new(),
                 proxy: kreisnetz_net::proxy::Proxy::none(),
                 https: None,

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_net::handle::NetworkEvent;
 
-use crate::args::{self, Transport};
+use crate::args;
 use crate::catalogs::{Sizes, change, filling};
 use crate::county::County;
 use crate::machine::Machine;
@@ -50,8 +50,8 @@ fn row(arguments: &args::Growth, held: usize) -> anyhow::Result<GrowthRow> {
     let own = [home::own(&homes[0])?, home::own(&homes[1])?];
     let network = home::charter(own.into_iter().chain(publishers))?;
 
-    let uelzen = County::start(&homes[0], &network, Transport::Both)?;
-    let coesfeld = County::start(&homes[1], &network, Transport::Both)?;
+    let uelzen = County::start(&homes[0], &network)?;
+    let coesfeld = County::start(&homes[1], &network)?;
     uelzen.publish(filling(0, OWN))?;
     let mut events = coesfeld.events()?;
     coesfeld.dial(uelzen.contact()?)?;

@@ -1,7 +1,7 @@
 //! Runs a kreisnetz node as a child process with its own home.
 
 use std::fs::File;
-use std::net::{TcpListener, UdpSocket};
+use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
@@ -109,12 +109,7 @@ pub(crate) fn answer(mut command: Command) -> anyhow::Result<Value> {
     }
 }
 
-/// Returns a port that is currently free for both TCP and UDP.
+/// Returns a port that is currently free.
 pub(crate) fn free_port() -> anyhow::Result<u16> {
-    loop {
-        let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
-        if UdpSocket::bind(("127.0.0.1", port)).is_ok() {
-            return Ok(port);
-        }
-    }
+    Ok(TcpListener::bind("127.0.0.1:0")?.local_addr()?.port())
 }

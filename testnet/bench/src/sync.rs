@@ -10,7 +10,7 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
 use kreisnetz_net::traffic::TrafficStats;
 
-use crate::args::{self, CHANGES, Transport};
+use crate::args::{self, CHANGES};
 use crate::catalogs::{Sizes, change, filling};
 use crate::county::{County, Index};
 use crate::line::Line;
@@ -109,14 +109,13 @@ pub(crate) struct Runs {
 }
 
 fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Result<Runs> {
-    let transport = arguments.transport;
     eprintln!("  kreisnetz: filling the first node");
     let first = home::make(folder, "uelzen")?;
     let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
     let second = |run: usize| home::make(&folder.join(format!("second-{run}")), "coesfeld");
     let own = [home::own(&first)?, home::own(&second(0)?)?];
     let network = home::charter(own.into_iter().chain(publishers))?;
-    let uelzen = County::start(&first, &network, transport)?;
+    let uelzen = County::start(&first, &network)?;
     if let Some((catalog, size)) = sizes.iter().next() {
         uelzen.publish(filling(catalog, size))?;
     }
@@ -141,7 +140,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
             &uelzen,
             &home,
             &network,
-            (transport, *index),
+            *index,
             (sizes.count(), number + 1),
         )?;
         eprintln!(
@@ -167,10 +166,10 @@ fn measure(
     uelzen: &County,
     home: &Home,
     network: &Chain,
-    (transport, index): (Transport, Index),
+    index: Index,
     (catalogs, run): (usize, usize),
 ) -> anyhow::Result<Outcome> {
-    let coesfeld = County::start_with(home, network, transport, index)?;
+    let coesfeld = County::start_with(home, network, index)?;
     let contact = uelzen.contact()?;
     quiet::wait();
     let before = [uelzen.status()?, coesfeld.status()?];

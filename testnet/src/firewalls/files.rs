@@ -34,7 +34,7 @@ pub(super) fn transfer(
     scenario: &mut Scenario,
     restart_proxy: bool,
 ) -> Result<[Measurement; 2], Failure> {
-    let [proxy, https, tcp] = [Access::OnlyProxy, Access::OnlyHttps, Access::WithoutUdp]
+    let [proxy, https, tcp] = [Access::OnlyProxy, Access::OnlyHttps, Access::Outgoing]
         .map(|access| scenario.index_of(access));
     let reference = publish(&scenario.network, proxy, BYTES)?;
     let outbound = adopt(&scenario.network, https, &reference)?;

@@ -19,8 +19,6 @@ pub(super) enum Access {
     Open,
     /// Outbound traffic only.
     Outgoing,
-    /// Outbound traffic except UDP.
-    WithoutUdp,
     /// Outbound traffic to TCP port 443 only.
     OnlyHttps,
     /// Outbound traffic to the proxy only.
@@ -42,7 +40,7 @@ pub(super) fn all() -> Vec<Site> {
         Access::Open,
         Access::Outgoing,
         Access::Outgoing,
-        Access::WithoutUdp,
+        Access::Outgoing,
         Access::OnlyHttps,
         Access::OnlyProxy,
     ];
@@ -70,7 +68,6 @@ impl Access {
             Self::WebServer => "open, behind nginx",
             Self::Open => "open",
             Self::Outgoing => "outgoing only",
-            Self::WithoutUdp => "without UDP",
             Self::OnlyHttps => "TCP 443 only",
             Self::OnlyProxy => "proxy only",
         }
@@ -84,7 +81,6 @@ impl Access {
         let out = match self {
             Self::WebServer | Self::Open => return String::new(),
             Self::Outgoing => "accept".to_owned(),
-            Self::WithoutUdp => "meta l4proto != udp accept".to_owned(),
             Self::OnlyHttps => "tcp dport 443 accept".to_owned(),
             Self::OnlyProxy => format!("ip daddr {PROXY_ADDRESS} tcp dport {} accept", proxy::PORT),
         };
@@ -116,11 +112,7 @@ impl Site {
             Access::Open => format!("/ip4/{ip}/tcp/443"),
             _ => return Vec::new(),
         };
-        vec![
-            format!("/ip4/{ip}/udp/{PORT}/quic-v1"),
-            format!("/ip4/{ip}/tcp/{PORT}"),
-            extra,
-        ]
+        vec![format!("/ip4/{ip}/tcp/{PORT}"), extra]
     }
 
     /// Returns the non-default settings as keys and TOML values.
@@ -133,7 +125,6 @@ impl Site {
             }
             Access::Open => {
                 let all = [
-                    format!("/ip4/0.0.0.0/udp/{PORT}/quic-v1"),
                     format!("/ip4/0.0.0.0/tcp/{PORT}"),
                     "/ip4/0.0.0.0/tcp/443".to_owned(),
                 ];
@@ -143,7 +134,7 @@ impl Site {
                 let url = format!("\"http://{}:{}\"", proxy::NAME, proxy::PORT);
                 vec![("proxy.url", url)]
             }
-            Access::Outgoing | Access::WithoutUdp | Access::OnlyHttps => Vec::new(),
+            Access::Outgoing | Access::OnlyHttps => Vec::new(),
         }
     }
 }

@@ -283,7 +283,7 @@ pub(crate) struct Partition {
     pub(crate) share: u32,
     #[serde(default)]
     pub(crate) direction: Direction,
-    /// Seconds until a silent connection is closed, modelling QUIC's idle timeout.
+    /// Seconds until a silent connection is closed.
     #[serde(default = "noticed_s")]
     pub(crate) noticed_s: u64,
 }

@@ -1,6 +1,6 @@
 //! Per-node traffic accounting, in messages and bytes by kind.
 //!
-//! QUIC and TLS overhead and keep-alives are not counted, since they depend on the transport and on
+//! TCP and TLS overhead and keep-alives are not counted, since they depend on the transport and on
 //! concurrent traffic. Entries are counted at their nominal size.
 
 use serde::Serialize;

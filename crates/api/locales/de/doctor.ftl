@@ -61,14 +61,6 @@ doctor-tcp-closed-hint =
         [not_allowed] { doctor-not-allowed }
        *[other] { doctor-other-side } das Rechenzentrum bitten, diesem Rechner ausgehende TCP-Verbindungen zu Port { $port } zu erlauben; ein offener Weg genügt
     }
-doctor-udp-open = UDP: { $address } antwortet
-doctor-udp-closed = über UDP ist kein anderer Kreis zu erreichen ({ $tries })
-doctor-udp-closed-hint =
-    { $reason ->
-        [no_ipv6] { doctor-no-ipv6 }
-        [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } das Rechenzentrum bitten, diesem Rechner ausgehende UDP-Pakete zu Port { $port } zu erlauben; ein offener Weg genügt
-    }
 doctor-tcp_443-open = TCP, Port 443: { $address } antwortet
 doctor-tcp_443-closed = über TCP, Port 443, ist kein anderer Kreis zu erreichen ({ $tries })
 doctor-tcp_443-closed-hint =

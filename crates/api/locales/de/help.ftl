@@ -78,7 +78,7 @@ help-command-status =
 help-command-doctor =
     kreisnetz doctor [ADRESSE|DATEI…]: sucht die Ursache von Verbindungsproblemen
 
-    Prüft Proxy, Namensauflösung, TCP, UDP und HTTPS, das Zertifikat, große
+    Prüft Proxy, Namensauflösung, TCP und HTTPS, das Zertifikat, große
     Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
     Ergebnis können Sie an Ihr Rechenzentrum weiterleiten. Es genügt, wenn eine
     Verbindungsart funktioniert. Ist mail.relay gesetzt, wird eine Testnachricht
@@ -516,7 +516,7 @@ help-topic-reachability =
 
     `kreisnetz doctor` sagt, welche Wege offen sind und wer die anderen öffnet.
 
-    Um angewählt zu werden, öffnen Sie udp/4480 und tcp/4480. Ist er von außen unter
+    Um angewählt zu werden, öffnen Sie tcp/4480. Ist er von außen unter
     einer anderen Adresse erreichbar als im eigenen Netz, etwa hinter einer Firewall,
     dann nennen Sie diese und starten den Knoten neu:
 

@@ -61,14 +61,6 @@ doctor-tcp-closed-hint =
         [not_allowed] { doctor-not-allowed }
        *[other] { doctor-other-side } ask the data centre to allow this machine outgoing TCP connections to port { $port }; one open route is enough
     }
-doctor-udp-open = UDP: { $address } answers
-doctor-udp-closed = no other county is reachable over UDP ({ $tries })
-doctor-udp-closed-hint =
-    { $reason ->
-        [no_ipv6] { doctor-no-ipv6 }
-        [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } ask the data centre to allow this machine outgoing UDP packets to port { $port }; one open route is enough
-    }
 doctor-tcp_443-open = TCP, port 443: { $address } answers
 doctor-tcp_443-closed = no other county is reachable over TCP, port 443 ({ $tries })
 doctor-tcp_443-closed-hint =

@@ -77,7 +77,7 @@ help-command-status =
 help-command-doctor =
     kreisnetz doctor [ADDRESS|FILE…]: diagnose connection problems
 
-    Tests the proxy, DNS, TCP, UDP, HTTPS, certificates, large requests, slow
+    Tests the proxy, DNS, TCP, HTTPS, certificates, large requests, slow
     responses and the clock, and runs the checks of `status`. You can forward the
     results to your data centre. One working transport is enough. If mail.relay
     is set, sends a test message, except with ADDRESS, FILE or --pre.
@@ -504,7 +504,7 @@ help-topic-reachability =
 
     `kreisnetz doctor` shows which transports work and who can enable the others.
 
-    To accept connections, open udp/4480 and tcp/4480. If the public address differs
+    To accept connections, open tcp/4480. If the public address differs
     from the machine's, as it does behind NAT, set it and restart the node:
 
       kreisnetz config set network.external '["/ip4/203.0.113.10/tcp/443"]'

@@ -90,8 +90,6 @@ pub enum PeerPath {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PeerTransport {
-    /// QUIC over UDP.
-    Quic,
     /// TLS over TCP.
     Tcp,
     /// TLS tunnelled through HTTPS requests.

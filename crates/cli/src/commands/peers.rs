@@ -127,7 +127,6 @@ fn path_labels(
         None => (None, ""),
     };
     let value = match transport {
-        Some(PeerTransport::Quic) => format!("{value}/quic"),
         Some(PeerTransport::Tcp) => format!("{value}/tcp"),
         Some(PeerTransport::Https) => format!("{value}/https"),
         None => value.to_owned(),
@@ -137,7 +136,6 @@ fn path_labels(
 
 const fn transport(transport: Option<PeerTransport>) -> &'static str {
     match transport {
-        Some(PeerTransport::Quic) => ", QUIC",
         Some(PeerTransport::Tcp) => ", TCP",
         Some(PeerTransport::Https) => ", HTTPS",
         None => "",

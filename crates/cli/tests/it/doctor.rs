@@ -269,14 +269,6 @@ fn suggests_fixes_for_network_problems() {
             String::new(),
             loopback,
             &unreachable,
-            "udp",
-            "error",
-            "UDP packets to port",
-        ),
-        (
-            String::new(),
-            loopback,
-            &unreachable,
             "proxy",
             "ok",
             "if your network has a proxy",
@@ -446,7 +438,6 @@ fn doctor_uses_the_new_address_of_a_moved_peer() {
         tcp["message"],
         format!("TCP: 127.0.0.1:{} answers", uelzen.port)
     );
-    assert_eq!(check(&response, "udp")["level"], "ok");
 }
 
 #[test]
@@ -456,13 +447,11 @@ fn missing_ipv6_is_not_blamed_on_firewall() {
     let doctor = town.nodes[0].command(&["doctor", "--pre", "[2003:e5::1]:4480", "--json"]);
     let response =
         CommandOutput::from(wrap_command(&["unshare", "-rn"], &doctor).output().unwrap()).json();
-    for transport in ["tcp", "udp"] {
-        let hint = check(&response, transport)["hint"].as_str().unwrap();
-        assert!(
-            hint.contains("no IPv6") && !hint.contains("data centre"),
-            "{hint}"
-        );
-    }
+    let hint = check(&response, "tcp")["hint"].as_str().unwrap();
+    assert!(
+        hint.contains("no IPv6") && !hint.contains("data centre"),
+        "{hint}"
+    );
 }
 
 #[test]

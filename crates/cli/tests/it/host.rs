@@ -403,7 +403,7 @@ fn secret_keys_are_not_copied_in_memory() {
             copies_in_memory(node.pid(), &hex::decode(seed).unwrap()),
         );
     }
-    // libp2p gives each of its transports a copy of the key.
+    // libp2p keeps several copies of the transport key.
     assert!(
         (1..=2).contains(&found["signing"]) && found["transport"] <= 6,
         "{found:?}"

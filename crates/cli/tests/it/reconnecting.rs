@@ -89,26 +89,23 @@ fn founders_reconnect_after_outage() {
 #[test]
 fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);
-    // The first node is unreachable. It dials one peer over TCP and one over QUIC.
+    // The first node is unreachable. It dials the other two.
     found_and_start(&mut town, |index, node| match index {
         0 => format!("/ip4/127.0.0.1/tcp/{}", free_port()),
-        1 => format!("/ip4/127.0.0.1/tcp/{}", node.port),
-        _ => format!("/ip4/127.0.0.1/udp/{}/quic-v1", node.port),
+        _ => format!("/ip4/127.0.0.1/tcp/{}", node.port),
     });
     let [uelzen, others @ ..] = &town.nodes[..] else {
         unreachable!()
     };
     others.iter().for_each(|node| node.signal(Signal::STOP));
     let stopped = Instant::now();
-    for left in [1, 0] {
-        wait_for("dead peers to be dropped", || {
-            connected_peers(uelzen).len() <= left
-        });
-        println!(
-            "{left} of two dead peers counted after {:.1} s",
-            stopped.elapsed().as_secs_f64()
-        );
-    }
+    wait_for("dead peers to be dropped", || {
+        connected_peers(uelzen).is_empty()
+    });
+    println!(
+        "dead peers were dropped after {:.1} s",
+        stopped.elapsed().as_secs_f64()
+    );
     others.iter().for_each(|node| node.signal(Signal::CONT));
     uelzen.wait_peers(2);
 }

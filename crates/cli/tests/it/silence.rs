@@ -149,7 +149,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
             .find(|word| word.starts_with("12D3"))
             .unwrap();
         let at = town.nodes[survivor].port;
-        let known = format!("[\"/ip4/127.0.0.1/udp/{at}/quic-v1/p2p/{peer}\"]");
+        let known = format!("[\"/ip4/127.0.0.1/tcp/{at}/p2p/{peer}\"]");
         town.join_with(ags, slug, |node| {
             set(node, "network.bootstrap", &known);
             // As a steward, the newcomer could fetch the files before `adopt` does.

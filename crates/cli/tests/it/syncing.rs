@@ -7,7 +7,7 @@ use std::process::Stdio;
 use kreisnetz_home::{Home, reader};
 use serde_json::Value;
 
-use crate::synthetic::{charter_of, edit_charter};
+use crate::synthetic::charter_of;
 use crate::town::{Node, Town, wait_for, wrap_command};
 
 const STRANGER: &str = "bernkastel-wittlich";
@@ -108,10 +108,6 @@ fn failed_sync_is_not_recorded() {
     let town = Town::founded(1);
     let reader = reader_of(&town);
     let home = Home::new(&reader.home);
-    // Without its QUIC address, the stopped node refuses at once.
-    edit_charter(&reader.home, |terms| {
-        (terms.trustees[0].addresses).retain(|address| address.contains("/tcp/"));
-    });
     let failure = reader.run(&["sync", "--json"]).fails(32, "timeout");
     assert_eq!(failure["error"]["context"]["detail"], "sync", "{failure}");
 

@@ -32,7 +32,7 @@ pub(crate) fn address_of(node: &crate::town::Node) -> String {
 }
 
 /// Replaces the charter of a stopped node with a new initial charter. `edit` modifies its terms.
-pub(crate) fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
+fn edit_charter(home: &Path, edit: impl FnOnce(&mut Terms)) {
     let charter = refounded(&charter_of(home), edit);
     std::fs::write(home.join("charter.cbor"), charter.encode()).unwrap();
 }

@@ -1,7 +1,7 @@
 //! Test harness. A `Town` is a small network of nodes, each with its own home and process.
 
 use std::io::{Read, Write};
-use std::net::{TcpListener, UdpSocket};
+use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt;
@@ -154,10 +154,7 @@ impl Town {
             let mut terms = charter.terms().clone();
             terms.add_trustee(Trustee {
                 identity: identity.unwrap().into(),
-                addresses: vec![
-                    format!("/ip4/127.0.0.1/udp/{port}/quic-v1/p2p/{peer}"),
-                    format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"),
-                ],
+                addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}")],
             });
             charter = Chain::found(network, terms).unwrap();
             nodes.insert(0, node);
@@ -382,10 +379,9 @@ impl Node {
         let text = std::fs::read_to_string(&path).unwrap_or_default();
         let mut settings: toml_edit::DocumentMut = text.parse().unwrap();
         let network = settings["network"].or_insert(toml_edit::table());
-        network["listen"] = toml_edit::value(toml_edit::Array::from_iter([
-            format!("/ip4/127.0.0.1/udp/{port}/quic-v1"),
-            format!("/ip4/127.0.0.1/tcp/{port}"),
-        ]));
+        network["listen"] = toml_edit::value(toml_edit::Array::from_iter([format!(
+            "/ip4/127.0.0.1/tcp/{port}"
+        )]));
         network["private_ranges"] = toml_edit::value(toml_edit::Array::from_iter(["127.0.0.0/8"]));
         std::fs::write(path, settings.to_string()).unwrap();
     }
@@ -811,7 +807,7 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
     assert!(errors.lines().all(is_index), "{errors}");
 }
 
-/// Returns a port that is currently free for TCP and UDP.
+/// Returns a port that is currently free.
 ///
 /// The port must stay free while its node is stopped, so it is chosen below Linux's ephemeral range
 /// and above the range of `cargo testnet`.
@@ -825,9 +821,7 @@ pub(crate) fn free_port() -> u16 {
             .wrapping_mul(PID_STRIDE)
             .wrapping_add(TRIED.fetch_add(1, Ordering::Relaxed));
         let port = u16::try_from(FIRST + offset % COUNT).unwrap();
-        if TcpListener::bind(("127.0.0.1", port)).is_ok()
-            && UdpSocket::bind(("127.0.0.1", port)).is_ok()
-        {
+        if TcpListener::bind(("127.0.0.1", port)).is_ok() {
             return port;
         }
     }

@@ -28,7 +28,7 @@ title = "Knoten des Kreises Coesfeld"
 export_url = "https://offenedaten.kreis-coesfeld.example/kreisnetz/"
 [[nodes]]
 peer_id = "12D3KooWM148GCQ9UVYvzSvYDPUxFBwGZMARkydt74BKdRbsZCRN"
-addresses = ["/ip4/203.0.113.10/udp/4480/quic-v1"]
+addresses = ["/ip4/203.0.113.10/tcp/4480"]
 "#;
 
 /// Example draft of a service.
@@ -564,7 +564,7 @@ fn getters_return_the_published_values() {
 
     let entry = coesfeld.publish("node", NODE).entry().clone();
     let node = entry.node().unwrap().nodes().next().unwrap();
-    assert_eq!(node.addresses(), ["/ip4/203.0.113.10/udp/4480/quic-v1"]);
+    assert_eq!(node.addresses(), ["/ip4/203.0.113.10/tcp/4480"]);
 
     let entry = wittlich.publish("landraeume", SERVICE).entry().clone();
     let view = entry.service().unwrap();

@@ -38,12 +38,7 @@ settings! {
     /// Addresses and connections.
     network: NetworkSettings {
         /// Multiaddresses to listen on.
-        listen: Vec<String> = [
-            "/ip4/0.0.0.0/udp/4480/quic-v1",
-            "/ip6/::/udp/4480/quic-v1",
-            "/ip4/0.0.0.0/tcp/4480",
-            "/ip6/::/tcp/4480"
-        ], List(LISTEN_ADDRESS), Restart;
+        listen: Vec<String> = ["/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"], List(LISTEN_ADDRESS), Restart;
         /// Public addresses of this node, if they differ from `listen`, for example because a
         /// firewall forwards tcp/443. These addresses are published.
         external: Vec<String> = [], List(ADDRESS), Restart;

@@ -1,11 +1,11 @@
 //! Detects dead connections. No I/O.
 //!
 //! A peer dials only if it has no connection to us. A new inbound connection therefore means that
-//! the peer has lost its older connections, typically because it was killed and restarted. QUIC
-//! would take a minute to notice.
+//! the peer has lost its older connections, typically because its machine crashed. We would notice
+//! only after `TCP_SILENCE_MAX`.
 //!
 //! A peer has two live connections only if both sides dialled simultaneously, or if one dial
-//! succeeded over two transports. In the second case, the peer closes one connection itself. In
+//! succeeded over two routes. In the second case, the peer closes one connection itself. In
 //! both cases the connections are established close together, and they get a grace period.
 
 use std::collections::BTreeMap;
@@ -18,8 +18,7 @@ use crate::limits::HANDSHAKE_OUT_MAX;
 
 /// Two connections opened within this time count as a simultaneous dial by both peers.
 const CROSSED_WITHIN: Duration = Duration::from_secs(2);
-/// A TCP and a QUIC connection from the same peer count as a single dial if they open within this
-/// time.
+/// Two connections from the same peer count as a single dial if they open within this time.
 const ONE_DIAL_WITHIN: Duration = HANDSHAKE_OUT_MAX;
 /// Grace period for the peer to close a redundant connection.
 const DROPPED_WITHIN: Duration = Duration::from_secs(3);

@@ -57,19 +57,6 @@ impl Driver {
                 ..
             } => self.dial_error(connection_id, &error),
             SwarmEvent::NewListenAddr { address, .. } => tracing::info!(%address, "listening"),
-            SwarmEvent::ListenerClosed {
-                listener_id,
-                addresses,
-                reason,
-            } => {
-                tracing::warn!(
-                    event = "listener_ended",
-                    ?addresses,
-                    ?reason,
-                    "listener closed; reopening"
-                );
-                self.listeners.ended(listener_id);
-            }
             SwarmEvent::ListenerError { error, .. } => tracing::warn!(%error, "listening"),
             SwarmEvent::Behaviour(Event::Gossip(event)) => self.gossip_event(*event),
             SwarmEvent::Behaviour(Event::Stream(event)) => self.stream_event(event),

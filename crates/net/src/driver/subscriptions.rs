@@ -1,9 +1,9 @@
 //! Detects dialled peers that never send their gossip subscriptions. No I/O.
 //!
-//! gossipsub sends subscriptions only on the first connection to a peer. When a node is killed, its
-//! peers keep the dead QUIC connection for up to a minute. If the node restarts within that time,
-//! they treat its new connection as a second one and send no subscriptions. The node would then
-//! never forward anything to them.
+//! gossipsub sends subscriptions only on the first connection to a peer. When a node's machine
+//! crashes, its peers keep the dead connection for up to `TCP_SILENCE_MAX`. If the node is back
+//! within that time, they treat its new connection as a second one and send no subscriptions. The
+//! node would then never forward anything to them.
 //!
 //! Peers normally subscribe immediately, so the node disconnects from any that do not. By the next
 //! dial, the peer has dropped the dead connection.

@@ -1,6 +1,6 @@
 //! Establishing and refusing connections.
 
-use std::net::{TcpListener, UdpSocket};
+use std::net::TcpListener;
 use std::time::Duration;
 
 use libp2p::core::ConnectedPoint;
@@ -15,63 +15,58 @@ use crate::reputation::{Penalty, Reputation};
 use crate::swarm::{DialRefused, StartError, build, dial, dial_rules};
 
 #[tokio::test]
-async fn connects_over_quic_and_tcp() {
-    for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
-        let mut uelzen = Node::new(settings("Uelzen", &[listen]));
-        let mut coesfeld = Node::new(settings("Coesfeld", &[]));
-        let address = uelzen.address().await;
-        coesfeld.dial(uelzen.id(), &address);
-        let (peer, endpoint) =
-            until(
-                &mut [&mut uelzen, &mut coesfeld],
-                |number, _, event| match event {
-                    SwarmEvent::ConnectionEstablished {
-                        peer_id, endpoint, ..
-                    } if number == 0 => Some((peer_id, endpoint)),
-                    _ => None,
-                },
-            )
-            .await;
-        assert_eq!(peer, coesfeld.id());
-        assert!(matches!(endpoint, ConnectedPoint::Listener { .. }));
-    }
+async fn connects_over_tcp() {
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut coesfeld = Node::new(settings("Coesfeld", &[]));
+    let address = uelzen.address().await;
+    coesfeld.dial(uelzen.id(), &address);
+    let (peer, endpoint) = until(
+        &mut [&mut uelzen, &mut coesfeld],
+        |number, _, event| match event {
+            SwarmEvent::ConnectionEstablished {
+                peer_id, endpoint, ..
+            } if number == 0 => Some((peer_id, endpoint)),
+            _ => None,
+        },
+    )
+    .await;
+    assert_eq!(peer, coesfeld.id());
+    assert!(matches!(endpoint, ConnectedPoint::Listener { .. }));
 }
 
 #[tokio::test]
 async fn full_node_accepts_member_on_second_attempt() {
-    for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
-        let mut full = settings("Uelzen", &[listen]);
-        full.connections_in = 1;
-        let (mut uelzen, mut coesfeld, mut stade) = (
-            Node::new(full),
-            Node::new(settings("Coesfeld", &[])),
-            Node::new(settings("Stade", &[])),
-        );
-        let members = [coesfeld.id(), stade.id()];
-        uelzen.swarm.behaviour_mut().set_members(members.into());
-        let address = connect(&mut uelzen, &mut coesfeld).await;
+    let mut full = settings("Uelzen", &["/ip4/127.0.0.1/tcp/0"]);
+    full.connections_in = 1;
+    let (mut uelzen, mut coesfeld, mut stade) = (
+        Node::new(full),
+        Node::new(settings("Coesfeld", &[])),
+        Node::new(settings("Stade", &[])),
+    );
+    let members = [coesfeld.id(), stade.id()];
+    uelzen.swarm.behaviour_mut().set_members(members.into());
+    let address = connect(&mut uelzen, &mut coesfeld).await;
 
-        // A refused member must see the connection open and close. A failed dial would not show
-        // that the node is full.
-        for is_back in [false, true] {
-            stade.dial(uelzen.id(), &address);
-            let mut is_reached = false;
-            let closed = until(
-                &mut [&mut uelzen, &mut coesfeld, &mut stade],
-                |number, _, event| match event {
-                    SwarmEvent::ConnectionEstablished { .. } if number == 2 => {
-                        is_reached = true;
-                        None
-                    }
-                    SwarmEvent::ConnectionClosed { .. } if number > 0 => Some(number),
-                    _ => None,
-                },
-            )
-            .await;
-            assert_eq!(closed, if is_back { 1 } else { 2 }, "{listen}");
-            assert!(is_reached, "{listen}");
-            tokio::time::sleep(Duration::from_millis(1_100)).await;
-        }
+    // A refused member must see the connection open and close. A failed dial would not show
+    // that the node is full.
+    for is_back in [false, true] {
+        stade.dial(uelzen.id(), &address);
+        let mut is_reached = false;
+        let closed = until(
+            &mut [&mut uelzen, &mut coesfeld, &mut stade],
+            |number, _, event| match event {
+                SwarmEvent::ConnectionEstablished { .. } if number == 2 => {
+                    is_reached = true;
+                    None
+                }
+                SwarmEvent::ConnectionClosed { .. } if number > 0 => Some(number),
+                _ => None,
+            },
+        )
+        .await;
+        assert_eq!(closed, if is_back { 1 } else { 2 });
+        assert!(is_reached);
+        tokio::time::sleep(Duration::from_millis(1_100)).await;
     }
 }
 
@@ -80,12 +75,9 @@ async fn dial_succeeds_if_one_address_responds() {
     let mut uelzen = Node::tcp("Uelzen");
     let mut coesfeld = Node::new(settings("Coesfeld", &[]));
     let address = uelzen.address().await;
-    let silent = UdpSocket::bind("127.0.0.1:0").unwrap();
-    let quic = format!(
-        "/ip4/127.0.0.1/udp/{}/quic-v1",
-        silent.local_addr().unwrap().port()
-    );
-    let addresses = [quic.parse().unwrap(), address];
+    let silent = TcpListener::bind("127.0.0.1:0").unwrap();
+    let other = format!("/ip4/127.0.0.1/tcp/{}", silent.local_addr().unwrap().port());
+    let addresses = [other.parse().unwrap(), address];
     let rules = dial_rules(&settings("Coesfeld", &[]));
     dial(&mut coesfeld.swarm, &rules, uelzen.id(), &addresses).unwrap();
     until(&mut [&mut uelzen, &mut coesfeld], |number, _, event| {
@@ -246,7 +238,7 @@ async fn ban_survives_restart() {
     drop(uelzen);
     let mut standing = Reputation::default();
     standing.restore(now, records);
-    let (again, _) = build(&settings("Uelzen", &[]), standing).unwrap();
+    let again = build(&settings("Uelzen", &[]), standing).unwrap();
     assert!(again.behaviour().limits.is_banned(&hostile));
 }
 
@@ -254,15 +246,12 @@ async fn ban_survives_restart() {
 async fn busy_port_is_reported_before_listening_starts() {
     let mut uelzen = Node::tcp("Uelzen");
     let busy = uelzen.address().await.to_string();
-    let free = UdpSocket::bind("127.0.0.1:0").unwrap();
-    let quic = format!(
-        "/ip4/127.0.0.1/udp/{}/quic-v1",
-        free.local_addr().unwrap().port()
-    );
+    let free = TcpListener::bind("127.0.0.1:0").unwrap();
+    let other = format!("/ip4/127.0.0.1/tcp/{}", free.local_addr().unwrap().port());
     let port = free.local_addr().unwrap().port();
     drop(free);
     let Err(StartError::Listen(error)) = build(
-        &settings("Coesfeld", &[&quic, &busy]),
+        &settings("Coesfeld", &[&other, &busy]),
         Reputation::default(),
     ) else {
         unreachable!("the port is busy");
@@ -270,32 +259,9 @@ async fn busy_port_is_reported_before_listening_starts() {
     assert!(matches!(error.reason, ListenReason::Busy));
     assert_eq!(error.address.to_string(), busy);
     assert!(
-        UdpSocket::bind(("127.0.0.1", port)).is_ok(),
+        TcpListener::bind(("127.0.0.1", port)).is_ok(),
         "no socket stays open"
     );
-}
-
-#[tokio::test]
-async fn reopens_closed_listener() {
-    for listen in ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"] {
-        let mut uelzen = Node::new(settings("Uelzen", &[listen]));
-        let listener = until(&mut [&mut uelzen], |_, _, event| match event {
-            SwarmEvent::NewListenAddr { listener_id, .. } => Some(listener_id),
-            _ => None,
-        })
-        .await;
-        assert!(uelzen.swarm.remove_listener(listener));
-        until(&mut [&mut uelzen], |_, node, event| match event {
-            SwarmEvent::ListenerClosed { listener_id, .. } => {
-                node.listeners.ended(listener_id);
-                node.listeners.reopen(&mut node.swarm);
-                None
-            }
-            SwarmEvent::NewListenAddr { .. } => Some(()),
-            _ => None,
-        })
-        .await;
-    }
 }
 
 #[tokio::test]

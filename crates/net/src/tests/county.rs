@@ -155,17 +155,11 @@ pub(super) struct County {
 impl County {
     /// Starts a county on a free port with the given contacts.
     pub(super) fn start(name: &'static str, contacts: Vec<Contact>) -> Self {
-        Self::start_with(
-            name,
-            "/ip4/127.0.0.1/tcp/0",
-            contacts,
-            NetworkMemory::default(),
-        )
+        Self::start_with(name, contacts, NetworkMemory::default())
     }
 
     pub(super) fn start_with(
         name: &'static str,
-        listen: &str,
         contacts: Vec<Contact>,
         memory: NetworkMemory,
     ) -> Self {
@@ -174,7 +168,7 @@ impl County {
         let since = std::time::Instant::now();
         let mut drawn = 0;
         let settings = DriverSettings {
-            network: settings(name, &[listen]),
+            network: settings(name, &["/ip4/127.0.0.1/tcp/0"]),
             engine: Config::new(
                 network(),
                 Some(signer.delegation().clone()),

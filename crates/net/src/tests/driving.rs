@@ -17,20 +17,18 @@ use crate::streams::{StreamEvent, SyncStream};
 
 #[tokio::test]
 async fn replicates_published_catalog() {
-    for listen in ["/ip4/127.0.0.1/tcp/0", "/ip4/127.0.0.1/udp/0/quic-v1"] {
-        let uelzen = County::start_with("Uelzen", listen, Vec::new(), NetworkMemory::default());
-        uelzen.publish(&["kuubu"], 300).await;
-        let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
-        coesfeld.replicated(uelzen.publisher(), 1).await;
-        assert_eq!(
-            coesfeld.holds(&uelzen.publisher()),
-            uelzen.holds(&uelzen.publisher())
-        );
-        uelzen.publish(&["mobil"], 300).await;
-        coesfeld.replicated(uelzen.publisher(), 2).await;
-        assert_eq!(coesfeld.holds(&uelzen.publisher()).len(), 2);
-        assert_eq!(coesfeld.handle.frontier().await.unwrap().len(), 1);
-    }
+    let uelzen = County::start("Uelzen", Vec::new());
+    uelzen.publish(&["kuubu"], 300).await;
+    let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
+    coesfeld.replicated(uelzen.publisher(), 1).await;
+    assert_eq!(
+        coesfeld.holds(&uelzen.publisher()),
+        uelzen.holds(&uelzen.publisher())
+    );
+    uelzen.publish(&["mobil"], 300).await;
+    coesfeld.replicated(uelzen.publisher(), 2).await;
+    assert_eq!(coesfeld.holds(&uelzen.publisher()).len(), 2);
+    assert_eq!(coesfeld.handle.frontier().await.unwrap().len(), 1);
 }
 
 #[tokio::test]
@@ -113,7 +111,7 @@ async fn node_reconnects_to_its_peers_after_restart() {
     assert_eq!(memory.anchors.len(), 1);
     let kept = serde_json::to_string(&memory).unwrap();
     let memory: NetworkMemory = serde_json::from_str(&kept).unwrap();
-    let mut again = County::start_with("Coesfeld", "/ip4/127.0.0.1/tcp/0", Vec::new(), memory);
+    let mut again = County::start_with("Coesfeld", Vec::new(), memory);
     again.connected().await;
 }
 

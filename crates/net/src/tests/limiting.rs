@@ -88,11 +88,8 @@ fn limits_handshakes_per_address() {
         begins(&mut limits, 29, &address("127.0.0.8")),
         "another address passes"
     );
-    let quic = "/ip4/127.0.0.9/udp/4480/quic-v1".parse().unwrap();
-    assert!(
-        begins(&mut limits, 30, &quic),
-        "datagrams are counted apart"
-    );
+    let https = "/ip4/127.0.0.9/https".parse().unwrap();
+    assert!(begins(&mut limits, 30, &https), "HTTPS is counted apart");
     limits.on_swarm_event(FromSwarm::ListenFailure(ListenFailure {
         local_addr: &stranger,
         send_back_addr: &stranger,
@@ -226,12 +223,12 @@ fn member_can_connect_during_a_handshake_flood() {
     assert!(arrives(&mut limits, "127.0.0.9", 0, peer(UELZEN)));
     let mut numbers = 1..;
     let mut begin = |remote: Multiaddr| begins(&mut limits, numbers.next().unwrap(), &remote);
-    let quic = |ip: &str| format!("/ip4/{ip}/udp/4480/quic-v1").parse().unwrap();
+    let https = |ip: &str| format!("/ip4/{ip}/https").parse().unwrap();
     for last in 0..=255 {
-        begin(quic(&format!("127.0.1.{last}")));
+        begin(https(&format!("127.0.1.{last}")));
     }
-    assert!(!begin(quic("127.0.2.1")));
-    let of_member = (0..24).filter(|_| begin(quic("127.0.0.9")));
+    assert!(!begin(https("127.0.2.1")));
+    let of_member = (0..24).filter(|_| begin(https("127.0.0.9")));
     assert_eq!(of_member.count(), 8);
     for attempt in 0..256 {
         begin(address(&format!("127.0.1.{}", attempt / 8)));
@@ -316,7 +313,7 @@ fn oldest_connection_is_evicted_when_new_peer_retries() {
     assert_eq!(
         comes(100, 51, peer(UELZEN)),
         (false, vec![]),
-        "the same dial over another transport"
+        "the same dial over another route"
     );
     assert_eq!(comes(105, 52, peer(UELZEN)), (true, vec![numbered(0)]));
     assert_eq!(comes(106, 53, peer(COESFELD)), (false, vec![]));

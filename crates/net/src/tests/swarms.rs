@@ -14,7 +14,6 @@ use tokio::time::timeout;
 use crate::behaviour::{Behaviour, Event};
 use crate::gossip::Topic;
 use crate::limits::MEMORY_BYTES_MAX;
-use crate::listening::Listeners;
 use crate::proxy::Proxy;
 use crate::reputation::Reputation;
 use crate::swarm::{NetworkSettings, build, dial, dial_rules};
@@ -24,7 +23,6 @@ pub(super) const PATIENCE: Duration = Duration::from_secs(400);
 
 pub(super) struct Node {
     pub(super) swarm: Swarm<Behaviour>,
-    pub(super) listeners: Listeners,
     settings: NetworkSettings,
 }
 
@@ -57,12 +55,8 @@ pub(super) fn topic() -> Topic {
 
 impl Node {
     pub(super) fn new(settings: NetworkSettings) -> Self {
-        let (swarm, listeners) = build(&settings, Reputation::default()).unwrap();
-        Self {
-            swarm,
-            listeners,
-            settings,
-        }
+        let swarm = build(&settings, Reputation::default()).unwrap();
+        Self { swarm, settings }
     }
 
     pub(super) fn tcp(county: &str) -> Self {
@@ -138,12 +132,11 @@ pub(super) async fn connect(first: &mut Node, second: &mut Node) -> Multiaddr {
     address
 }
 
-/// Returns the TCP or UDP port of an address.
 pub(super) fn port(address: &Multiaddr) -> u16 {
     address
         .iter()
         .find_map(|part| match part {
-            Protocol::Tcp(port) | Protocol::Udp(port) => Some(port),
+            Protocol::Tcp(port) => Some(port),
             _ => None,
         })
         .unwrap()

@@ -191,14 +191,14 @@ mod tests {
         let limiter = LogLimiter::default();
         let written = lines(&limiter, || {
             for number in 0..28_000 {
-                tracing::warn!(target: "quinn_proto::connection", "illegal packet: {number}");
+                tracing::warn!(target: "yamux::connection", "invalid frame: {number}");
             }
             limiter.log_suppressed();
             limiter.log_suppressed();
         });
         assert_eq!(written.len(), 4, "{written:?}");
         assert!(
-            written[3].contains("times=27997") && written[3].contains("illegal packet"),
+            written[3].contains("times=27997") && written[3].contains("invalid frame"),
             "{}",
             written[3]
         );

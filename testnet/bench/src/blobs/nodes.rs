@@ -89,7 +89,6 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
         let inception = fs::read(node.home.join("identity.cbor"))?;
         terms.add_trustee(Trustee {
             identity: Identity::verify(&inception, unfounded.network())?.into(),
-            // TCP only. If one node dialled before the other listened, they would fall back to QUIC.
             addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}")],
         });
         anyhow::Ok(node)
