@@ -248,7 +248,10 @@ async fn aborts_smtp_responses_that_never_finish() {
         }
         disconnected.send(()).unwrap();
     });
-    assert!(send(&slow, Duration::from_millis(600)).await.is_some());
+    assert_eq!(
+        send(&slow, Duration::from_millis(600)).await,
+        Some("timeout")
+    );
     let ended = tokio::time::timeout(PATIENCE, has_ended).await;
     assert!(ended.is_ok(), "the connection outlived its delivery");
 }
@@ -287,7 +290,7 @@ async fn reports_outcome_of_sendmail_delivery() {
         ("fails", "exit 75".to_owned(), PATIENCE, Some("refused")),
         (
             "hangs",
-            "sleep 400".to_owned(),
+            "exec sleep 400".to_owned(),
             Duration::from_millis(200),
             Some("timeout"),
         ),
