@@ -136,9 +136,8 @@ pub fn run(
     }
     let known = known_identity(&home, &request.sheets, &local_state, file.as_ref())?;
     let charter = local::charter(loaded, &request, file.as_ref(), known.as_ref())?;
-    let settings = local::settings(loaded, file.as_ref())?;
     let peers = Peers::new(
-        &settings,
+        loaded,
         &charter,
         known.as_ref(),
         &local_state.contacts,
@@ -205,6 +204,9 @@ pub fn run(
     if fetched.has_missed_newer(&catalogs) {
         response = response.warn("recover_missed_newer", None);
     }
+    if matches!(file, Some(SourceFile::Backup(_))) && !home.store().exists() {
+        response = response.warn("recover_catalog_only", None);
+    }
     if !charter_file::is_founded(&charter) {
         response = response.warn("recover_no_charter", None);
     }
@@ -229,7 +231,6 @@ pub fn run(
     let installation = Installation {
         loaded,
         charter: &charter,
-        backup: file.as_ref().and_then(SourceFile::backup),
         is_store_damaged: local_state.is_damaged,
         selection: &selection,
         signer: &signer,

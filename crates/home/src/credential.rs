@@ -44,7 +44,7 @@ impl Home {
     }
 
     /// Reads the signing key. Fails like [`read_key`].
-    pub fn read_signing_key(&self) -> Result<SecretKey, Failure> {
+    pub(crate) fn read_signing_key(&self) -> Result<SecretKey, Failure> {
         if let Some(path) = &self.credential {
             return read_key_with_mask(path, KeyRole::Signing, FORBIDDEN_MODE);
         }

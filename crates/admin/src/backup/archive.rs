@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read, Write};
-use std::path::{Component, Path};
 
 use sha2::{Digest as _, Sha256};
 
-use super::{MEMBERS_MAX, SIGNATURE, SUMS, SUMS_BYTES_MAX};
+use super::{MEMBERS_MAX, SUMS, SUMS_BYTES_MAX};
 
 /// Permissions of every file in the archive. Only the owner has access.
 const MODE: u32 = 0o600;
@@ -15,16 +14,6 @@ const MODE: u32 = 0o600;
 const BLOCK_BYTES: u64 = 512;
 /// Maximum length of a path in the archive (`PATH_MAX` on Linux).
 const PATH_BYTES_MAX: u64 = 4_096;
-const SIGNATURE_BYTES_MAX: u64 = 1_024;
-
-/// The checksums at the end of a backup, with their signature.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub(super) struct Checksums {
-    /// Checksums in `sha256sum` format.
-    pub(super) text: String,
-    /// Unverified signature over `text`.
-    pub(super) signature: Option<Vec<u8>>,
-}
 
 /// Writes files into the tar archive of a backup.
 pub(super) struct Writer<W: Write> {
@@ -73,17 +62,14 @@ impl<W: Write> Writer<W> {
         Ok(())
     }
 
-    /// Appends the checksums and their signature, and returns the underlying writer.
+    /// Appends the checksums and returns the underlying writer.
     ///
     /// # Errors
     ///
     /// Fails if writing fails.
-    pub(super) fn finish(mut self, sign: impl FnOnce(&str) -> Option<Vec<u8>>) -> io::Result<W> {
+    pub(super) fn finish(mut self) -> io::Result<W> {
         let sums = std::mem::take(&mut self.sums);
         self.append(SUMS, sums.len() as u64, sums.as_bytes())?;
-        if let Some(signature) = sign(&sums) {
-            self.append(SIGNATURE, signature.len() as u64, &signature[..])?;
-        }
         self.tar.into_inner()
     }
 
@@ -113,8 +99,8 @@ pub(super) enum ArchiveError {
     Read(#[from] io::Error),
 }
 
-/// Calls `visit` for each file in the archive, then verifies the checksums. `visit` sees the
-/// contents before they are verified.
+/// Calls `visit` for each file in the archive, then verifies and returns the checksums. `visit`
+/// sees the contents before they are verified.
 ///
 /// # Errors
 ///
@@ -122,10 +108,9 @@ pub(super) enum ArchiveError {
 pub(super) fn walk<E: From<ArchiveError>>(
     file: &File,
     mut visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
-) -> Result<Checksums, E> {
+) -> Result<String, E> {
     let mut tar = tar::Archive::new(io::BufReader::new(file));
-    let (mut found, mut sums, mut long_name, mut listed) =
-        (BTreeMap::new(), None::<Checksums>, None, 0);
+    let (mut found, mut sums, mut long_name, mut listed) = (BTreeMap::new(), None, None, 0);
     // Use raw mode, because `tar` otherwise reads extension headers into memory. A file that
     // occupies 4 KB on disk can contain 2 GB of such headers.
     for member in tar.entries().map_err(classify_error)?.raw(true) {
@@ -143,25 +128,13 @@ pub(super) fn walk<E: From<ArchiveError>>(
             continue;
         }
         let name = member_name(&member, long_name.take())?;
-        match (&mut sums, name.as_str()) {
-            (None, SUMS) => {
-                sums = Some(Checksums {
-                    text: read_string(&mut member, bytes, SUMS_BYTES_MAX)?,
-                    signature: None,
-                });
-                continue;
-            }
-            (Some(sums), SIGNATURE) if sums.signature.is_none() => {
-                sums.signature = Some(read_bytes(&mut member, bytes, SIGNATURE_BYTES_MAX)?);
-                continue;
-            }
-            (Some(_), _) => {
-                return Err(ArchiveError::Malformed(format!(
-                    "unexpected member {name} after the checksums"
-                ))
-                .into());
-            }
-            (None, _) => {}
+        if sums.is_some() {
+            let why = format!("unexpected member {name} after the checksums");
+            return Err(ArchiveError::Malformed(why).into());
+        }
+        if name == SUMS {
+            sums = Some(read_string(&mut member, bytes, SUMS_BYTES_MAX)?);
+            continue;
         }
         let mut source = HashingReader {
             source: &mut member,
@@ -187,7 +160,7 @@ pub(super) fn walk<E: From<ArchiveError>>(
         }
     }
     let sums = sums.ok_or(ArchiveError::Truncated)?;
-    verify_checksums(&found, &sums.text)?;
+    verify_checksums(&found, &sums)?;
     Ok(sums)
 }
 
@@ -211,7 +184,11 @@ pub(super) fn read_string(
         .map_err(|_| ArchiveError::Malformed("member is not valid UTF-8".to_owned()))
 }
 
-fn read_bytes(source: &mut dyn Read, bytes: u64, limit: u64) -> Result<Vec<u8>, ArchiveError> {
+pub(super) fn read_bytes(
+    source: &mut dyn Read,
+    bytes: u64,
+    limit: u64,
+) -> Result<Vec<u8>, ArchiveError> {
     if bytes > limit {
         return Err(ArchiveError::Malformed(format!(
             "member of {bytes} bytes exceeds the limit of {limit}"
@@ -261,7 +238,7 @@ fn member_name<R: Read>(
     );
     let is_regular = member.header().entry_type() == tar::EntryType::Regular;
     match String::from_utf8(bytes) {
-        Ok(name) if is_regular && is_safe_relative_path(Path::new(&name)) => Ok(name),
+        Ok(name) if is_regular && is_safe_relative_path(&name) => Ok(name),
         name => Err(ArchiveError::Malformed(format!(
             "{} is not a regular file inside the archive",
             name.unwrap_or_default()
@@ -269,10 +246,10 @@ fn member_name<R: Read>(
     }
 }
 
-fn is_safe_relative_path(path: &Path) -> bool {
-    path.components()
-        .all(|part| matches!(part, Component::Normal(_)))
-        && path.components().next().is_some()
+/// Allows only one spelling of each path, so that the `config.toml` that a restore shows is the one
+/// that it writes.
+fn is_safe_relative_path(path: &str) -> bool {
+    path.split('/').all(|part| !matches!(part, "" | "." | ".."))
 }
 
 fn classify_error(error: io::Error) -> ArchiveError {
@@ -313,7 +290,7 @@ mod tests {
                 .append_member(name, bytes.len() as u64, *bytes)
                 .unwrap();
         }
-        writer.finish(|_| None).unwrap()
+        writer.finish().unwrap()
     }
 
     fn read_archive(bytes: &[u8]) -> Result<Vec<(String, Vec<u8>)>, ArchiveError> {
@@ -378,7 +355,7 @@ mod tests {
             read_archive(&tar.into_inner().unwrap()),
             Err(ArchiveError::Malformed(_))
         ));
-        for path in ["../outside", "/etc/passwd", "a/../../b"] {
+        for path in ["../outside", "/etc/passwd", "a/../../b", "config.toml/."] {
             let mut header = tar::Header::new_gnu();
             header.set_size(1);
             header.set_entry_type(tar::EntryType::Regular);

@@ -9,17 +9,17 @@ use kreisnetz_api::{BackupData, Moment};
 
 use super::archive::Writer;
 use super::members::list_members;
-use super::{CATALOG, METADATA, Metadata, SCHEMA, signature};
-use crate::backup::verify::verify;
+use super::{CATALOG, METADATA, Metadata, SCHEMA};
+use crate::backup::verify::VerifiedBackup;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{AtomicFile, Home, SECRET_MODE, io_failure, open_file};
+use kreisnetz_home::{AtomicFile, SECRET_MODE, io_failure, open_file};
 
 /// Writes a backup of the home to `target`. `catalog` is the county's own catalog as a bundle.
 ///
 /// # Errors
 ///
-/// `disk_full`, read errors, and the errors of [`verify`] if the written file is corrupt.
-pub(super) fn create(
+/// `disk_full`, read errors, and the errors of [`super::verify`] if the written file is corrupt.
+pub fn create(
     loaded: &LoadedConfig,
     slug: &str,
     mut catalog: File,
@@ -63,22 +63,10 @@ pub(super) fn create(
                 .append_member(&member.name, bytes, source)
                 .map_err(|error| io_failure(&member.path, &error))?;
         }
-        // If the signing key is unavailable, write an unsigned backup and report that it is
-        // unsigned. However, if the key is a credential and this process did not receive it, fail.
-        let home = Home::new(loaded.home()).with_credential(loaded.variables());
-        let key = match home.read_signing_key() {
-            Err(failure) if home.uses_credential() => return Err(failure),
-            key => key.ok(),
-        };
-        let sign = |sums: &str| key.map(|key| signature::sign(sums, &key));
-        writer
-            .finish(sign)
-            .map_err(failed)?
-            .flush()
-            .map_err(failed)?;
+        writer.finish().map_err(failed)?.flush().map_err(failed)?;
     }
     // Read the file back to detect corruption now, rather than during a restore.
-    let verified = verify(output.path())?.data;
+    let verified = VerifiedBackup::open(output.path())?.data;
     output.commit(target)?;
     Ok(BackupData {
         file: target.display().to_string(),

@@ -60,7 +60,7 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
 /// Returns the name of `path` in the archive, or `None` if the path could escape the home.
 ///
 /// The name is normalised as in a tar header, so that it matches the checksum list.
-pub(super) fn archive_name(home: &Path, path: &Path) -> Option<String> {
+fn archive_name(home: &Path, path: &Path) -> Option<String> {
     let full = home.join(path);
     let parts = full.strip_prefix(home).ok()?.components();
     let path: PathBuf = parts.filter(|part| *part != Component::CurDir).collect();

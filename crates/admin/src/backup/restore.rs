@@ -26,50 +26,75 @@ const RESERVED_NAMES: [&str; 6] = [
     "store.redb",
 ];
 
-/// Restores a backup into an empty home. With `replace`, existing contents are moved aside first.
-///
-/// # Errors
-///
-/// `already_initialised` if the home is not empty, `home_in_use` if its node is running,
-/// `hash_mismatch` if the file changed since it was verified, `disk_full`.
-pub(super) fn restore(
-    root: &Path,
-    backup: &VerifiedBackup,
+/// A restore that has passed its checks. Nothing is written until [`Restore::apply`].
+#[derive(Debug)]
+pub struct Restore {
+    home: Home,
+    backup: VerifiedBackup,
     replace: bool,
-    dry_run: bool,
-    now: Moment,
-) -> Result<BackupData, Failure> {
-    let mut data = backup.data.clone();
-    data.dry_run = dry_run;
-    data.home = Some(root.display().to_string());
-    let home = Home::new(root);
-    let conflicting = clear_home::conflicting_paths(&home, replace)?;
-    if dry_run {
-        return Ok(data);
-    }
-    let (catalog, charter) = backup.read()?;
-    let (_lock, replaced) = clear_home::clear(&home, &conflicting, now)?;
-    // The journal of an interrupted `init` would make the next `init` delete the restored files.
-    crate::init::Journal::commit(&home)?;
-    unpack_missing(&home, backup)?;
-    write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
-    let mut store = store::create(&home, &backup.identity)?;
-    // Backups omit the contents of blocked entries.
-    let blocked = charter.map(|charter| charter.blocked_entries.clone());
-    let blocked = store.block_entries(&blocked.unwrap_or_default());
-    blocked.map_err(|error| store::storage_failure(&error))?;
-    store.put(&catalog).map_err(Failure::internal)?;
-    data.replaced = replaced;
-    data.next = vec!["kreisnetz recover".to_owned()];
-    Ok(data)
+    /// What will be restored. The user must review its settings, policy and charter.
+    pub preview: BackupData,
 }
 
-/// Unpacks the backup's settings and drafts, skipping files that already exist.
-pub(crate) fn unpack_missing(home: &Home, backup: &VerifiedBackup) -> Result<(), Failure> {
-    backup.walk(|name, member| match name {
-        METADATA | CATALOG => Ok(()),
-        name => write_member(home, name, member),
-    })
+impl Restore {
+    /// Plans to restore `file` into an empty home. With `replace`, the home may have contents,
+    /// which will be moved aside.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`super::verify`], and `already_initialised` if the home is not empty.
+    pub fn plan(home: Home, file: &Path, replace: bool) -> Result<Self, Failure> {
+        let backup = VerifiedBackup::open(file)?;
+        let (_, charter) = backup.read_complete()?;
+        clear_home::conflicting_paths(&home, replace)?;
+        let preview = BackupData {
+            dry_run: true,
+            home: Some(home.root().display().to_string()),
+            settings: backup.text("config.toml")?,
+            policy: backup.text("policy.toml")?,
+            network_check_digits: charter.map(|charter| charter.check_digits().to_string()),
+            ..backup.data.clone()
+        };
+        Ok(Self {
+            home,
+            backup,
+            replace,
+            preview,
+        })
+    }
+
+    /// Writes the home.
+    ///
+    /// # Errors
+    ///
+    /// `home_in_use` if the node is running, `hash_mismatch` if the file changed since it was
+    /// verified, `disk_full`.
+    pub fn apply(self, now: Moment) -> Result<BackupData, Failure> {
+        let (home, backup) = (&self.home, &self.backup);
+        let (catalog, charter) = backup.read()?;
+        let conflicting = clear_home::conflicting_paths(home, self.replace)?;
+        let (_lock, replaced) = clear_home::clear(home, &conflicting, now)?;
+        // The journal of an interrupted `init` would make the next `init` delete the restored
+        // files.
+        crate::init::Journal::commit(home)?;
+        backup.walk(|name, _, member| match name {
+            METADATA | CATALOG => Ok(()),
+            name => Ok(write_member(home, name, member)?),
+        })?;
+        write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
+        let mut store = store::create(home, &backup.identity)?;
+        // Backups omit the contents of blocked entries.
+        let blocked = charter.map(|charter| charter.blocked_entries.clone());
+        let blocked = store.block_entries(&blocked.unwrap_or_default());
+        blocked.map_err(|error| store::storage_failure(&error))?;
+        store.put(&catalog).map_err(Failure::internal)?;
+        Ok(BackupData {
+            dry_run: false,
+            replaced,
+            next: vec!["kreisnetz recover".to_owned()],
+            ..self.preview
+        })
+    }
 }
 
 fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Failure> {

@@ -18,7 +18,6 @@ use kreisnetz_store::{PublishError, Store};
 use toml_edit::{DocumentMut, value};
 
 use super::selection::Selection;
-use crate::backup::{VerifiedBackup, unpack_missing};
 use crate::init::Journal;
 use kreisnetz_authoring::initial_drafts::node as node_draft;
 use kreisnetz_authoring::owner::IdentityOwner;
@@ -36,7 +35,6 @@ use kreisnetz_replica::index;
 pub(super) struct Installation<'a> {
     pub(super) loaded: &'a LoadedConfig,
     pub(super) charter: &'a Chain,
-    pub(super) backup: Option<&'a VerifiedBackup>,
     pub(super) is_store_damaged: bool,
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
@@ -56,12 +54,7 @@ impl Installation<'_> {
         // Remove the journal of any interrupted `init`. Otherwise the next `init` would roll back
         // that run and delete the recovered files.
         Journal::commit(&home)?;
-        match self.backup.filter(|_| !home.store().exists()) {
-            Some(backup) if backup.data.signed => unpack_missing(&home, backup)?,
-            Some(_) => warnings.push(Warning::new("recover_unsigned", None)),
-            None => {}
-        }
-        let config = self.write_settings(&home)?;
+        self.write_settings(&home)?;
         if self.is_store_damaged {
             let aside = home.resolve(format!("store.damaged-{}.redb", self.signer.epoch()));
             fs::rename(home.store(), &aside).map_err(|error| io_failure(&aside, &error))?;
@@ -81,6 +74,7 @@ impl Installation<'_> {
         }
         home.write_signer(self.signer)?;
 
+        let config = &self.loaded.config;
         let drafts = home.resolve(&config.node.drafts);
         let entries = self.selection.bytes();
         let entries = entries.filter_map(|bytes| Entry::parse(bytes).ok());
@@ -88,7 +82,7 @@ impl Installation<'_> {
             self.write_node_draft(&drafts),
             write_missing_drafts(entries, store.reader(), &drafts)
                 .map(|more| warnings.extend(more)),
-            self.import_files(&home, &config, &drafts),
+            self.import_files(&home, config, &drafts),
         ];
         for failure in rest.into_iter().filter_map(Result::err) {
             warnings.push(Warning::new("recover_drafts", Some(failure.to_string())));
@@ -107,20 +101,17 @@ impl Installation<'_> {
         Ok(warnings)
     }
 
-    /// Writes the identity, the charter and the `node.county` setting. Returns the reloaded
-    /// settings.
-    fn write_settings(&self, home: &Home) -> Result<Config, Failure> {
+    /// Writes the identity, the charter and the `node.county` setting.
+    fn write_settings(&self, home: &Home) -> Result<(), Failure> {
         let identity = self.signer.identity();
-        let config = self.loaded.config_for_home(home.root())?;
-        if config.node.county.is_empty()
+        if self.loaded.config.node.county.is_empty()
             && let Some(holder) = IdentityOwner::from_identity(identity)
         {
             self.loaded
                 .set("node.county", &holder.key(), false, false)?;
         }
         replace(&home.charter(), PLAIN_MODE, &self.charter.encode())?;
-        replace(&home.identity(), PLAIN_MODE, identity.bytes())?;
-        Ok(config)
+        replace(&home.identity(), PLAIN_MODE, identity.bytes())
     }
 
     fn open_store(&self, home: &Home) -> Result<Store, Failure> {

@@ -16,7 +16,7 @@ use kreisnetz_store::{Reader, layout_version};
 
 use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
-use crate::backup::{self, VerifiedBackup};
+use crate::backup::VerifiedBackup;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::store::{open_failure, query_store, read_failure, read_own_identity};
 use kreisnetz_home::{Home, charter_file, identity_file, io_failure, open_file};
@@ -179,7 +179,7 @@ impl SourceFile {
     pub(super) fn open(path: &Path) -> Result<Self, Failure> {
         match kreisnetz_bundle::Reader::open(open_buffered(path)?) {
             Err(kreisnetz_bundle::OpenError::NotABundle) => {
-                Ok(Self::Backup(Box::new(backup::verify(path)?)))
+                Ok(Self::Backup(Box::new(VerifiedBackup::open(path)?)))
             }
             Err(error) => Err(unreadable(path, &error)),
             Ok(_) => Ok(Self::Bundle(path.to_owned())),
@@ -242,27 +242,11 @@ fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
         .with("why", error)
 }
 
-/// Returns the settings for the recovered node. Uses the backup's settings if the home directory
-/// has neither a store nor a config file.
-pub(super) fn settings(
-    loaded: &LoadedConfig,
-    file: Option<&SourceFile>,
-) -> Result<LoadedConfig, Failure> {
-    let home = Home::new(loaded.home());
-    let is_empty = !home.store().exists() && home.config().symlink_metadata().is_err();
-    if let Some(backup) = file.and_then(SourceFile::backup).filter(|_| is_empty)
-        && let Some(text) = backup.config()?
-    {
-        return loaded.with_home_config(&text);
-    }
-    Ok(loaded.clone())
-}
-
 /// Returns the charter to use for the recovery.
 ///
 /// Starts from the `--network` file, if given. Otherwise, starts from the first charter with
-/// trustees found in the home, the backup, the system-wide settings or the recovery sheets. Then
-/// applies any newer versions that a majority of the trustees have signed.
+/// trustees found in the home, the system-wide settings or the recovery sheets. Then applies any
+/// newer versions that a majority of the trustees have signed, also those in `file`.
 pub(super) fn charter(
     loaded: &LoadedConfig,
     request: &RecoverRequest,
@@ -270,18 +254,17 @@ pub(super) fn charter(
     identity: Option<&Identity>,
 ) -> Result<Chain, Failure> {
     let given = request.network.as_deref().map(charter_file::read);
-    let (from_backup, from_bundle) = match file {
-        Some(SourceFile::Backup(backup)) => (backup.read()?.1, None),
+    let from_file = match file {
+        Some(SourceFile::Backup(backup)) => backup.read()?.1,
         Some(SourceFile::Bundle(path)) => {
             let reader = kreisnetz_bundle::Reader::open(open_buffered(path)?);
-            (None, reader.ok().and_then(|reader| reader.charter()))
+            reader.ok().and_then(|reader| reader.charter())
         }
-        None => (None, None),
+        None => None,
     };
     let read_charter = |path: PathBuf| charter_file::read(&path).ok();
     let local = [
         read_charter(Home::new(loaded.home()).charter()),
-        from_backup,
         loaded.system_charter_file().and_then(read_charter),
     ];
     let from_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
@@ -296,7 +279,7 @@ pub(super) fn charter(
                 .with("flag", "--network")
                 .hint("charter")
         })?;
-    let others = known.iter().chain(&from_bundle);
+    let others = known.iter().chain(&from_file);
     chain.extend(others.flat_map(|other| other.versions().cloned()));
     Ok(chain)
 }

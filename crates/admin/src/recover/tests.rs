@@ -10,7 +10,6 @@ use kreisnetz_testkit::{key, withdraw};
 use tempfile::TempDir;
 
 use super::*;
-use crate::backup::BackupRequest;
 use crate::init::{self, InitRequest, NonInteractive, test_home};
 use kreisnetz_home::config::{Sources, find_home, load};
 use kreisnetz_home::store;
@@ -138,14 +137,8 @@ impl County {
         )
         .unwrap();
         drop(reader);
-        let (slug, now) = ("uelzen".to_owned(), moment_of(clock().now()));
-        let request = BackupRequest::Create {
-            slug,
-            catalog,
-            target: target.clone(),
-            now,
-        };
-        crate::backup::run(&self.loaded(), request).unwrap();
+        let now = moment_of(clock().now());
+        crate::backup::create(&self.loaded(), "uelzen", catalog, &target, now).unwrap();
         target
     }
 
@@ -327,17 +320,9 @@ fn incomplete_backup_needs_confirmation_to_restore() {
         .unwrap();
     writer.finish().unwrap();
 
-    let create = BackupRequest::Create {
-        slug: "uelzen".to_owned(),
-        catalog: fs::File::open(&path).unwrap(),
-        target: backup.clone(),
-        now: moment_of(clock().now()),
-    };
-    crate::backup::run(&county.loaded(), create).unwrap();
-    let verify = BackupRequest::Verify {
-        file: backup.clone(),
-    };
-    let failure = crate::backup::run(&county.loaded(), verify).unwrap_err();
+    let (catalog, now) = (fs::File::open(&path).unwrap(), moment_of(clock().now()));
+    crate::backup::create(&county.loaded(), "uelzen", catalog, &backup, now).unwrap();
+    let failure = crate::backup::verify(&backup).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::HashMismatch);
 
     let reader = store::open_reader(&county.home).unwrap();
@@ -491,38 +476,28 @@ fn publishes_empty_catalog_only_on_request() {
 }
 
 #[test]
-fn recovery_ignores_settings_from_an_unsigned_backup() {
-    for is_signed in [true, false] {
-        let county = County::new();
-        let peer = peer_id(&key(7));
-        let bootstrap = format!("[\"/ip4/127.0.0.1/tcp/1/p2p/{peer}\"]");
-        county
-            .loaded()
-            .set("network.bootstrap", &bootstrap, false, false)
-            .unwrap();
-        if !is_signed {
-            fs::remove_file(county.home.signing_key()).unwrap();
-        }
-        let from = Some(county.backup());
-        fs::remove_dir_all(county.home.root()).unwrap();
-        let data = county.recover(RecoverRequest {
-            from,
-            dry_run: true,
-            ..county.request()
-        });
-        assert_eq!(data.unwrap().peers_asked, u64::from(is_signed));
-    }
+fn recovery_ignores_settings_from_a_backup() {
+    let county = County::new();
+    let peer = peer_id(&key(7));
+    let bootstrap = format!("[\"/ip4/127.0.0.1/tcp/1/p2p/{peer}\"]");
+    county
+        .loaded()
+        .set("network.bootstrap", &bootstrap, false, false)
+        .unwrap();
+    let from = Some(county.backup());
+    fs::remove_dir_all(county.home.root()).unwrap();
+    let data = county.recover(RecoverRequest {
+        from,
+        ..county.request()
+    });
+    assert_eq!(data.unwrap().peers_asked, 0);
+    assert!(county.loaded().config.network.bootstrap.is_empty());
 }
 
 #[test]
 fn backup_normalises_drafts_path() {
     let county = County::new();
-    let members = || {
-        crate::backup::verify(&county.backup())
-            .unwrap()
-            .data
-            .members
-    };
+    let members = || crate::backup::verify(&county.backup()).unwrap().members;
     let (expected, absolute) = (members(), county.home.drafts());
     for path in ["./drafts", "drafts/", absolute.to_str().unwrap()] {
         county

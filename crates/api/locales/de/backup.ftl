@@ -10,9 +10,10 @@ backup-done =
     }
 backup-would = Vorschau: { $file } wird geschrieben.
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
-backup-unsigned = Sie ist nicht signiert, da diesem Rechner der aktuelle Signierschlüssel fehlt: Änderungen an Einstellungen, Regeln oder Entwürfen lassen sich später nicht feststellen. Erstellen Sie nach kreisnetz recover eine neue.
 warning-backup_during_alarm = Diese Sicherung kann fremde Einträge enthalten, da anderswo signierte Stände noch nicht bestätigt sind. Ältere Sicherungen wurden nicht gelöscht. Siehe: kreisnetz status
-backup-unsigned-restored = Der Schlüssel des Kreises hat diese Sicherung nicht signiert: Sehen Sie config.toml, policy.toml, charter.cbor und die Entwürfe durch, bevor der Knoten läuft.
+backup-review = Nur der Katalog ist signiert. Wer Zugriff auf diese Sicherung hatte, kann die Entwürfe und die folgenden Angaben verändert haben. Prüfen Sie diese, bevor Sie den Knoten starten.
+backup-charter = Satzung: Prüfziffern { $digits }
+backup-go-on = Diese Sicherung zurückspielen? [j/N]
 backup-digits = Prüfziffern
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
 backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
@@ -42,7 +43,6 @@ backup-none = Keine Sicherung vorhanden.
 error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
 error-import_invalid-identity = { $file } ist keine Identität: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
-error-signature_invalid-backup = { $file } ist vollständig, aber nicht vom Schlüssel des Kreises signiert: Wer sie in der Hand hatte, kann Einstellungen, Regeln und Entwürfe verändert haben
 error-hash_mismatch-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
 error-hash_mismatch-catalog = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-already_initialised-restore = { $home } ist nicht leer
@@ -50,8 +50,5 @@ error-already_initialised-restore = { $home } ist nicht leer
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
 hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
-hint-signature_invalid-backup =
-    eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
-    trotzdem zurückspielen und danach durchsehen: --unsigned
 hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
 hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER

@@ -336,11 +336,11 @@ help-command-backup =
       backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
       backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:
                                backup.dir, davon bleiben backup.keep erhalten
-      backup verify [DATEI]    prüfen und zur Probe zurückspielen; sonst die neueste
+      backup verify [DATEI]    Prüfsummen prüfen; ohne DATEI die neueste
       backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
           --replace            in einen belegten; sein Inhalt wird verschoben
-          --unsigned           auch eine, die der Kreis nicht signiert hat
 
+    restore zeigt die Einstellungen und Regeln der Sicherung und fragt nach.
     Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.
 
 help-command-export =

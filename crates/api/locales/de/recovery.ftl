@@ -38,9 +38,9 @@ sheet-use =
     bestätigen Sie und starten Sie den Knoten. Hilfe: kreisnetz hilfe recovery
 sheet-no-charter =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
-    sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Sie ist in jeder
-    Sicherung enthalten, oder Sie fordern charter.cbor bei einem Mitglied an und
-    geben die Datei mit --network DATEI an.
+    sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Spielen Sie eine
+    Sicherung zurück, oder fordern Sie charter.cbor bei einem Mitglied an und
+    geben Sie die Datei mit --network DATEI an.
 sheet-data =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
     sie ein. Wenn Sie nur den Ausdruck und keine Sicherung haben, fordern Sie
@@ -83,7 +83,7 @@ recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
 warning-recover_missed_newer = Ein anderer Knoten hat einen neueren Katalog, der nicht heruntergeladen werden konnte. Mit dem Signieren dieses Katalogs gehen die neueren Änderungen verloren
 warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: kreisnetz satzung übernehmen DATEI
-warning-recover_unsigned = Die Sicherung ist nicht signiert, daher wurde nur ihr Katalog verwendet. Zu Einstellungen und Entwürfen: kreisnetz hilfe backup
+warning-recover_catalog_only = Aus der Sicherung wird nur der Katalog übernommen. Für Einstellungen und Entwürfe zuvor: kreisnetz backup restore DATEI
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
 warning-recover_drafts = Die Wiederherstellung ist abgeschlossen, aber die Entwürfe wurden nicht angepasst oder ihre Dateien nicht übernommen: { $where }
 warning-recover_new_drafts = Fehlende Entwürfe wurden aus den veröffentlichten Einträgen in { $where } neu erstellt. Unveröffentlichte Änderungen enthält nur eine Sicherung

@@ -10,9 +10,10 @@ backup-done =
     }
 backup-would = Would write { $file }.
 backup-without = It holds no key; other counties' catalogs come back from the network.
-backup-unsigned = It is not signed, because this machine lacks the county's current signing key: nobody can tell later whether settings, policy or drafts were changed. Make another after kreisnetz recover.
 warning-backup_during_alarm = this backup may contain a thief's entries, because heads that were signed elsewhere are not acknowledged; no older backup was removed. See: kreisnetz status
-backup-unsigned-restored = The key of the county did not sign this backup: look through config.toml, policy.toml, charter.cbor and the drafts before the node runs.
+backup-review = Only the catalog is signed. Anybody who had access to this backup could have changed its drafts and the following. Check them before the node runs.
+backup-charter = Charter: check digits { $digits }
+backup-go-on = Restore this backup? [y/N]
 backup-digits = Check digits
 backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
@@ -42,7 +43,6 @@ backup-none = There are no backups.
 error-import_invalid-backup = { $file } is not a backup: { $why }
 error-import_invalid-identity = { $file } is not an identity: { $why }
 error-hash_mismatch-backup = { $path }: { $why }
-error-signature_invalid-backup = { $file } is complete, but the key of its county did not sign it: anyone who had access to it may have changed settings, policy and drafts
 error-hash_mismatch-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
 error-hash_mismatch-catalog = the catalog in { $file } fails verification
 error-already_initialised-restore = { $home } is not empty
@@ -50,8 +50,5 @@ error-already_initialised-restore = { $home } is not empty
 hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-backup = kreisnetz backup create DIR makes one
 hint-hash_mismatch-backup = take another copy of it, or an older one: kreisnetz backup list DIR
-hint-signature_invalid-backup =
-    take another copy of it, or an older one: kreisnetz backup list DIR
-    to restore it all the same, and look through it then: --unsigned
 hint-already_initialised-replace = --replace moves what is there aside; --home DIR restores elsewhere
 hint-missing_input-backup_dir = name a folder, or set a default: kreisnetz config set backup.dir DIR

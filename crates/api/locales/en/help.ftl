@@ -327,11 +327,11 @@ help-command-backup =
       backup list [DIR]        list backups, newest first
       backup create [DIR]      create one, even while the node runs. DIR defaults
                                to backup.dir, which keeps backup.keep backups
-      backup verify [FILE]     verify one and test a restore (default: newest)
+      backup verify [FILE]     check its checksums (default: the newest)
       backup restore FILE      restore into an empty data folder; stop the node
           --replace            move an existing folder's contents aside
-          --unsigned           accept a backup that the county did not sign
 
+    A restore shows the settings and the policy in the backup, and asks first.
     After a restore, run kreisnetz recover to create new keys.
 
 help-command-export =

@@ -34,7 +34,7 @@ sheet-use =
     entries, confirm, and start the node. Help: kreisnetz help recovery
 sheet-no-charter =
     The data below is public. "kreisnetz recover --sheet FILE" reads it. You also
-    need the charter of your network: a backup has it, or get charter.cbor from
+    need the charter of your network: restore a backup, or get charter.cbor from
     any member and name it with --network FILE.
 sheet-data =
     The data below is public. "kreisnetz recover --sheet FILE" reads it. If you
@@ -78,7 +78,7 @@ recover-next = Next: { $command } · put the sheet back in the safe
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
 warning-recover_missed_newer = another node has a newer catalog, but its download failed; signing this catalog discards the newer changes
 warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: kreisnetz charter take FILE
-warning-recover_unsigned = the backup is not signed, so only its catalog was used; for its settings and drafts: kreisnetz help backup
+warning-recover_catalog_only = only the catalog is taken from the backup; for its settings and drafts, first run: kreisnetz backup restore FILE
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
 warning-recover_drafts = the recovery is complete, but the drafts were not updated or their files not copied: { $where }
 warning-recover_new_drafts = missing drafts were made from the published entries, in { $where }; only a backup has unpublished changes

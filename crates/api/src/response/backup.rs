@@ -17,12 +17,6 @@ pub struct BackupData {
     pub check_digits: String,
     /// Slug of the backup's publisher.
     pub slug: String,
-    /// Whether the entire backup is signed. An unsigned backup may contain forged settings, policy
-    /// or drafts.
-    pub signed: bool,
-    /// Whether the backup passed a test restore.
-    #[serde(default)]
-    pub rehearsed: bool,
     pub created: Option<Moment>,
     /// Epoch of the catalog in the backup.
     pub epoch: u64,
@@ -36,6 +30,13 @@ pub struct BackupData {
     pub outside: Vec<String>,
     /// Older backups that were deleted because of the `backup.keep` setting.
     pub removed: Vec<String>,
+    /// Text of the `config.toml` that a restore writes. Anybody with access to the backup may have
+    /// changed it, like the policy and the charter.
+    pub settings: Option<String>,
+    /// Text of the `policy.toml` that a restore writes.
+    pub policy: Option<String>,
+    /// Check digits of the charter that a restore writes.
+    pub network_check_digits: Option<String>,
     /// Home directory into which the backup was restored.
     pub home: Option<String>,
     /// Path to which the previous contents of the home directory were moved.

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use kreisnetz_admin::backup::{self, BackupRequest, belongs_to, file_name};
+use kreisnetz_admin::backup::{self, Restore, belongs_to, file_name};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size, utc_day};
 use kreisnetz_api::{
@@ -53,8 +53,6 @@ enum BackupAction {
         file: PathBuf,
         #[arg(long)]
         replace: bool,
-        #[arg(long)]
-        unsigned: bool,
     },
 }
 
@@ -65,26 +63,31 @@ pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u
         Some(BackupAction::Create { dir }) => create(session, dir).await,
         Some(BackupAction::Verify { file }) => {
             let file = file.map_or_else(|| latest_backup(session), Ok)?;
-            let data = backup::run(session.loaded, BackupRequest::Verify { file })?;
+            let data = backup::verify(&file)?;
             print(session, data, render_verified)
         }
-        Some(BackupAction::Restore {
-            file,
-            replace,
-            unsigned,
-        }) => {
-            let dry_run = session.global.dry_run;
-            let request = BackupRequest::Restore {
-                file,
-                replace,
-                unsigned,
-                dry_run,
-                now: session.output.now,
-            };
-            let data = backup::run(session.loaded, request)?;
-            print(session, data, render_restored)
-        }
+        Some(BackupAction::Restore { file, replace }) => restore(session, &file, replace),
     }
+}
+
+fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, Failure> {
+    let restore = Restore::plan(Home::new(session.home()), file, replace)?;
+    if session.global.dry_run {
+        return print(session, restore.preview, |response, screen| {
+            render_preview(&response.data, screen)
+                + &message_line(screen, "nothing-written", &Args::default())
+        });
+    }
+    if session.global.yes {
+        let data = restore.apply(session.output.now)?;
+        return print(session, data, |response, screen| {
+            render_unsigned(&response.data, screen) + &render_restored(response, screen)
+        });
+    }
+    let preview = render_preview(&restore.preview, session.screen);
+    session.confirm_plan(&preview, "backup-go-on")?;
+    let data = restore.apply(session.output.now)?;
+    print(session, data, render_restored)
 }
 
 async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
@@ -143,13 +146,8 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     tokio::task::spawn_blocking(move || copy_to_file(reader, copy))
         .await
         .map_err(Failure::internal)??;
-    let request = BackupRequest::Create {
-        slug: own.stable_slug().to_owned(),
-        catalog,
-        target,
-        now: session.output.now,
-    };
-    let mut data = backup::run(session.loaded, request)?;
+    let (slug, now) = (own.stable_slug(), session.output.now);
+    let mut data = backup::create(session.loaded, slug, catalog, &target, now)?;
     drop(spool);
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
@@ -158,10 +156,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         let response = response.warn("backup_during_alarm", None);
         return session.print(&response, render_created).map(|()| 0);
     }
-    // An unsigned backup fails verification, so it must not replace signed ones.
-    if data.signed {
-        data.removed = prune(session, &folder, &data)?;
-    }
+    data.removed = prune(session, &folder, &data)?;
     print(session, data, render_created)
 }
 
@@ -263,14 +258,6 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
         &message_args(data, screen),
     );
     text.push_str(&message_line(screen, "backup-without", &Args::default()));
-    if !data.signed {
-        text.push_str(&marked_line(
-            screen,
-            Mark::Warning,
-            "backup-unsigned",
-            &Args::default(),
-        ));
-    }
     if !data.outside.is_empty() {
         text.push_str(&marked_line(
             screen,
@@ -297,42 +284,46 @@ fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> Strin
         Mark::Success,
         "backup-holds",
         &message_args(&response.data, screen),
-    ) + &marked_line(screen, Mark::Success, "backup-rehearsed", &Args::default())
-        + &facts(screen, &[digits])
+    ) + &facts(screen, &[digits])
 }
 
-/// Renders the result of restoring a backup.
+fn render_preview(data: &BackupData, screen: &Screen) -> String {
+    message_line(screen, "backup-would-restore", &message_args(data, screen))
+        + &render_unsigned(data, screen)
+}
+
+/// Renders the parts of a backup that control the node, but that no signature covers.
+fn render_unsigned(data: &BackupData, screen: &Screen) -> String {
+    let mut text = marked_line(screen, Mark::Warning, "backup-review", &Args::default());
+    if let Some(digits) = &data.network_check_digits {
+        text += &message_line(screen, "backup-charter", &args!["digits" => digits]);
+    }
+    for (name, content) in [
+        ("config.toml", &data.settings),
+        ("policy.toml", &data.policy),
+    ] {
+        let Some(content) = content else { continue };
+        text += &format!("{name}:\n");
+        for line in content.lines().filter(|line| !terminal::is_blank(line)) {
+            text += &format!("  {}\n", terminal::line(line));
+        }
+    }
+    text
+}
+
 fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
-    let mut args = message_args(&response.data, screen);
-    args.set("home", response.data.home.as_deref().unwrap_or_default());
-    let text = render_restore_outcome(&response.data, screen, &args);
-    if response.data.signed {
-        text
-    } else {
-        text + &marked_line(
-            screen,
-            Mark::Warning,
-            "backup-unsigned-restored",
-            &Args::default(),
-        )
-    }
-}
-
-fn render_restore_outcome(data: &BackupData, screen: &Screen, args: &Args) -> String {
-    if data.dry_run {
-        return message_line(screen, "backup-would-restore", args)
-            + &message_line(screen, "nothing-written", &Args::default());
-    }
-    let mut text = marked_line(screen, Mark::Success, "backup-restored", args);
-    let mut details = Vec::new();
-    if !data.check_digits.is_empty() {
-        details.push(Fact::new(screen, "backup-digits", &data.check_digits));
-    }
+    let data = &response.data;
+    let mut details = vec![Fact::new(screen, "backup-digits", &data.check_digits)];
     if let Some(replaced) = &data.replaced {
         details.push(Fact::new(screen, "backup-replaced", replaced));
     }
-    text.push_str(&facts(screen, &details));
-    text + &next_hint(screen, "backup-restored-next", &Args::default())
+    marked_line(
+        screen,
+        Mark::Success,
+        "backup-restored",
+        &message_args(data, screen),
+    ) + &facts(screen, &details)
+        + &next_hint(screen, "backup-restored-next", &Args::default())
 }
 
 /// Renders one line per backup, newest first.
@@ -359,7 +350,8 @@ fn message_args(data: &BackupData, screen: &Screen) -> Args {
     args![
         "file" => &data.file,
         "size" => size(screen.language, data.bytes),
-        "county" => &data.slug,
+        "home" => data.home.as_deref().unwrap_or_default(),
+        "county" => terminal::line(&data.slug),
         "day" => day,
         "seq" => data.seq.to_string(),
         "entries" => data.entries,

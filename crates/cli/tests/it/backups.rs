@@ -103,6 +103,7 @@ fn restores_lost_data_from_backup_and_peers() {
     node.run(&["backup", "restore", &file, "--json"])
         .fails(5, "already_initialised");
     fs::remove_dir_all(&node.home).unwrap();
+    node.run(&["backup", "restore", &file, "--yes"]).ok();
     let preview = node.recover(&["--from", &file, "--dry-run"]).ok().json();
     assert_eq!(
         preview["data"]["ignored"][0]["slug"], "mitfahren",
@@ -188,26 +189,6 @@ fn rejects_corrupt_backup() {
 }
 
 #[test]
-fn unsigned_backup_keeps_older_backups() {
-    let town = Town::started(1);
-    let node = &town.nodes[0];
-    publish(node, "landraeume", "LandRäume");
-    for (key, value) in [("backup.dir", "backups"), ("backup.keep", "1")] {
-        node.run(&["config", "set", key, value]).ok();
-    }
-    let create = || node.run(&["backup", "create", "--json"]).ok().json()["data"].clone();
-    let signed = create();
-    assert_eq!(signed["signed"], true);
-    let old = node
-        .home
-        .join("backups/kreisnetz-uelzen-20200101T000000Z.tar");
-    fs::rename(signed["file"].as_str().unwrap(), &old).unwrap();
-    fs::remove_file(node.home.join("keys/signing.key")).unwrap();
-    assert_eq!(create()["signed"], false);
-    assert!(old.exists());
-}
-
-#[test]
 fn restoring_moves_existing_data_aside() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
@@ -245,6 +226,7 @@ fn restoring_moves_existing_data_aside() {
         "restore",
         file.to_str().unwrap(),
         "--replace",
+        "--yes",
         "--json",
     ];
     node.run(&restore).fails(5, "home_in_use");

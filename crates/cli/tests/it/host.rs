@@ -183,10 +183,9 @@ fn damaged_files_are_reported_by_name_without_panic() {
     }
 }
 
-/// Creates a tampered copy of `backup` with valid checksums. The copy keeps the original signature
-/// if `signed` is set.
-fn forge_backup(folder: &Path, backup: &str, signed: bool) -> PathBuf {
-    let inside = folder.join(if signed { "signed" } else { "unsigned" });
+/// Creates a tampered copy of `backup` with valid checksums.
+fn forge_backup(folder: &Path, backup: &str) -> PathBuf {
+    let inside = folder.join("unpacked");
     fs::create_dir(&inside).unwrap();
     let run = |script: &str| {
         let ran = Command::new("sh")
@@ -200,23 +199,21 @@ fn forge_backup(folder: &Path, backup: &str, signed: bool) -> PathBuf {
             String::from_utf8_lossy(&ran.stderr)
         );
     };
-    run("tar -tf \"$1\" | grep -v SHA256SUMS > ../members; tar -xf \"$1\"");
+    run("tar -tf \"$1\" | grep -v -e SHA256SUMS -e policy.toml > ../members; tar -xf \"$1\"");
+    run("echo policy.toml >> ../members");
     fs::write(
         inside.join("config.toml"),
-        "[network]\nprivate_ranges = [\"0.0.0.0/0\"]\n",
+        "[network]\nprivate_ranges = [\"0.0.0.0/0\"] # \u{1b}[2K\r\n",
     )
     .unwrap();
+    fs::write(inside.join("policy.toml"), "# untergeschoben\n").unwrap();
     run("xargs sha256sum < ../members > SHA256SUMS");
-    run(if signed {
-        "tar -cf ../forged.tar $(cat ../members) SHA256SUMS SHA256SUMS.sig"
-    } else {
-        "tar -cf ../forged.tar $(cat ../members) SHA256SUMS"
-    });
+    run("tar -cf ../forged.tar $(cat ../members) SHA256SUMS");
     folder.join("forged.tar")
 }
 
 #[test]
-fn detects_tampered_backup() {
+fn restore_shows_tampered_settings_and_policy() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));
@@ -225,7 +222,6 @@ fn detects_tampered_backup() {
     let dir = folder.path().to_str().unwrap();
     let made = node.run(&["backup", "create", dir, "--json"]).ok().json();
     let file = made["data"]["file"].as_str().unwrap();
-    assert_eq!(made["data"]["signed"], true, "{made}");
     assert_eq!(
         fs::metadata(file).unwrap().permissions().mode() & 0o777,
         0o600
@@ -241,42 +237,19 @@ fn detects_tampered_backup() {
         node.status()["keys"]["check_digits"]
     );
 
-    let restore = |file: &Path, home: &Path, flags: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
-        command
-            .arg("--home")
-            .arg(home)
-            .args(["backup", "restore"])
-            .arg(file)
-            .args(flags)
-            .arg("--json");
-        CommandOutput::from(command.output().unwrap())
-    };
-    // Backups created in the same second get the same name, so rename this one.
-    let kept = folder.path().join("sicherung.tar");
-    fs::rename(file, &kept).unwrap();
-    for signed in [true, false] {
-        let forged = forge_backup(folder.path(), kept.to_str().unwrap(), signed);
-        node.run(&["backup", "verify", forged.to_str().unwrap(), "--json"])
-            .fails(20, "signature_invalid");
-        let home = folder.path().join(format!("home-{signed}"));
-        restore(&forged, &home, &[]).fails(20, "signature_invalid");
-        assert!(!home.join("config.toml").exists());
-        let restored = restore(&forged, &home, &["--unsigned"]).ok().json();
-        assert_eq!(
-            restored["data"]["signed"], false,
-            "a forced restore is reported as unsigned"
+    let forged = forge_backup(folder.path(), file);
+    let spare = town.visitor("spare");
+    let restore = ["backup", "restore", forged.to_str().unwrap()];
+    let unconfirmed = spare.run(&restore);
+    assert_eq!(unconfirmed.code, 2, "{unconfirmed:?}");
+    assert!(!spare.home.join("config.toml").exists());
+    let confirmed = spare.run(&[&restore[..], &["--yes"]].concat()).ok();
+    for shown in [unconfirmed.stderr, confirmed.stdout] {
+        assert!(
+            shown.contains("0.0.0.0/0") && shown.contains("untergeschoben"),
+            "{shown}"
         );
-
-        // A restored home without a key can still create backups, which are reported as unsigned.
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
-        command
-            .arg("--home")
-            .arg(&home)
-            .args(["backup", "create", dir, "--json"]);
-        let again = CommandOutput::from(command.output().unwrap()).ok().json();
-        assert_eq!(again["data"]["signed"], false, "{again}");
-        fs::remove_file(again["data"]["file"].as_str().unwrap()).unwrap();
+        assert!(!shown.contains('\u{1b}'), "{shown:?}");
     }
 }
 

@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
-use kreisnetz_admin::backup::{BackupRequest, run};
+use kreisnetz_admin::backup::create;
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::{Moment, SearchRequest};
 use kreisnetz_bundle::Writer;
@@ -230,13 +230,7 @@ fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
     })
     .map_err(|failure| anyhow!("{failure}"))?;
     let now = Moment::from_unix(START.as_seconds())?;
-    let request = BackupRequest::Create {
-        slug: "uelzen".into(),
-        catalog: File::open(&catalog)?,
-        target: target.clone(),
-        now,
-    };
-    run(&loaded, request).map_err(|failure| anyhow!("{failure}"))?;
+    create(&loaded, "uelzen", File::open(&catalog)?, &target, now).map_err(|failure| anyhow!("{failure}"))?;
     Ok(fs::read(target)?)
 }
 

@@ -107,7 +107,7 @@ pub fn language(sources: &Sources) -> Option<Language> {
     entry.value.as_str()?.parse().ok()
 }
 
-fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
+fn layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
     if !sources.location.explicit {
         for folder in std::iter::once(sources.system.clone()).chain(sources.instance_folder()) {
@@ -117,16 +117,7 @@ fn system_layers(sources: &Sources) -> Result<Layers, Failure> {
             }
         }
     }
-    Ok(layers)
-}
-
-fn layers(sources: &Sources) -> Result<Layers, Failure> {
-    layers_with_home(sources, &sources.location.home)
-}
-
-fn layers_with_home(sources: &Sources, home: &Path) -> Result<Layers, Failure> {
-    let mut layers = system_layers(sources)?;
-    let home = Home::new(home);
+    let home = Home::new(&sources.location.home);
     // Root skips this file: the home's owner could have replaced it with a symlink to a file that
     // only root can read.
     if !home.is_used_by_root() {
@@ -192,21 +183,6 @@ impl LoadedConfig {
             changed,
             needs_restart,
         })
-    }
-
-    /// Loads the settings, taking the home's `config.toml` from `folder`. Returns the same errors
-    /// as [`load`].
-    pub fn config_for_home(&self, folder: &Path) -> Result<Config, Failure> {
-        let layers = layers_with_home(&self.sources, folder)?;
-        Ok(finish(layers, self.sources.clone())?.config)
-    }
-
-    /// Loads the settings with `text` as the home's `config.toml`. Fails like [`load`].
-    pub fn with_home_config(&self, text: &str) -> Result<Self, Failure> {
-        let mut layers = system_layers(&self.sources)?;
-        layers.parse(&Home::new(self.home()).config(), text, HOME);
-        layers.apply_environment(&self.sources.variables);
-        finish(layers, self.sources.clone())
     }
 
     /// Returns the path of the system-wide charter, if it applies to this home.
