@@ -7,7 +7,6 @@
 
 mod admission;
 mod advertise;
-mod copy_expiry;
 mod disk;
 mod embedded;
 mod erasure;
@@ -67,7 +66,6 @@ use advertise::AddressConfig;
 use isolation::IsolationMonitor;
 use kreisnetz_home::config::{Config, LoadedConfig, Web};
 use kreisnetz_home::policy;
-use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{DiskSpace, Home, charter_file, io_failure, peer_id, read_key, read_text};
@@ -378,10 +376,6 @@ async fn serve(
             storage_thread.store_view.clone(),
             clock,
         ),
-    );
-    supervisor.spawn_critical(
-        "copy_expiry",
-        copy_expiry::run(StoreCopy::new(&home), stop.clone()),
     );
     if let Some(socket) = web_socket {
         supervisor.spawn_critical(

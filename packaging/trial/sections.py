@@ -136,9 +136,9 @@ def cloned(text):
 
 @section("Upgrade")
 def upgrade(text):
-    """The same program under a higher version: migrations have their own tests."""
+    """The same program under a higher version."""
     sh("""
-        cp kreisnetz_*.deb OLD.deb; dpkg-deb --raw-extract OLD.deb new
+        dpkg-deb --raw-extract kreisnetz_*.deb new
         sed -i 's/^Version: .*/&+next/' new/DEBIAN/control; dpkg-deb -Znone --build new NEW.deb
     """)
     before = pid()
@@ -288,7 +288,7 @@ def erased_entries(text):
     text.commands.clear()
 
 
-@section("Going back", "A damaged store", "The key is stolen")
+@section("A damaged store", "The key is stolen")
 def still_publishes(text):
     text.run()
     publishes()

@@ -1,7 +1,6 @@
 //! Builds the `kreisnetz` binary for the nodes, unless the environment specifies one.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ffi::OsStr;
 use std::io::{self, BufRead, BufReader};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -32,8 +31,6 @@ pub(crate) enum BuildError {
     NoBinary,
     #[error("{BINARY_VARIABLE} is set to {}, which is not a file", .0.display())]
     Missing(PathBuf),
-    #[error("commit {0} not found")]
-    UnknownCommit(String),
     #[error("interrupted")]
     Interrupted,
 }
@@ -46,7 +43,7 @@ pub(crate) enum BuildError {
 pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
         Some(path) => check_prebuilt(PathBuf::from(path)),
-        None => build(terminal, workspace_root()),
+        None => build(terminal),
     }
 }
 
@@ -58,7 +55,7 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
 /// Fails if the build fails.
 pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
     is_release(binary, home)
-        .then(|| build(Terminal::detect(), workspace_root()))
+        .then(|| build(Terminal::detect()))
         .transpose()
 }
 
@@ -71,35 +68,6 @@ pub(crate) fn is_release(binary: &Path, home: &Path) -> bool {
         crate::wait::STALL_MAX,
     );
     matches!(probe, Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]"))
-}
-
-/// Builds the binary of `commit` in a separate git worktree under `target/`.
-///
-/// # Errors
-///
-/// Fails if the commit does not exist or does not build.
-pub(crate) fn build_commit(terminal: Terminal, commit: &str) -> Result<PathBuf, BuildError> {
-    let tree = workspace_root().join("target/commits").join(commit);
-    if !tree.exists() {
-        // `--` prevents the commit from being parsed as an option.
-        let args = [
-            OsStr::new("worktree"),
-            "add".as_ref(),
-            "--detach".as_ref(),
-            "--".as_ref(),
-            tree.as_os_str(),
-            commit.as_ref(),
-        ];
-        let added = Command::new("git")
-            .current_dir(workspace_root())
-            .args(args)
-            .stdout(Stdio::null())
-            .status();
-        if !added.is_ok_and(|status| status.success()) {
-            return Err(BuildError::UnknownCommit(commit.to_owned()));
-        }
-    }
-    build(terminal, &tree)
 }
 
 /// Returns whether this is the unoptimized launcher started by `cargo testnet`.
@@ -132,7 +100,7 @@ fn check_prebuilt(path: PathBuf) -> Result<PathBuf, BuildError> {
     found.ok_or(BuildError::Missing(path))
 }
 
-fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
+fn build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     let mut cargo = cargo();
     cargo.args([
         "build",
@@ -143,7 +111,7 @@ fn build(terminal: Terminal, tree: &Path) -> Result<PathBuf, BuildError> {
     // Cargo's progress bar would interfere with ours.
     cargo
         .arg("--quiet")
-        .current_dir(tree)
+        .current_dir(workspace_root())
         .stdin(Stdio::null())
         .stdout(Stdio::piped());
     let mut child = cargo.spawn().map_err(BuildError::Cargo)?;

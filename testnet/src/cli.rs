@@ -71,10 +71,6 @@ pub(crate) struct Up {
     /// Seed for keys and the network id. Testnets with the same seed are the same network.
     #[arg(long, default_value_t = 42)]
     pub(crate) seed: u64,
-    /// Build an earlier commit of this checkout and run every second node with it, to test
-    /// compatibility.
-    #[arg(long, value_name = "COMMIT")]
-    pub(crate) beside: Option<String>,
 }
 
 /// Arguments of the `demo` command.

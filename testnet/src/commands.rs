@@ -23,8 +23,8 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Fails if any step fails, after tearing the network down.
 pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
     let (nodes, seed) = (usize::from(up.nodes), up.seed);
-    let (counties, former) = (counties::first(nodes), up.beside.as_deref());
-    let (mut network, elapsed) = up::start(terminal, Folder::locate(), &counties, seed, former)?;
+    let counties = counties::first(nodes);
+    let (mut network, elapsed) = up::start(terminal, Folder::locate(), &counties, seed)?;
     let started = Instant::now();
     let result = network.publish_content().and_then(|()| {
         let millis = |time: Duration| u64::try_from(time.as_millis()).ok();

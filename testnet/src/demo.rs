@@ -41,7 +41,7 @@ pub(crate) fn run(terminal: Terminal, options: &cli::Demo) -> Result<(), Failure
     terminal.line(terminal.text(OPENING[0], OPENING[1]));
     let mut founders = counties::first(COUNTIES);
     founders.retain(|county| county.slug != READER);
-    let (network, _) = up::start(terminal, Folder::locate(), &founders, SEED, None)?;
+    let (network, _) = up::start(terminal, Folder::locate(), &founders, SEED)?;
     let mut story = Story::new(terminal, network);
     let result = tell(&mut story, options);
     if result.is_err() {

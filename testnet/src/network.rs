@@ -50,13 +50,7 @@ impl Network {
 
     /// Returns a handle for running commands on a node.
     pub(crate) fn node(&self, member: &Member) -> Node {
-        let index = self
-            .testnet
-            .nodes
-            .iter()
-            .position(|node| node.slug == member.slug)
-            .unwrap_or_default();
-        Node::new(self.testnet.binary_for(index), &member.home)
+        Node::new(&self.testnet.binary, &member.home)
             .with_env(conditions::variables(&self.testnet, member))
     }
 

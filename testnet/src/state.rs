@@ -31,9 +31,6 @@ pub(crate) struct Testnet {
     pub(crate) seed: u64,
     /// The kreisnetz binary that the nodes run.
     pub(crate) binary: PathBuf,
-    /// Binary of an earlier commit. If set, every second node runs it.
-    #[serde(default)]
-    pub(crate) former: Option<PathBuf>,
     pub(crate) nodes: Vec<Member>,
     /// Time taken to start all nodes.
     #[serde(default)]
@@ -97,20 +94,11 @@ impl Testnet {
             schema: SCHEMA.to_owned(),
             seed,
             binary,
-            former: None,
             nodes: Vec::new(),
             up_ms: None,
             converged_ms: None,
             days_ahead: 0,
         }
-    }
-
-    /// Returns the binary that the node at `index` runs.
-    pub(crate) fn binary_for(&self, index: usize) -> &Path {
-        self.former
-            .as_ref()
-            .filter(|_| index % 2 == 1)
-            .unwrap_or(&self.binary)
     }
 
     /// Finds a node by slug, municipality code or name.

@@ -28,8 +28,6 @@ const PAGES_MAX: usize = 16;
 /// Starts the nodes of `counties` on loopback without publishing anything. Returns the network and
 /// the startup time, excluding the build.
 ///
-/// If `former` names a commit, every second node runs that version.
-///
 /// # Errors
 ///
 /// Fails if a network is already running or startup fails. A partial network is torn down.
@@ -38,13 +36,9 @@ pub(crate) fn start(
     folder: Folder,
     counties: &[County],
     seed: u64,
-    former: Option<&str>,
 ) -> Result<(Network, Duration), Failure> {
     ensure_not_running(&folder)?;
-    let mut testnet = Testnet::new(seed, binary::find_or_build(terminal)?);
-    testnet.former = former
-        .map(|commit| binary::build_commit(terminal, commit))
-        .transpose()?;
+    let testnet = Testnet::new(seed, binary::find_or_build(terminal)?);
     let started = Instant::now();
     folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
     let mut network = Network { folder, testnet };
@@ -175,11 +169,7 @@ pub(crate) fn create_homes(
     let numbered: Vec<(usize, &County)> = counties.iter().enumerate().collect();
     let identities = parallel::for_all(&numbered, |(index, county)| {
         let home = network.folder.home(&county.slug);
-        let binary = network.testnet.binary_for(*index);
-        let keygen = keygen
-            .as_deref()
-            .filter(|_| binary == network.testnet.binary);
-        let node = Node::new(keygen.unwrap_or(binary), &home);
+        let node = Node::new(keygen.as_ref().unwrap_or(&network.testnet.binary), &home);
         let identity = home::create(
             &node,
             &home,

@@ -1,7 +1,7 @@
-//! Administration of a home: creation, recovery, backup and migration.
+//! Administration of a home: creation, recovery and backup.
 //!
-//! [`init`], [`recover`], [`backup`] and [`migrate`] work without a running node. [`sheet`] writes
-//! and parses recovery sheets, and [`charter`] signs with them.
+//! [`init`], [`recover`] and [`backup`] work without a running node. [`sheet`] writes and parses
+//! recovery sheets, and [`charter`] signs with them.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
@@ -12,6 +12,5 @@ pub mod charter;
 pub mod connect;
 pub mod founding;
 pub mod init;
-pub mod migrate;
 pub mod recover;
 pub mod sheet;

@@ -55,7 +55,6 @@ pub use response::handover::*;
 pub use response::inbox::*;
 pub use response::init::*;
 pub use response::invitation::*;
-pub use response::migrate::*;
 pub use response::mirror::*;
 pub use response::need::*;
 pub use response::overview::*;

@@ -22,7 +22,6 @@ pub(super) mod handover;
 pub(super) mod inbox;
 pub(super) mod init;
 pub(super) mod invitation;
-pub(super) mod migrate;
 pub(super) mod mirror;
 pub(super) mod need;
 pub(super) mod overview;

@@ -26,7 +26,6 @@ mod init;
 mod invite;
 pub(crate) mod list;
 mod man;
-mod migrate;
 mod paper;
 mod peers;
 mod pending;
@@ -91,7 +90,6 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(export::run),
         Command::new(import::run),
         Command::new(backup::run),
-        Command::new(migrate::run),
         Command::custom(config::main),
         Command::new(web::run),
         Command::custom(version::main),

@@ -53,6 +53,12 @@ impl DiskSpace {
         }
     }
 
+    /// Whether a new file of `bytes` fits with room to spare. True if that cannot be determined.
+    pub fn fits(&self, bytes: u64) -> bool {
+        self.disk()
+            .is_none_or(|disk| disk.free >= bytes + RESERVE_STEP)
+    }
+
     /// Classifies the current free space. Returns `Plenty` if it cannot be determined.
     #[must_use]
     pub fn level(&self) -> SpaceLevel {
@@ -148,11 +154,6 @@ impl DiskSpace {
 pub fn is_full(folder: &Path) -> bool {
     let disk = Disk::containing(folder).or_else(|| Disk::containing(folder.parent()?));
     disk.is_some_and(|disk| disk.free < FREE_MIN)
-}
-
-/// Returns the free space on the disk containing `folder`, if known.
-pub(super) fn free_bytes(folder: &Path) -> Option<u64> {
-    Disk::containing(folder).map(|disk| disk.free)
 }
 
 /// Free and total size of a disk, in bytes.

@@ -36,8 +36,6 @@ pub enum Failpoint {
     Replication,
     /// A commit of the search index.
     IndexCommit,
-    /// A store migration or its rollback.
-    Migration,
 }
 
 impl Failpoint {
@@ -89,7 +87,6 @@ impl Failpoint {
             Self::Publication => "publication",
             Self::Replication => "replication",
             Self::IndexCommit => "index-commit",
-            Self::Migration => "migration",
         }
     }
 }

@@ -25,7 +25,6 @@ mod scratch;
 pub mod searches;
 mod signer;
 pub mod store;
-pub mod store_copy;
 pub mod system;
 mod text;
 mod write;

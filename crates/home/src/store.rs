@@ -4,42 +4,27 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Identity;
-use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageError, Store, layout_version};
+use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageError, Store};
 
-use crate::failpoint::Failpoint;
-use crate::store_copy::StoreCopy;
 use crate::system::panics::catch_silently;
 use crate::{Home, HomeLock};
 
 /// Opens the store for writing. The caller must hold the home lock.
 ///
-/// A store in an older format is backed up and then migrated.
-///
 /// # Errors
 ///
-/// `disk_full` if there is no space for the backup, `store_damaged`, `store_newer`,
-/// `permission_denied`.
+/// `store_damaged`, `store_incompatible`, `permission_denied`.
 pub fn open(home: &Home) -> Result<Store, Failure> {
     let path = home.store();
-    let failed = |error| open_failure(&path, &error);
-    let found = match Store::open_current(&path) {
-        Err(OpenError::MigrationNeeded { found, .. }) => found,
-        opened => return opened.map_err(failed),
-    };
-    let copy = StoreCopy::new(home);
-    tracing::info!(event = "store_migrating", from = found, to = FORMAT, copy = %copy.path().display(), "copying and migrating the store");
-    Failpoint::Migration.during(|| {
-        copy.create(found)?;
-        Store::open(&path).map_err(failed)
-    })
+    Store::open(&path).map_err(|error| open_failure(&path, &error))
 }
 
 /// Opens the store of a stopped node for reading. If the node crashed, repairs the store first.
 ///
 /// # Errors
 ///
-/// `not_initialised`, `home_in_use` if a node starts concurrently, `store_damaged`, `store_newer`,
-/// `migration_needed`, `permission_denied`.
+/// `not_initialised`, `home_in_use` if a node starts concurrently, `store_damaged`,
+/// `store_incompatible`, `permission_denied`.
 pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
     home.require_initialised()?;
     let path = home.store();
@@ -47,9 +32,7 @@ pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
         Ok(reader) => Ok(reader),
         Err(OpenError::NeedsRepair) => {
             let _lock = HomeLock::acquire_shared(home)?;
-            // This repairs the store without migrating it.
-            layout_version(&path).map_err(|error| open_failure(&path, &error))?;
-            Reader::open_read_only(&path).map_err(|error| open_failure(&path, &error))
+            Reader::repair_and_open(&path).map_err(|error| open_failure(&path, &error))
         }
         Err(error) => Err(open_failure(&path, &error)),
     }
@@ -134,12 +117,9 @@ pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
         OpenError::AlreadyExists => Failure::new(ErrorCode::Exists),
         OpenError::AlreadyOpen => Failure::new(ErrorCode::HomeInUse),
         OpenError::NeedsRepair => Failure::new(ErrorCode::StoreDamaged).with("reason", error),
-        OpenError::StoreNewer { found, known } => Failure::new(ErrorCode::StoreNewer)
+        OpenError::Incompatible { found } => Failure::new(ErrorCode::StoreIncompatible)
             .with("found", found)
-            .with("known", known),
-        OpenError::MigrationNeeded { found, known } => Failure::new(ErrorCode::MigrationNeeded)
-            .with("found", found)
-            .with("known", known),
+            .with("known", FORMAT),
         OpenError::Storage(fault) => storage_failure(fault),
     };
     failure.with("path", path.display())

@@ -28,7 +28,7 @@ use kreisnetz_replica::storage::compute_membership;
 /// # Errors
 ///
 /// `not_initialised`, `network_mismatch`, `home_in_use` if a node starts concurrently,
-/// `store_damaged`, `store_newer`, `migration_needed`, `permission_denied`.
+/// `store_damaged`, `store_incompatible`, `permission_denied`.
 pub fn open_stopped(
     home: &Home,
     charter: Arc<Chain>,

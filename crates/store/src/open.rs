@@ -1,6 +1,9 @@
-//! Errors from opening the store.
+//! Errors from opening the store, and the check of its layout version.
 
-use crate::{FORMAT, StorageError};
+use redb::ReadableDatabase;
+
+use crate::tables::{FORMAT, META, META_FORMAT};
+use crate::{StorageError, record};
 
 /// Error opening or creating a store.
 #[derive(Debug, thiserror::Error)]
@@ -18,21 +21,11 @@ pub enum OpenError {
     /// lock.
     #[error("the file was not closed cleanly and needs repair")]
     NeedsRepair,
-    /// The store was written by a newer version of the program.
-    #[error("the file has layout {found}, but this program supports only up to {known}")]
-    StoreNewer {
+    /// The store was written by a version of the program with another layout.
+    #[error("the file has layout {found}, but this program reads only {FORMAT}")]
+    Incompatible {
         /// Layout version of the file.
         found: u64,
-        /// Newest supported layout version.
-        known: u64,
-    },
-    /// The store has an older layout and was not migrated.
-    #[error("the file has layout {found} and must be migrated to {known} first")]
-    MigrationNeeded {
-        /// Layout version of the file.
-        found: u64,
-        /// Required layout version.
-        known: u64,
     },
     /// An I/O error or data corruption.
     #[error(transparent)]
@@ -55,17 +48,13 @@ impl From<redb::DatabaseError> for OpenError {
     }
 }
 
-/// Returns whether a store with this layout version must be migrated before use.
-///
-/// # Errors
-///
-/// [`OpenError::StoreNewer`].
-pub(crate) fn needs_migration(found: u64) -> Result<bool, OpenError> {
-    if found > FORMAT {
-        return Err(OpenError::StoreNewer {
-            found,
-            known: FORMAT,
-        });
+pub(crate) fn require_current_layout(database: &impl ReadableDatabase) -> Result<(), OpenError> {
+    match layout_version(database)? {
+        FORMAT => Ok(()),
+        found => Err(OpenError::Incompatible { found }),
     }
-    Ok(found < FORMAT)
+}
+
+fn layout_version(database: &impl ReadableDatabase) -> Result<u64, StorageError> {
+    record::read_number(&database.begin_read()?.open_table(META)?, META_FORMAT)
 }

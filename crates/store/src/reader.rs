@@ -11,8 +11,8 @@ use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp, Ve
 use redb::{ReadTransaction, ReadableTable};
 
 use crate::database::DatabaseHandle;
-use crate::layout::require_current;
 use crate::leaf_cache::LeafCache;
+use crate::open::require_current_layout;
 use crate::rows::{
     blocked_slugs, decode_leaf, leaf_range, mask_blocked, read_entry, verified_head,
 };
@@ -52,8 +52,14 @@ impl Reader {
     /// open, or any other error from opening the file.
     pub fn open_read_only(path: &Path) -> Result<Self, OpenError> {
         let database = database::open_read_only(path)?;
-        require_current(&database)?;
+        require_current_layout(&database)?;
         Ok(Self::from_database(Arc::new(database))?)
+    }
+
+    /// Repairs a store after a crash, and opens it read-only. The caller must hold the home lock.
+    pub fn repair_and_open(path: &Path) -> Result<Self, OpenError> {
+        drop(database::open(path)?);
+        Self::open_read_only(path)
     }
 
     pub(crate) fn from_database(database: DatabaseHandle) -> Result<Self, StorageError> {

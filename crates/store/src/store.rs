@@ -8,7 +8,7 @@ use kreisnetz_catalog::{Conflict, Leaf, VerifiedUpdate};
 use kreisnetz_identity::{Identity, NetworkId, PublisherId, Timestamp};
 use redb::{Database, StorageBackend};
 
-use crate::open::needs_migration;
+use crate::open::require_current_layout;
 use crate::tables::{
     BLOCKED, CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, ERASURES, FORMAT, FORMER, HEAD_HISTORY,
     HEADS, IDENTITIES, INHERITED, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN,
@@ -16,7 +16,8 @@ use crate::tables::{
 };
 use crate::{
     ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WriteBatch,
-    alarm, conflicts, database, erasure, identities, layout, losers, migrations, pins, record,
+    alarm, conflicts, database, erasure, identities, losers,  pins,
+    record,
 };
 
 /// Write handle to the store. Only one can exist per file.
@@ -64,25 +65,13 @@ impl Store {
         Self::from_database(database)
     }
 
-    /// Opens and checks a store, repairing and migrating it if needed.
+    /// Opens and checks a store, repairing it if needed.
     ///
     /// # Errors
     ///
     /// [`OpenError`]. A corrupt file is not modified further.
     pub fn open(path: &Path) -> Result<Self, OpenError> {
         Self::from_database(database::open(path)?)
-    }
-
-    /// Like [`open`](Self::open), but does not migrate.
-    ///
-    /// # Errors
-    ///
-    /// [`OpenError::MigrationNeeded`] if the layout is older, or any other error from opening the
-    /// file.
-    pub fn open_current(path: &Path) -> Result<Self, OpenError> {
-        let database = database::open(path)?;
-        layout::require_current(&database)?;
-        Self::from_database(database)
     }
 
     /// Like [`open`](Self::open), but uses a custom backend.
@@ -95,12 +84,7 @@ impl Store {
     }
 
     fn from_database(database: Database) -> Result<Self, OpenError> {
-        let found = layout::read(&database)?;
-        if needs_migration(found)? {
-            let transaction = database::begin_write(&database)?;
-            migrations::migrate(&transaction, found)?;
-            transaction.commit().map_err(StorageError::from)?;
-        }
+        require_current_layout(&database)?;
         let database = Arc::new(database);
         let reader = Reader::from_database(database.clone())?;
         Ok(Self {

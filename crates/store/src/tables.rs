@@ -1,8 +1,7 @@
 //! The tables of `store.redb` and their formats.
 //!
-//! To change a format, add a table with a higher version suffix and a migration (see the
-//! `migrations` module). Integers in values are big-endian. Publishers are stored as 32-byte IDs,
-//! digests as 32-byte SHA-256 hashes.
+//! After any change to them, increase [`FORMAT`]. Integers in values are big-endian. Publishers are
+//! stored as 32-byte IDs, digests as 32-byte SHA-256 hashes.
 
 use redb::TableDefinition;
 
@@ -139,7 +138,7 @@ pub(crate) const META_REFERENCES: &str = "references";
 pub(crate) const META_SEQUENCE: &str = "sequence";
 
 /// Current layout version.
-pub const FORMAT: u64 = 1;
+pub const FORMAT: u64 = 2;
 
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;

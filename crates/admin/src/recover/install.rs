@@ -24,7 +24,6 @@ use kreisnetz_authoring::owner::IdentityOwner;
 use kreisnetz_authoring::{FileLister, write_missing_drafts};
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::store::{self, read_failure, storage_failure};
-use kreisnetz_home::store_copy::StoreCopy;
 use kreisnetz_home::{
     DiskSpace, FOLDER_MODE, Home, PLAIN_MODE, create_folder, io_failure, peer_id, read_text,
     replace, write_key,
@@ -63,8 +62,6 @@ impl Installation<'_> {
                 Some(aside.display().to_string()),
             ));
         }
-        // `migrate --undo` must not bring the old epoch back.
-        StoreCopy::new(&home).discard()?;
         let mut store = self.open_store(&home)?;
         self.sign(&mut store, now)?;
         write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;

@@ -12,7 +12,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_store::{Reader, layout_version};
+use kreisnetz_store::{OpenError, Reader};
 
 use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
@@ -80,9 +80,11 @@ impl LocalState {
     fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
-        // Called for its side effect of repairing the store after a crash.
-        layout_version(&path).map_err(failed)?;
-        let reader = Reader::open_read_only(&path).map_err(failed)?;
+        let opened = match Reader::open_read_only(&path) {
+            Err(OpenError::NeedsRepair) => Reader::repair_and_open(&path),
+            opened => opened,
+        };
+        let reader = opened.map_err(failed)?;
         let identity = self.identity.insert(read_own_identity(&reader)?);
         if let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? {
             if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {

@@ -163,7 +163,7 @@ help-topic-all =
       vertrauen, trust               Prüfziffern und lokale Regeln
       satzung, charter               Treuhänder und Sperren des Netzes
     Für die IT
-      run · status · doctor · peers · config · backup · recover · migrate
+      run · status · doctor · peers · config · backup · recover
       acknowledge · export · import · version · completions · man · help
 
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,

@@ -170,7 +170,7 @@ error-node_not_running-broken_off = Die Verbindung zum Knoten ist abgebrochen
 error-node_not_running = Der Knoten läuft nicht
 error-node_not_running-socket = Der Knoten läuft nicht (kein Socket unter { $socket })
 
-error-node_starting = Der Knoten wird gerade gestartet, aktualisiert oder beendet
+error-node_starting = Der Knoten wird gerade gestartet oder beendet
 error-node_starting-stopping = Der Knoten wird gerade beendet
 
 error-node_busy = Der Knoten ist ausgelastet
@@ -257,10 +257,8 @@ error-store_damaged-why = Die Datenbank ist beschädigt: { $why }
 error-store_damaged-lost = { $path } liegt nicht mehr an seinem Platz oder wurde ausgetauscht; was jetzt signiert würde, wäre nach dem nächsten Start verloren
 error-store_damaged-missing = Die Datenbank { $path } fehlt, obwohl es hier eine Identität gibt
 
-error-store_newer = Die Datenbank stammt von einer neueren Version
-error-store_newer-found = Die Datenbank hat Format { $found }; diese Version liest { $known }
-
-error-migration_needed = Die Datenbank stammt von einer älteren Version
+error-store_incompatible = Die Datenbank stammt von einer anderen Programmversion
+error-store_incompatible-found = Die Datenbank { $path } hat Format { $found }; diese Programmversion liest nur Format { $known }
 
 error-interrupted = Abgebrochen. Was bereits erledigt war, bleibt erhalten.
 

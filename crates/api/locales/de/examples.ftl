@@ -100,9 +100,6 @@ help-examples-backup =
     kreisnetz sicherung anlegen /var/backups/kreisnetz
     kreisnetz sicherung prüfen
 
-help-examples-migrate =
-    kreisnetz umstellen --dry-run
-
 help-examples-config =
     kreisnetz einstellungen zeigen --origin
     kreisnetz einstellungen setzen ui.lang de

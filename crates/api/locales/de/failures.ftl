@@ -45,8 +45,7 @@ help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die A
 help-slug-disk_full = Es wurden keine unvollständigen Daten gespeichert. Die Datenbank bleibt lesbar.
 help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
 help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `kreisnetz backup restore --replace DATEI` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
-help-slug-store_newer = Um Datenverlust zu vermeiden, öffnet das Programm keine Datenbank einer neueren Version.
-help-slug-migration_needed = Das Format der Datenbank ist für diese Programmversion zu alt.
+help-slug-store_incompatible = Das Programm liest nur ein Format der Datenbank und wandelt andere nicht um. Installieren Sie die bisherige Version, oder legen Sie die Datenbank mit `kreisnetz recover` neu an.
 help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `kreisnetz status` zeigt den Stand des Katalogs.
 help-slug-terminated = Der Prozess erhielt SIGTERM und endete geordnet.
 

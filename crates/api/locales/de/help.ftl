@@ -398,17 +398,6 @@ help-command-charter =
     Kreis kreisnetz init --found aus, sendet den anderen die erzeugte Datei und
     ruft kreisnetz charter found mit deren Dateien auf. Anleitung: docs/founding.md
 
-help-command-migrate =
-    kreisnetz migrate: stellt die Datenbank auf das Format dieser Version um
-
-      --undo               den Stand vor der letzten Umstellung wiederherstellen
-      --dry-run            nur anzeigen, was geschehen würde
-
-    Halten Sie den Knoten vorher an. Beim Start stellt er auch von selbst um.
-    Zuvor wird eine Kopie angelegt, die 24 Betriebsstunden erhalten bleibt.
-    Nach --undo kommt das seither Veröffentlichte von anderen Kreisen zurück.
-    Prüfen Sie mit kreisnetz status, ob diese Ihren neuesten Katalog haben.
-
 help-command-paper =
     kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
 

@@ -117,9 +117,8 @@ hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen 
 hint-store_damaged-export = { hint-store_damaged-why }
 hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; ist sie verloren: kreisnetz backup restore --replace DATEI
 hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: kreisnetz recover
-hint-store_newer =
-    das neuere kreisnetz wieder installieren
-    oder am ersten Tag nach der Aktualisierung: kreisnetz migrate --undo
-hint-migration_needed = den Knoten starten oder: kreisnetz migrate
+hint-store_incompatible =
+    die bisherige Programmversion wieder installieren
+    oder store.redb aus dem Datenordner entfernen und den Katalog neu laden: kreisnetz recover
 hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten

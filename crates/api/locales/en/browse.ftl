@@ -154,7 +154,7 @@ help-topic-all =
       trust                     show check digits and set local policy
       charter                   manage trustees and blocks
     Run a node
-      run · status · doctor · peers · config · backup · recover · migrate
+      run · status · doctor · peers · config · backup · recover
       acknowledge · export · import · version · completions · man · help
 
     More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,

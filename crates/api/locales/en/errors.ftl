@@ -153,7 +153,7 @@ error-node_not_running-broken_off = the connection to the node was lost before i
 error-node_not_running = the node is not running
 error-node_not_running-socket = the node is not running (no socket at { $socket })
 
-error-node_starting = the node is starting, migrating or stopping
+error-node_starting = the node is starting or stopping
 error-node_starting-stopping = the node is stopping
 
 error-node_busy = the node is too busy
@@ -240,10 +240,8 @@ error-store_damaged-why = the store is damaged: { $why }
 error-store_damaged-lost = { $path } was removed or replaced; anything signed now would be lost at the next start
 error-store_damaged-missing = the store { $path } is missing, though there is an identity here
 
-error-store_newer = the store was written by a newer version
-error-store_newer-found = the store has format { $found }; this version reads { $known }
-
-error-migration_needed = the store was written by an older version
+error-store_incompatible = the store was written by another version of the program
+error-store_incompatible-found = the store { $path } has format { $found }, but this version reads only format { $known }
 
 error-interrupted = Interrupted. What was already done is kept.
 

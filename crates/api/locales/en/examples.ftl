@@ -100,9 +100,6 @@ help-examples-backup =
     kreisnetz backup create /var/backups/kreisnetz
     kreisnetz backup verify
 
-help-examples-migrate =
-    kreisnetz migrate --dry-run
-
 help-examples-config =
     kreisnetz config show --origin
     kreisnetz config set ui.lang de

@@ -45,8 +45,7 @@ help-slug-outcome_unknown = The request was sent to the node, but no response ar
 help-slug-disk_full = Nothing incomplete was written. The store stays readable.
 help-slug-quota = A limit for storage is reached. The message names which.
 help-slug-store_damaged = The integrity check failed, or stored bytes do not match their digest. Stop the node and restore a backup with `kreisnetz backup restore --replace FILE`. Catalogs of others come back from the network.
-help-slug-store_newer = To avoid losing data, the program does not open a store of a newer version.
-help-slug-migration_needed = The store's format is older than this version reads.
+help-slug-store_incompatible = The program reads only one format of the store, and does not convert others. Install the version that wrote the store, or create a new store with `kreisnetz recover`.
 help-slug-interrupted = Ctrl-C ends a command at once. The node may still carry out a request that you had confirmed; `kreisnetz status` shows the state of the catalog.
 help-slug-terminated = The process received SIGTERM and shut down cleanly.
 

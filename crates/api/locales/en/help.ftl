@@ -387,17 +387,6 @@ help-command-charter =
     kreisnetz init --found, sends the others the file that it writes, and runs
     kreisnetz charter found with theirs. See docs/founding.md.
 
-help-command-migrate =
-    kreisnetz migrate: upgrade the store to this version's format
-
-      --undo               restore the store from before the last migration
-      --dry-run            show what would happen
-
-    Stop the node first. It also migrates automatically at startup. A copy of the
-    old store is kept until the node has run for 24 hours. After --undo, later
-    publications are restored from other counties: check with kreisnetz status
-    that they have your latest catalog.
-
 help-command-paper =
     kreisnetz paper REF… -o FILE: write a decision paper for the council
 

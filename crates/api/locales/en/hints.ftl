@@ -117,9 +117,8 @@ hint-store_damaged-why = check the disk and the node's log, then try again; if i
 hint-store_damaged-export = { hint-store_damaged-why }
 hint-store_damaged-lost = put the file back and restart the node; if it is lost: kreisnetz backup restore --replace FILE
 hint-store_damaged-missing = put the file back; if it is lost: kreisnetz recover
-hint-store_newer =
-    install the newer kreisnetz again
-    or, within a day of the upgrade: kreisnetz migrate --undo
-hint-migration_needed = start the node, or: kreisnetz migrate
+hint-store_incompatible =
+    install the version that wrote it
+    or move store.redb out of the data folder and fetch your catalog again: kreisnetz recover
 hint-interrupted = run it again; completed work is kept
 hint-terminated = run it again; completed work is kept

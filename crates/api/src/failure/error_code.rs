@@ -91,7 +91,7 @@ error_codes! {
     NotInitialised "not_initialised" 10 NO_HTTP;
     /// No node listens on the socket.
     NodeNotRunning "node_not_running" 11 NO_HTTP;
-    /// The node is starting, migrating or stopping.
+    /// The node is starting or stopping.
     NodeStarting "node_starting" 12 503;
     /// The node's queue is full.
     NodeBusy "node_busy" 12 503;
@@ -136,10 +136,8 @@ error_codes! {
     Quota "quota" 40 507;
     /// The store is corrupt.
     StoreDamaged "store_damaged" 41 500;
-    /// The store was written by a newer version.
-    StoreNewer "store_newer" 41 500;
-    /// The store was written by an older version.
-    MigrationNeeded "migration_needed" 41 500;
+    /// The store has another layout version.
+    StoreIncompatible "store_incompatible" 41 500;
     /// The user pressed Ctrl-C.
     Interrupted "interrupted" 130 NO_HTTP;
     /// The process received a termination signal.

@@ -75,4 +75,3 @@ mod tables;
 mod terminal;
 mod terminal_size;
 mod town;
-mod upgrades;

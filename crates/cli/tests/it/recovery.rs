@@ -220,3 +220,40 @@ fn erased_catalog_can_be_recovered_from_an_export() {
     uelzen.start();
     holder.wait_title("uelzen/raeume", "Räume");
 }
+
+#[test]
+fn store_of_another_version_is_refused_and_can_be_replaced() {
+    let mut town = Town::started(2);
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    wait_for("the peer's version", || {
+        let peers = uelzen.run(&["peers", "--json"]).ok().json();
+        peers["data"]["items"][0]["version"] == env!("CARGO_PKG_VERSION")
+    });
+    uelzen.publish_service("erster", "Erster");
+    neighbour.wait_title("uelzen/erster", "Erster");
+    uelzen.stop();
+
+    let store = uelzen.home.join("store.redb");
+    let database = redb::Database::open(&store).unwrap();
+    let transaction = database.begin_write().unwrap();
+    transaction
+        .open_table(redb::TableDefinition::<&str, &[u8]>::new("meta_1"))
+        .unwrap()
+        .insert("format", 99_u64.to_be_bytes().as_slice())
+        .unwrap();
+    transaction.commit().unwrap();
+    drop(database);
+    for command in ["run", "inbox"] {
+        let ran = uelzen.run(&[command]);
+        assert!(
+            ran.code == 41 && ran.stderr.contains("format 99") && ran.stderr.contains("recover"),
+            "{command}: {ran:?}"
+        );
+    }
+
+    fs::remove_file(&store).unwrap();
+    uelzen.recover(&[]).ok();
+    assert!(uelzen.title("uelzen/erster").is_some());
+}

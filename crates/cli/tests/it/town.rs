@@ -69,7 +69,6 @@ pub(crate) struct Node {
     pub(crate) slug: &'static str,
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
-    pub(crate) program: PathBuf,
     process: Option<Child>,
     clock_offset_days: u32,
     /// The uid to run commands as. `None` means the current user.
@@ -132,11 +131,6 @@ impl Town {
 
     /// Creates a network of `count` nodes without starting them.
     pub(crate) fn founded(count: usize) -> Self {
-        Self::founded_with(PROGRAM.as_ref(), count)
-    }
-
-    /// Like [`Self::founded`], but with another build of the program.
-    pub(crate) fn founded_with(binary: &Path, count: usize) -> Self {
         let folder = Folder::new();
         let file = folder.path().join("charter.cbor");
         let network = kreisnetz_identity::NetworkId::derive("testnet", &[1; 16]);
@@ -145,8 +139,7 @@ impl Town {
         // The first county is initialised last, so that its sheet lists the others' addresses.
         for (ags, slug) in COUNTIES.into_iter().take(count).rev() {
             std::fs::write(&file, charter.encode()).unwrap();
-            let mut node = Node::new(slug, folder.path().join(ags));
-            node.program = binary.into();
+            let node = Node::new(slug, folder.path().join(ags));
             let created = node.init(ags, &file).ok().json();
             let (peer, port) = (created["data"]["peer_id"].as_str().unwrap(), node.port);
             let inception = std::fs::read(node.home.join("identity.cbor")).unwrap();
@@ -268,7 +261,6 @@ impl Node {
             slug,
             home,
             port: free_port(),
-            program: PROGRAM.into(),
             process: None,
             clock_offset_days: 0,
             user: None,
@@ -387,7 +379,7 @@ impl Node {
     }
 
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(&self.program);
+        let mut command = Command::new(PROGRAM);
         command
             .env("KREISNETZ_HOME", &self.home)
             .args(arguments)

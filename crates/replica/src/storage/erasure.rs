@@ -2,6 +2,7 @@
 //! disk (docs/data-protection.md).
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
@@ -16,9 +17,8 @@ use super::erasure_state::Inheritance;
 use super::pinned_entries::pinned_versions;
 use super::throttle::pause_after;
 use crate::derived::{Derived, KnownPublisher, MembershipView};
-use kreisnetz_home::SpaceLevel;
 use kreisnetz_home::store::{open_failure, read_failure, storage_failure};
-use kreisnetz_home::store_copy::{discard_all, require_free};
+use kreisnetz_home::{DiskSpace, Home, SpaceLevel, io_failure};
 
 const DAY: u64 = 24 * 60 * 60;
 /// Number of days for which a former member's catalog is kept.
@@ -285,11 +285,31 @@ impl Storage {
             let failure = Failure::new(ErrorCode::StoreDamaged).detail("lost");
             return Err(failure.with("path", lost.display()));
         }
-        discard_all(&self.erasure.home)?;
+        delete_store_leftovers(&self.erasure.home)?;
         let bytes = self.store.used_bytes();
         let bytes = bytes.map_err(|error| storage_failure(&error))?;
-        require_free(&self.erasure.home, bytes)
+        if !DiskSpace::new(&self.erasure.home).fits(bytes) {
+            return Err(Failure::new(ErrorCode::DiskFull));
+        }
+        Ok(())
     }
+}
+
+/// Deletes the damaged stores that `recover` set aside, which may contain erased data, and the file
+/// of an interrupted rewrite, whose space the next one needs.
+fn delete_store_leftovers(home: &Home) -> Result<(), Failure> {
+    let unfinished = home.store().with_added_extension("unfinished");
+    let failed = |error| io_failure(home.root(), &error);
+    for file in fs::read_dir(home.root()).map_err(failed)? {
+        let file = file.map_err(failed)?;
+        let (name, path) = (file.file_name(), file.path());
+        let name = name.to_string_lossy();
+        if name.starts_with("store.damaged-") && name.ends_with(".redb") || path == unfinished {
+            fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
+            tracing::warn!(event = "store_leftover_deleted", path = %path.display(), "an old store file was deleted, because it may contain blocked or erased entries");
+        }
+    }
+    Ok(())
 }
 
 fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {

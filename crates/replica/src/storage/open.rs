@@ -40,7 +40,7 @@ const LAG_MAX: u64 = 1_024;
 ///
 /// Returns `network_mismatch` if the home belongs to another network, and `key_missing` or
 /// `permission_denied` if the signing key is unusable. May also return `not_initialised`,
-/// `store_damaged`, `store_newer`, `migration_needed` or `disk_full`.
+/// `store_damaged`, `store_incompatible` or `disk_full`.
 pub fn open(
     home: &Home,
     charter: Arc<Chain>,

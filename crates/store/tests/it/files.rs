@@ -143,28 +143,28 @@ fn counts_entries_when_no_total_is_stored() {
 }
 
 #[test]
-fn rejects_newer_database_format() {
-    let home = Home::new();
-    drop(home.create());
-    let database = redb::Database::open(home.store()).unwrap();
-    let transaction = database.begin_write().unwrap();
-    let meta = redb::TableDefinition::<&str, &[u8]>::new("meta_1");
-    transaction
-        .open_table(meta)
-        .unwrap()
-        .insert(
-            "format",
-            (kreisnetz_store::FORMAT + 1).to_be_bytes().as_slice(),
-        )
-        .unwrap();
-    transaction.commit().unwrap();
-    drop(database);
-    assert!(
-        matches!(Store::open(&home.store()), Err(OpenError::StoreNewer { found, known }) if found == known + 1)
-    );
-    assert!(
-        matches!(Reader::open_read_only(&home.store()), Err(OpenError::StoreNewer { found, known }) if found == known + 1)
-    );
+fn rejects_other_layout_versions() {
+    for version in [kreisnetz_store::FORMAT - 1, kreisnetz_store::FORMAT + 1] {
+        let home = Home::new();
+        drop(home.create());
+        let database = redb::Database::open(home.store()).unwrap();
+        let transaction = database.begin_write().unwrap();
+        let meta = redb::TableDefinition::<&str, &[u8]>::new("meta_1");
+        transaction
+            .open_table(meta)
+            .unwrap()
+            .insert("format", version.to_be_bytes().as_slice())
+            .unwrap();
+        transaction.commit().unwrap();
+        drop(database);
+        let errors = [
+            Store::open(&home.store()).unwrap_err(),
+            Reader::open_read_only(&home.store()).unwrap_err(),
+        ];
+        for error in errors {
+            assert!(matches!(error, OpenError::Incompatible { found } if found == version));
+        }
+    }
 }
 
 /// Child process of another test. It publishes until it is killed.

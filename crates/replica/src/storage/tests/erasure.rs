@@ -108,9 +108,8 @@ async fn blocking_a_publisher_purges_its_data() {
         based_on: None,
     });
     own.await.unwrap();
-    for copy in ["store.before-upgrade.redb", "store.damaged-7.redb"] {
-        fs::copy(county.home.store(), county.home.resolve(copy)).unwrap();
-    }
+    let damaged = county.home.resolve("store.damaged-7.redb");
+    fs::copy(county.home.store(), damaged).unwrap();
 
     let policy = Policy::default().blocking([id(COESFELD), id(UELZEN)]);
     node.storage.admit(policy).await.unwrap();
