@@ -16,7 +16,6 @@ mod settings;
 mod tests;
 mod units;
 
-pub use describe::schema;
 pub use edit::find;
 pub use key::Key;
 pub use layer::nearest;

@@ -273,8 +273,6 @@ help-command-config =
       config get NAME      ein Wert
       config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
       config check         alle Einstellungen prüfen
-      config schema        JSON-Schema der Datei
-      config path          Pfad der Einstellungsdatei
 
 help-command-version =
     kreisnetz version: Version von Programm und Formaten

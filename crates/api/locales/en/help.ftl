@@ -263,8 +263,6 @@ help-command-config =
       config get KEY       print one value
       config set KEY VALUE validate and save a value; --system for the machine
       config check         validate all settings
-      config schema        print the JSON Schema of the settings file
-      config path          print the path of the settings file
 
 help-command-version =
     kreisnetz version: show the versions of the program and its formats

@@ -8,8 +8,6 @@ use super::Document;
 /// The settings and where they come from.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ConfigData {
-    /// The file that `config set` writes.
-    pub path: String,
     /// The files that were read. Later files override earlier ones.
     pub files: Vec<String>,
     /// All settings, or only the requested one.

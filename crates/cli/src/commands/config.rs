@@ -5,7 +5,7 @@ use std::io::ErrorKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{ApiResponse, ConfigData, ConfigKey, Source};
-use kreisnetz_home::config::{LoadedConfig, find, schema};
+use kreisnetz_home::config::{LoadedConfig, find};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
 use kreisnetz_node::daemon;
@@ -46,8 +46,6 @@ enum ConfigAction {
     },
     #[command(alias = "pruefen")]
     Check,
-    Schema,
-    Path,
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConfigArgs) -> Result<u8, Failure> {
@@ -63,7 +61,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
     let home = Home::new(loaded.home());
     // Only `set --system` gets here as root, and root must not open anything in the home.
     let is_root = home.is_used_by_root();
-    if !is_root && !matches!(args.action, Some(ConfigAction::Schema | ConfigAction::Path)) {
+    if !is_root {
         require_readable(&home)?;
     }
     match args.action {
@@ -76,7 +74,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
                 .first()
                 .map(|item| unquoted(&item.value))
                 .unwrap_or_default();
-            print_data(session, data, |_| text)?;
+            print_data(session, data, text)?;
         }
         Some(ConfigAction::Set { key, value, system }) => {
             let changed = loaded.set(&key, &value, system, session.global.dry_run)?;
@@ -105,7 +103,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
                     language.say(effect_key)
                 )
             };
-            print_data(session, changed.describe(Some(key)), |_| text)?;
+            print_data(session, changed.describe(Some(key)), text)?;
             if !session.global.dry_run
                 && !is_root
                 && let Err(failure) = check_settings(&changed)
@@ -118,15 +116,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         Some(ConfigAction::Check) => {
             check_settings(loaded)?;
             let language = session.output.language;
-            print_data(session, loaded.describe(None), |_| {
-                language.say("config-ok")
-            })?;
-        }
-        Some(ConfigAction::Schema) => session.output.json(&schema())?,
-        Some(ConfigAction::Path) => {
-            let mut data = loaded.describe(None);
-            data.items.clear();
-            print_data(session, data, |data| data.path.clone())?;
+            print_data(session, loaded.describe(None), language.say("config-ok"))?;
         }
     }
     Ok(0)
@@ -159,14 +149,10 @@ fn show(session: &mut Session<'_>, origin: bool) -> Result<(), Failure> {
     })
 }
 
-fn print_data(
-    session: &mut Session<'_>,
-    data: ConfigData,
-    text: impl FnOnce(&ConfigData) -> String,
-) -> Result<(), Failure> {
+fn print_data(session: &mut Session<'_>, data: ConfigData, text: String) -> Result<(), Failure> {
     // Settings are never stale, so report the node as their source even if it is not running.
     let response = ApiResponse::new(data, session.output.now, Source::Node);
-    session.print(&response, |_, _| text(&response.data))
+    session.print(&response, |_, _| text)
 }
 
 fn unquoted(value: &serde_json::Value) -> String {

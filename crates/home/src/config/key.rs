@@ -40,10 +40,12 @@ macro_rules! settings {
 
         pub(super) const SECTIONS: &[Section] = &[$(Section {
             name: stringify!($section),
+            #[cfg(test)]
             doc: concat!($($section_doc),+),
             keys: &[$(Key {
                 name: concat!(stringify!($section), ".", stringify!($name)),
                 reload: settings!(@reload $reload),
+                #[cfg(test)]
                 doc: concat!($($doc),+),
                 kind: $kind,
                 default: stringify!($default),
@@ -56,6 +58,8 @@ pub(super) use settings;
 /// A section of the config file, such as `[network]`.
 pub(super) struct Section {
     pub(super) name: &'static str,
+    /// For `config/node.toml`, which a test generates.
+    #[cfg(test)]
     pub(super) doc: &'static str,
     pub(super) keys: &'static [Key],
 }
@@ -67,6 +71,8 @@ pub struct Key {
     pub name: &'static str,
     /// Whether a change takes effect on SIGHUP.
     pub reload: bool,
+    /// For `config/node.toml`, which a test generates.
+    #[cfg(test)]
     pub(super) doc: &'static str,
     pub(super) kind: Kind,
     /// The default value, in TOML syntax.
@@ -90,8 +96,8 @@ pub(super) struct Format {
     /// ID of the error message for an invalid value, without the prefix `problem-`.
     problem: &'static str,
     accepts: fn(&str) -> bool,
-    /// Regular expression for the JSON Schema, if the format has one.
-    pub(super) pattern: Option<&'static str>,
+    /// Whether a value can reveal something about the county, unlike a mere quantity.
+    is_private: bool,
 }
 
 impl Format {
@@ -99,12 +105,12 @@ impl Format {
         Self {
             problem,
             accepts,
-            pattern: None,
+            is_private: true,
         }
     }
 
-    const fn pattern(mut self, pattern: &'static str) -> Self {
-        self.pattern = Some(pattern);
+    const fn public(mut self) -> Self {
+        self.is_private = false;
         self
     }
 }
@@ -113,11 +119,9 @@ pub(super) const ANY: Format = Format::new("config_wrong_text", |_| true);
 pub(super) const NON_EMPTY: Format = Format::new("config_wrong_text", |text| !text.is_empty());
 
 pub(super) const SIZE: Format =
-    Format::new("config_wrong_size", |text| text.parse::<Size>().is_ok())
-        .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$");
+    Format::new("config_wrong_size", |text| text.parse::<Size>().is_ok()).public();
 pub(super) const RATE: Format =
-    Format::new("config_wrong_rate", |text| text.parse::<Rate>().is_ok())
-        .pattern("^[0-9]+(B|KiB|MiB|GiB|TiB)$|^none$");
+    Format::new("config_wrong_rate", |text| text.parse::<Rate>().is_ok()).public();
 
 /// Accepts one email address or the empty string.
 pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
@@ -214,7 +218,7 @@ impl Key {
     /// Whether the setting's value may be confidential. This is true for all free text.
     #[must_use]
     pub const fn is_private(&self) -> bool {
-        matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.pattern.is_none())
+        matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.is_private)
     }
 
     /// Splits the name into section and key.

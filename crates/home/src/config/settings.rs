@@ -2,7 +2,7 @@
 //!
 //! A line reads `name: type = default, accepted values, Reload | Restart;`, with the default in
 //! TOML syntax. Its doc comment is written for operators. The environment variable, `config show`,
-//! `config set`, the JSON Schema and `config/node.toml` are derived from it. After a change, run
+//! `config set` and `config/node.toml` are derived from it. After a change, run
 //! `UPDATE_TEXTS=1 cargo test -p kreisnetz-home sample`.
 
 use std::path::PathBuf;

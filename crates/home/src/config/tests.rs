@@ -350,19 +350,6 @@ fn setting_a_value_preserves_comments() {
 }
 
 #[test]
-fn schema_covers_all_keys() {
-    let schema = schema();
-    for key in keys() {
-        let (section, name) = key.parts();
-        assert!(
-            schema["properties"][section]["properties"][name].is_object(),
-            "{}",
-            key.name
-        );
-    }
-}
-
-#[test]
 fn applies_only_reloadable_settings() {
     let home = home("[backup]\nkeep = 5\n");
     let file = home.path().join("config.toml");
