@@ -44,7 +44,7 @@ use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::{self, DriverSettings};
 use kreisnetz_net::gossip;
 use kreisnetz_net::https::WebServers;
-use kreisnetz_net::limits::MEMORY_BYTES_MAX;
+use kreisnetz_net::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, MEMORY_BYTES_MAX};
 use kreisnetz_net::listening::{ListenError, ListenReason};
 use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError, dial_rules};
@@ -180,7 +180,7 @@ async fn serve(
     loaded.config.network.inbound &= !is_reader;
     let clock = Clock::from_env()?;
     let charter = charter_file::load(&home)?;
-    let policy = policy::read(&policy::path(&home, &loaded.config))?;
+    let policy = policy::read(&policy::path(&home))?;
     let open = || storage::open(&home, Arc::clone(&charter), policy.clone(), clock);
     let opened = match link {
         Some(_) => Some(retry_while_in_use(open)?),
@@ -271,7 +271,7 @@ async fn serve(
     );
     let is_steward = loaded.config.assets.steward && !is_reader;
     let reach = match &own {
-        Some(own) => advertised_addresses(&loaded.config, &home, own)?,
+        Some(own) => Some(advertised_addresses(&loaded.config, &home, own)?),
         None => None,
     };
     if let (Some((_, known)), Some(_)) = (&reach, link) {
@@ -495,7 +495,7 @@ async fn serve(
     });
     drop(starting);
     notifier.ready();
-    let targets = (log, net, notifier.clone());
+    let targets = (log, notifier.clone());
     let context = (settings, reload, targets);
     supervisor.spawn_restartable(
         Component::Settings,
@@ -509,20 +509,16 @@ async fn serve(
     shut_down(&supervisor, storage_thread).await
 }
 
-/// Returns the address settings and a channel for address changes, or `None` if publishing
-/// addresses is disabled.
+/// Returns the address settings and a channel for address changes.
 fn advertised_addresses(
     config: &Config,
     home: &Home,
     own: &PublisherId,
-) -> Result<Option<(AddressConfig, watch::Sender<LocalNode>)>, Failure> {
-    if !config.network.publish_addresses {
-        return Ok(None);
-    }
+) -> Result<(AddressConfig, watch::Sender<LocalNode>), Failure> {
     let key = read_key(&home.transport_key(), KeyRole::Transport)?;
     let reach = AddressConfig::new(config, peer_id(&key), key.sign(&LocalNode::statement(own)))?;
     let known = watch::Sender::new(reach.this_node(&[]));
-    Ok(Some((reach, known)))
+    Ok((reach, known))
 }
 
 /// Sets the addresses of `node` to the ones we last published. This keeps a node that runs for a
@@ -671,10 +667,7 @@ fn driver_settings(
         Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
         None => entropy.secret_key(),
     };
-    let mut engine = EngineConfig::new(network, delegation, entropy.next_u64());
-    engine.reconcile_every_ms =
-        u64::try_from(config.replication.reconcile_every.duration().as_millis())
-            .unwrap_or(engine.reconcile_every_ms);
+    let engine = EngineConfig::new(network, delegation, entropy.next_u64());
     Ok(DriverSettings {
         network: NetworkSettings {
             transport_key: key,
@@ -687,8 +680,8 @@ fn driver_settings(
                 &config.network.private_ranges,
             )?,
             inbound: config.network.inbound,
-            connections_in: config.network.connections_in,
-            connections_out: config.network.connections_out,
+            connections_in: CONNECTIONS_IN_MAX,
+            connections_out: CONNECTIONS_OUT_MAX,
             memory_bytes_max: MEMORY_BYTES_MAX,
             topic: gossip::topic(&network),
         },

@@ -1,5 +1,5 @@
 # Prometheus rules for a scrape job named "kreisnetz". They follow the checks of `kreisnetz status`,
-# so the thresholds for peers, lag, disk and backups are those under [health] in the node's settings.
+# so the thresholds for peers, lag, disk and backups are those of the node.
 # With several nodes on a machine, give each target the label `node` with the NAME of its instance.
 groups:
   - name: kreisnetz

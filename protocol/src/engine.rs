@@ -205,10 +205,6 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Sync(command) => self.sync(command),
             Input::Unannounced => self.greet_all(),
             Input::Intake { is_open } => self.is_pulling_enabled = is_open,
-            Input::ReconcileEvery { millis } => {
-                self.config.reconcile_every_ms = millis;
-                self.reconciles.begin_round_by(self.now.millis + millis);
-            }
             Input::DeadlineReached => self.expire(),
         }
         self.pump();

@@ -125,8 +125,6 @@ pub enum Input<P> {
         /// `true` to resume fetching, `false` to pause.
         is_open: bool,
     },
-    /// Changes the interval between reconciliation rounds.
-    ReconcileEvery { millis: u64 },
     /// The engine's deadline has passed.
     DeadlineReached,
 }

@@ -119,11 +119,6 @@ impl<P: Ord + Clone> Reconciles<P> {
         is_due
     }
 
-    /// Ensures that the next round starts no later than `latest`.
-    pub(crate) fn begin_round_by(&mut self, latest: u64) {
-        self.next_round = self.next_round.min(latest);
-    }
-
     /// Returns the time of the next round.
     pub(crate) const fn deadline(&self) -> u64 {
         self.next_round

@@ -59,7 +59,7 @@ checks! {
     Silent "silent" Warning;
     /// The machine's clock is more than a minute off.
     ClockOff "clock_off" Warning;
-    /// Fewer peers are connected than the configured minimum.
+    /// No node of another member is connected.
     NoPeers "no_peers" Warning;
     /// The node has not compared its catalogs with a peer for too long.
     Lag "lag" Warning;
@@ -69,7 +69,7 @@ checks! {
     DiskScarce "disk_scarce" Warning;
     /// Free disk space is below the configured threshold.
     DiskLow "disk_low" Warning;
-    /// The newest backup exceeds the configured maximum age.
+    /// The newest backup is more than a week old.
     BackupOld "backup_old" Warning;
     /// Mail cannot be delivered.
     Mail "mail" Warning;

@@ -69,7 +69,7 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) ->
         width: usize::from(columns(process)),
         height: height(process),
         is_terminal,
-        color: color(process, global, config) && !accessible,
+        color: color(process, global) && !accessible,
         accessible,
         now: process.now,
     }
@@ -117,13 +117,8 @@ fn columns(process: &Process<'_>) -> u16 {
         .unwrap_or(DEFAULT_COLUMNS)
 }
 
-fn color(process: &Process<'_>, global: &Global, config: &Config) -> bool {
-    let setting = match config.ui.color.as_str() {
-        "always" => Color::Always,
-        "never" => Color::Never,
-        _ => Color::Auto,
-    };
-    match global.color.unwrap_or(setting) {
+fn color(process: &Process<'_>, global: &Global) -> bool {
+    match global.color.unwrap_or(Color::Auto) {
         Color::Always => true,
         Color::Never => false,
         Color::Auto => {

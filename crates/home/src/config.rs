@@ -22,8 +22,8 @@ pub use layer::nearest;
 pub use load::{LoadedConfig, ReloadOutcome, Sources, language, load, load_without_files};
 pub use location::{HomeLocation, find_home};
 pub use settings::{
-    Assets, Backup, Config, Control, Health, Log, LogAddresses, LogFormat, Mail, Metrics,
-    NetworkSettings, Node, Proxy, Replication, Ui, Web,
+    Assets, Backup, Config, Health, Log, LogAddresses, LogFormat, Mail, Metrics, NetworkSettings,
+    Node, Proxy, Ui, Web,
 };
 pub use units::{Rate, Size, Span, UnitError};
 

@@ -199,6 +199,16 @@ impl Home {
         self.root.join("run")
     }
 
+    /// Returns the path of the full-access socket of the control API.
+    pub fn control_socket(&self) -> PathBuf {
+        self.run_dir().join("control.sock")
+    }
+
+    /// Returns the path of the read-only socket of the control API.
+    pub fn read_socket(&self) -> PathBuf {
+        self.run_dir().join("read.sock")
+    }
+
     /// Path of the empty file that marks the home as read-only.
     #[must_use]
     pub fn reader_marker(&self) -> PathBuf {

@@ -11,7 +11,6 @@ use kreisnetz_identity::PublisherId;
 use serde::Deserialize;
 use toml_edit::{Array, DocumentMut};
 
-use crate::config::Config;
 use crate::{Home, io_failure, is_absent, read_text};
 
 /// Header comment of a new policy file.
@@ -62,10 +61,13 @@ pub enum Decision {
     Forget,
 }
 
-/// Returns the configured path of the policy file.
+/// Name of the policy file in the home.
+pub const FILE_NAME: &str = "policy.toml";
+
+/// Returns the path of the policy file.
 #[must_use]
-pub fn path(home: &Home, config: &Config) -> PathBuf {
-    home.resolve(&config.node.policy_file)
+pub fn path(home: &Home) -> PathBuf {
+    home.resolve(FILE_NAME)
 }
 
 /// Reads the policy file. Returns the default policy if the file does not exist.

@@ -16,7 +16,7 @@ use super::clock::Clock;
 use super::connection_limits::{ConnectionLimits, NewlyBanned};
 use super::dial_rules::DialRules;
 use super::gossip::{self, GossipError, Topic};
-use super::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, IDENTIFY_EVERY};
+use super::limits::IDENTIFY_EVERY;
 use super::metered_gossip::MeteredGossip;
 use super::pings::Pings;
 use super::reputation::{Penalty, Reputation};
@@ -34,9 +34,9 @@ pub struct BehaviourSettings<'a> {
     pub topic: &'a Topic,
     /// Determines which addresses are exempt from the per-IP limits.
     pub rules: DialRules,
-    /// Maximum number of inbound connections, capped at [`CONNECTIONS_IN_MAX`].
+    /// Maximum number of inbound connections.
     pub connections_in: u32,
-    /// Maximum number of outbound connections, capped at [`CONNECTIONS_OUT_MAX`].
+    /// Maximum number of outbound connections.
     pub connections_out: u32,
     /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
@@ -96,8 +96,8 @@ impl Behaviour {
         let traffic = Traffic::default();
         Ok(Self {
             limits: ConnectionLimits::new(
-                settings.connections_in.min(CONNECTIONS_IN_MAX) as usize,
-                settings.connections_out.min(CONNECTIONS_OUT_MAX) as usize,
+                settings.connections_in as usize,
+                settings.connections_out as usize,
                 settings.memory_bytes_max,
                 settings.rules.clone(),
                 settings.standing,

@@ -15,7 +15,6 @@ use tokio::sync::{broadcast, mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep};
 
 use super::addresses::AddressSource;
-use super::clock::millis;
 use super::dial_failure::DialFailure;
 use super::dialler::Unreached;
 use super::exchange::request_once;
@@ -157,55 +156,12 @@ pub struct NetworkStatus {
     pub reconciled_at: Option<Timestamp>,
     /// Stream and gossip traffic since start-up.
     pub traffic: TrafficStats,
-    /// The current and recent number of connected members.
-    pub connectivity: Connectivity,
+    /// How long no node of another member has been connected. `None` while one is.
+    pub alone_for: Option<Duration>,
     /// Up to eight unreachable peers, most recently tried first.
     pub unreached: Vec<Unreached>,
     /// Host and port of the proxy, if any.
     pub proxy: Option<String>,
-}
-
-/// The current and recent number of connected members.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Connectivity {
-    connected: usize,
-    running: Duration,
-    /// For each number `n`, how long ago the number of connected nodes last fell to `n`.
-    dropped_to: BTreeMap<usize, Duration>,
-}
-
-impl Connectivity {
-    /// Creates a snapshot. `running` is the time since start-up.
-    pub const fn new(
-        connected: usize,
-        running: Duration,
-        dropped_to: BTreeMap<usize, Duration>,
-    ) -> Self {
-        Self {
-            connected,
-            running,
-            dropped_to,
-        }
-    }
-
-    /// Returns the number of connected nodes of other members.
-    pub const fn connected(&self) -> usize {
-        self.connected
-    }
-
-    /// Returns how long the number of connected nodes has been below `wanted`, or `None` if it is
-    /// not below.
-    pub fn fewer_than(&self, wanted: usize) -> Option<Duration> {
-        let too_few = wanted
-            .checked_sub(1)
-            .filter(|too_few| self.connected <= *too_few)?;
-        Some(
-            self.dropped_to
-                .get(&too_few)
-                .copied()
-                .unwrap_or(self.running),
-        )
-    }
 }
 
 /// Connection state of a peer.
@@ -404,12 +360,6 @@ impl NetworkHandle {
         self.feed([Input::Intake { is_open }]).await
     }
 
-    /// Sets how often the node compares its catalogs with a peer.
-    pub async fn reconcile_every(&self, every: Duration) -> Result<(), NetworkStopped> {
-        let millis = millis(every);
-        self.feed([Input::ReconcileEvery { millis }]).await
-    }
-
     /// Starts a catalog comparison with all connected peers now. Returns the number of peers.
     pub async fn reconcile_now(&self) -> Result<usize, NetworkStopped> {
         self.call(|reply| Command::ReconcileNow { reply }).await
@@ -548,31 +498,5 @@ impl NetworkHandle {
             .await
             .map_err(|_| NetworkStopped)?;
         result.await.map_err(|_| NetworkStopped)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-    use std::time::Duration;
-
-    use super::Connectivity;
-
-    #[test]
-    fn reports_how_long_peer_count_has_been_low() {
-        let at = Duration::from_secs;
-        let alone = Connectivity::new(0, at(900), BTreeMap::new());
-        assert_eq!(
-            (alone.fewer_than(1), alone.fewer_than(0)),
-            (Some(at(900)), None)
-        );
-        // Three peers were connected, and two of them left 500 s ago. One of the two returned
-        // briefly.
-        let connectivity =
-            Connectivity::new(1, at(900), BTreeMap::from([(2, at(500)), (1, at(40))]));
-        assert_eq!(
-            [1, 2, 3, 4].map(|wanted| connectivity.fewer_than(wanted)),
-            [None, Some(at(40)), Some(at(500)), Some(at(900))]
-        );
     }
 }

@@ -1,6 +1,7 @@
 //! Health checks on a home's data and its running node.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
@@ -11,7 +12,7 @@ use kreisnetz_net::handle::NetworkStatus;
 
 use super::status::Disk;
 use super::stopped::modified_time;
-use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds};
+use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext};
 use kreisnetz_home::config::Size;
 use kreisnetz_home::system::clock::{ClockComparison, moment_of};
 use kreisnetz_home::{Home, SpaceLevel};
@@ -28,6 +29,12 @@ const LOCAL_CAUSES: [&str; 4] = [
 ];
 /// Maximum number of dial failures listed in the message.
 const DIAL_FAILURES_MAX: usize = 3;
+/// How long a node may have no peer before it warns. A restarted peer is back by then.
+const NO_PEERS_AFTER: Duration = Duration::from_mins(2);
+/// How long a node may go without comparing its catalogs with a peer before it warns.
+const LAG_MAX: Duration = Duration::from_hours(24);
+/// Age of the newest backup above which a node warns.
+const BACKUP_AGE_MAX: Duration = Duration::from_hours(7 * 24);
 
 impl QueryView {
     /// Runs the health checks. For a stopped node, returns only the failed checks.
@@ -44,7 +51,7 @@ impl QueryView {
         match context.node {
             Some(node) => {
                 self.check_components(&mut checks, node);
-                self.check_network(&mut checks, node, &context.thresholds);
+                self.check_network(&mut checks, node);
             }
             // A reader needs no running node, and neither does a publisher without a server.
             None if own.is_none() || !home.expects_service() => {}
@@ -71,7 +78,7 @@ impl QueryView {
         }
         self.check_charter(&mut checks);
         self.check_version(&mut checks, context.node);
-        check_disk(&mut checks, disk, context.thresholds.disk_free_min);
+        check_disk(&mut checks, disk, context.disk_free_min);
         let mut checks = checks.finish(context.node.is_some());
         let needs_identity = |check: &Check| {
             let mut ids = CheckId::ALL.iter();
@@ -135,16 +142,13 @@ impl QueryView {
         }
     }
 
-    fn check_network(&self, checks: &mut Checks, node: &RuntimeStatus, thresholds: &Thresholds) {
+    fn check_network(&self, checks: &mut Checks, node: &RuntimeStatus) {
         let network = &node.network;
-        let peers_min = usize::try_from(thresholds.peers_min).unwrap_or(usize::MAX);
-        let shortage = network.connectivity.fewer_than(peers_min);
-        if shortage.is_some_and(|time| time.as_secs() >= thresholds.no_peers_after_seconds) {
+        if network.alone_for >= Some(NO_PEERS_AFTER) {
             let failures = dial_failures(network, checks.language());
             checks.report(
                 CheckId::NoPeers,
                 &args![
-                    "connected" => network.connectivity.connected(),
                     "tried" => failures.len(),
                     "tries" => failures.join(", "),
                     "proxy" => network.proxy.as_deref().unwrap_or("none"),
@@ -155,7 +159,7 @@ impl QueryView {
         let lag = network
             .reconciled_at
             .map_or(node.uptime_seconds, |at| self.now.since(at));
-        if lag > thresholds.lag_max_seconds {
+        if lag > LAG_MAX.as_secs() {
             let last = network
                 .reconciled_at
                 .map(|at| ago(checks.language(), moment_of(at), moment_of(self.now)));
@@ -185,7 +189,7 @@ impl QueryView {
         // modification time gives that date.
         let since = last.or_else(|| modified_time(&home.transport_key()));
         let age = since.and_then(|since| u64::try_from(now.unix() - since.unix()).ok());
-        if age > Some(context.thresholds.backup_max_age_seconds) {
+        if age > Some(BACKUP_AGE_MAX.as_secs()) {
             let day = last.map_or_else(
                 || "never".to_owned(),
                 |last| utc_day(checks.language(), last),

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use kreisnetz_home::Home;
-use kreisnetz_home::config::{Config, Health, Size};
+use kreisnetz_home::config::{Config, Size};
 use kreisnetz_home::policy;
 
 /// The paths and settings of a node's home directory that queries need.
@@ -16,7 +16,8 @@ pub struct HomeView {
     pub policy: PathBuf,
     /// Socket on which a running node serves queries.
     pub socket: PathBuf,
-    pub thresholds: Thresholds,
+    /// Free disk space below which `disk_low` warns.
+    pub disk_free_min: Size,
 }
 
 impl HomeView {
@@ -26,36 +27,9 @@ impl HomeView {
         Self {
             store: home.store(),
             backups: config.backup.folder(home),
-            policy: policy::path(home, config),
-            socket: home.resolve(&config.control.read_socket),
-            thresholds: Thresholds::from(&config.health),
-        }
-    }
-}
-
-/// The thresholds at which health checks warn.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Thresholds {
-    /// Minimum number of connected member nodes.
-    pub peers_min: u64,
-    /// How long the node may have fewer than `peers_min` peers before it warns.
-    pub no_peers_after_seconds: u64,
-    /// How long the node may go without syncing before a warning is raised.
-    pub lag_max_seconds: u64,
-    /// Minimum free disk space.
-    pub disk_free_min: Size,
-    /// Age above which the latest backup counts as too old.
-    pub backup_max_age_seconds: u64,
-}
-
-impl From<&Health> for Thresholds {
-    fn from(settings: &Health) -> Self {
-        Self {
-            peers_min: settings.peers_min.into(),
-            no_peers_after_seconds: settings.no_peers_after.duration().as_secs(),
-            lag_max_seconds: settings.lag_max.duration().as_secs(),
-            disk_free_min: settings.disk_free_min,
-            backup_max_age_seconds: settings.backup_max_age.duration().as_secs(),
+            policy: policy::path(home),
+            socket: home.read_socket(),
+            disk_free_min: config.health.disk_free_min,
         }
     }
 }

@@ -73,7 +73,7 @@ mod web;
 
 pub use admission::vouch_items;
 pub use context::{Context, Query};
-pub use home_view::{HomeView, Thresholds};
+pub use home_view::HomeView;
 pub use inbox::READ_IDS_KEY;
 pub use joining::Voucher;
 pub use pictures::{GALLERY_FILE, PictureRole, PictureSource};

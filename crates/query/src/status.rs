@@ -16,9 +16,10 @@ use kreisnetz_identity::FIRST_EPOCH;
 use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_store::Reader;
 
-use super::{Context, Query, QueryView, RunningNode, RuntimeStatus, Thresholds};
+use super::{Context, Query, QueryView, RunningNode, RuntimeStatus};
 use kreisnetz_home::Home;
 use kreisnetz_home::backup_files::newest;
+use kreisnetz_home::config::Size;
 use kreisnetz_home::proposals;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
@@ -31,7 +32,7 @@ pub struct StatusContext<'a> {
     pub store: &'a Path,
     /// Backup folder, if configured.
     pub backups: Option<&'a Path>,
-    pub thresholds: Thresholds,
+    pub disk_free_min: Size,
     /// The status of the running node, or `None` if it is stopped.
     pub node: Option<&'a RuntimeStatus>,
     /// Language of the health check messages.
@@ -157,7 +158,7 @@ impl Query for StatusRequest {
         let mut response = context.catalogs.status(&StatusContext {
             store: &context.home.store,
             backups: context.home.backups.as_deref(),
-            thresholds: context.home.thresholds,
+            disk_free_min: context.home.disk_free_min,
             node: node.as_ref(),
             language: self.language(),
         })?;

@@ -27,7 +27,7 @@ impl StoppedNode {
     /// Same as [`open_stopped`].
     pub fn open(home: &Home, config: &Config, now: Timestamp) -> Result<Self, Failure> {
         let charter = charter_file::load(home)?;
-        let policy = policy::read(&policy::path(home, config))?;
+        let policy = policy::read(&policy::path(home))?;
         Ok(Self {
             catalogs: query_store(home, || open_stopped(home, charter, policy, now))?,
             view: HomeView::new(home, config),

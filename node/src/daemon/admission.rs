@@ -32,10 +32,7 @@ impl PolicyFile {
     /// Rereads the policy file. Keeps the previous policy if the file is invalid. This way, a typo
     /// cannot unblock anyone.
     fn reread(&mut self) -> Policy {
-        match policy::read(&policy::path(
-            &self.home,
-            &self.settings.borrow().loaded.config,
-        )) {
+        match policy::read(&policy::path(&self.home)) {
             Ok(policy) => self.current = policy,
             Err(failure) => {
                 tracing::warn!(event = "policy_refused", %failure, "invalid local policy; keeping the previous one")

@@ -43,7 +43,7 @@ impl IsolationMonitor {
         loop {
             // Ignore the error: if the network has stopped, the node is shutting down.
             let status = self.net.status().await.unwrap_or_default();
-            let isolated_for = status.connectivity.fewer_than(1).unwrap_or_default();
+            let isolated_for = status.alone_for.unwrap_or_default();
             if isolated_for < INITIAL_DELAY {
                 interval = INITIAL_DELAY;
                 sleep(INITIAL_DELAY.saturating_sub(isolated_for)).await;

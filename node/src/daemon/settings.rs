@@ -5,7 +5,6 @@ use std::sync::Arc;
 use crate::service::{Settings, SharedSettings};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_net::handle::NetworkHandle;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -22,7 +21,7 @@ pub(super) fn channel(loaded: LoadedConfig) -> SharedSettings {
 pub(super) async fn reload_on_request(
     settings: SharedSettings,
     reload: Arc<Notify>,
-    (log, net, notifier): (LogControl, NetworkHandle, Notifier),
+    (log, notifier): (LogControl, Notifier),
     stop: CancellationToken,
 ) {
     loop {
@@ -42,10 +41,6 @@ pub(super) async fn reload_on_request(
                 changed,
                 needs_restart: waiting,
             }) => {
-                let interval = loaded.config.replication.reconcile_every.duration();
-                if net.reconcile_every(interval).await.is_err() {
-                    return;
-                }
                 let (changed, need_restart) = (changed.join(" "), waiting.join(" "));
                 tracing::info!(
                     event = "settings_read",

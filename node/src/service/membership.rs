@@ -39,7 +39,7 @@ impl Handler for SetTrustRequest {
         if id == node.store_view.membership().own {
             return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
         }
-        let path = policy::path(&node.home, &node.settings().loaded.config);
+        let path = policy::path(&node.home);
         let (file, view) = (path.clone(), node.store_view.clone());
         let lapsing = tokio::task::spawn_blocking(move || {
             let (policy, _) = policy::plan(&file, id, decision)?;

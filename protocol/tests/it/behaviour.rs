@@ -158,19 +158,6 @@ fn no_catalog_is_requested_while_fetching_is_paused() {
 }
 
 #[test]
-fn shorter_reconciliation_interval_applies_immediately() {
-    let mut engine = uelzen();
-    let hour = 3_600_000;
-    outputs(&mut engine, Input::ReconcileEvery { millis: hour });
-    outputs_at(&mut engine, 1_000, Input::ReconcileEvery { millis: 2_000 });
-    connect(&mut engine, COESFELD);
-    let asks = |millis, engine: &mut _| {
-        !requests(&outputs_at(engine, millis, Input::DeadlineReached)).is_empty()
-    };
-    assert!(!asks(2_999, &mut engine) && asks(3_000, &mut engine));
-}
-
-#[test]
 fn penalises_peer_for_gossip_with_invalid_signature() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     let mut bytes = first_head(&mut coesfeld).bytes().to_vec();

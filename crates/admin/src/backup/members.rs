@@ -34,18 +34,15 @@ pub(super) struct Members {
 pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     let (home, node) = (loaded.home(), &loaded.config.node);
     let mut members = Members::default();
-    for path in [
-        Path::new("config.toml"),
-        Path::new(SYNONYMS_FILE),
-        Path::new(VERSIONS_FILE),
-        Path::new(kreisnetz_home::searches::FILE_NAME),
-        Path::new(charter_file::FILE_NAME),
-        &node.policy_file,
+    for name in [
+        "config.toml",
+        SYNONYMS_FILE,
+        VERSIONS_FILE,
+        kreisnetz_home::searches::FILE_NAME,
+        charter_file::FILE_NAME,
+        kreisnetz_home::policy::FILE_NAME,
     ] {
-        match archive_name(home, path) {
-            Some(name) => add(home.join(path), name, &mut members)?,
-            None => members.outside.push(path.display().to_string()),
-        }
+        add(home.join(name), name.to_owned(), &mut members)?;
     }
     match archive_name(home, &node.drafts) {
         Some(name) => add_folder(&home.join(&node.drafts), &name, &mut members)?,

@@ -51,7 +51,7 @@ impl Restore {
             dry_run: true,
             home: Some(home.root().display().to_string()),
             settings: backup.text("config.toml")?,
-            policy: backup.text("policy.toml")?,
+            policy: backup.text(kreisnetz_home::policy::FILE_NAME)?,
             network_check_digits: charter.map(|charter| charter.check_digits().to_string()),
             ..backup.data.clone()
         };

@@ -21,11 +21,7 @@ check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten 
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
 check-no_peers =
-    { $connected ->
-        [0] kein anderer Knoten ist verbunden
-        [one] nur 1 anderer Knoten ist verbunden
-       *[other] nur { $connected } andere Knoten sind verbunden
-    }{ $tried ->
+    kein anderer Knoten ist verbunden{ $tried ->
         [0] {""}
        *[other] ; letzte Versuche: { $tries }
     }{ $proxy ->

@@ -511,9 +511,7 @@ help-topic-reachability =
 
     Den anderen teilt der Knoten das selbst mit: Sobald Sie etwas veröffentlicht
     haben, signiert er Kennung und Adressen im Eintrag „node“ Ihres Katalogs, wann
-    immer sie sich ändern, auch nach dem Einspielen einer Sicherung. Mit
-    network.publish_addresses = false signiert er nichts von selbst; dann gilt, was
-    im Entwurf „node“ steht.
+    immer sie sich ändern, auch nach dem Einspielen einer Sicherung.
 
     Private Adressen werden nur angewählt, wenn network.private_ranges ihren Bereich
     nennt, und nur veröffentlicht, wenn network.external sie außerdem nennt.

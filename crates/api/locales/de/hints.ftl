@@ -37,7 +37,7 @@ hint-already_initialised =
 hint-home_in_use =
     kreisnetz status
     beenden Sie den anderen zuerst
-hint-address_in_use-socket = einen anderen Pfad nennen: kreisnetz config set { $key } PFAD
+hint-address_in_use-socket = das andere Programm beenden oder mit { $key } einen anderen Pfad wählen
 hint-address_in_use-listener = das andere Programm beenden oder einen anderen Port wählen: kreisnetz config set { $key } ADRESSE
 hint-address_in_use = das andere Programm beenden oder einen anderen Port wählen, etwa: kreisnetz config set network.listen /ip4/0.0.0.0/tcp/4481
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
@@ -72,7 +72,7 @@ hint-node_busy = in einigen Sekunden wiederholen
 hint-config_invalid =
     kreisnetz config check
     kreisnetz config show --origin
-hint-config_invalid-no_socket = einen anderen Pfad nennen: kreisnetz config set { $key } PFAD
+hint-config_invalid-no_socket = die Datei verschieben oder mit { $key } einen anderen Pfad wählen
 hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128
 hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
 hint-config_invalid-signing_key = { hint-key_missing }

@@ -246,7 +246,6 @@ problem-config_unknown_variable = unbekannte Variable „{ $key }“
 problem-config_unknown_variable_nearest = unbekannte Variable „{ $key }“; meinten Sie „{ $nearest }“?
 problem-config_wrong_switch = „{ $key }“ ist { $value }; erlaubt: true oder false
 problem-config_wrong_count = „{ $key }“ ist { $value }; erlaubt: eine ganze Zahl von { $least } bis { $limit }
-problem-config_wrong_duration = „{ $key }“ ist { $value }; erlaubt: eine Dauer mit Einheit wie 30s, 5min, 12h oder 7d, von { $least } bis { $limit }
 problem-config_wrong_size = „{ $key }“ ist { $value }; erlaubt: eine Größe mit Einheit wie 64MiB oder 2GiB
 problem-config_wrong_text = „{ $key }“ ist { $value }; erlaubt: ein Text in Anführungszeichen
 problem-config_wrong_list = „{ $key }“ ist { $value }; erlaubt: eine Liste von Texten wie ["a", "b"]

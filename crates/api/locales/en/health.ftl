@@ -21,11 +21,7 @@ check-silent-hint = the node signs it again as soon as it has reached another no
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
 check-clock_off-hint = sync the clock with a time server: sudo timedatectl set-ntp true
 check-no_peers =
-    { $connected ->
-        [0] no other node is connected
-        [one] only 1 other node is connected
-       *[other] only { $connected } other nodes are connected
-    }{ $tried ->
+    no other node is connected{ $tried ->
         [0] {""}
        *[other] ; last tries: { $tries }
     }{ $proxy ->

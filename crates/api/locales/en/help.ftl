@@ -498,8 +498,6 @@ help-topic-reachability =
 
     After your first publication, the node signs its peer ID and addresses into the
     `node` entry of your catalog whenever they change, including after a restore.
-    With network.publish_addresses = false, it uses the `node` draft instead and
-    does not update the entry automatically.
 
     Private addresses are dialled only if they are in network.private_ranges, and
     published only if they are also in network.external.

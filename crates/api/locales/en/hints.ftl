@@ -37,7 +37,7 @@ hint-already_initialised =
 hint-home_in_use =
     kreisnetz status
     stop the other one first
-hint-address_in_use-socket = name another path: kreisnetz config set { $key } PATH
+hint-address_in_use-socket = stop the other program, or name another path with { $key }
 hint-address_in_use-listener = stop the other program, or choose another port: kreisnetz config set { $key } ADDRESS
 hint-address_in_use = stop the other program, or choose another port, such as: kreisnetz config set network.listen /ip4/0.0.0.0/tcp/4481
 hint-exists = choose another name, or edit what is there
@@ -72,7 +72,7 @@ hint-node_busy = try again in a few seconds
 hint-config_invalid =
     kreisnetz config check
     kreisnetz config show --origin
-hint-config_invalid-no_socket = name another path: kreisnetz config set { $key } PATH
+hint-config_invalid-no_socket = move the file away, or name another path with { $key }
 hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128
 hint-config_invalid-proxy_password = write the name and the password that the proxy wants into the file
 hint-config_invalid-signing_key = { hint-key_missing }

@@ -207,7 +207,6 @@ problem-config_unknown_variable = unknown variable "{ $key }"
 problem-config_unknown_variable_nearest = unknown variable "{ $key }"; did you mean "{ $nearest }"?
 problem-config_wrong_switch = "{ $key }" is { $value }; allowed: true or false
 problem-config_wrong_count = "{ $key }" is { $value }; allowed: a whole number from { $least } to { $limit }
-problem-config_wrong_duration = "{ $key }" is { $value }; allowed: a duration with its unit, such as 30s, 5min, 12h or 7d, from { $least } to { $limit }
 problem-config_wrong_size = "{ $key }" is { $value }; allowed: a size with its unit, such as 64MiB or 2GiB
 problem-config_wrong_text = "{ $key }" is { $value }; allowed: a text in quotation marks
 problem-config_wrong_list = "{ $key }" is { $value }; allowed: a list of texts such as ["a", "b"]

@@ -154,8 +154,6 @@ fn store_context(workspace: &DraftsFolder<'_>) -> Result<DraftContext, Failure> 
     let context = DraftContext::new(view, reader, known, day, workspace.drafts(), next);
     // The node is not running, so use the values from its published `node` entry.
     let published = NODE.parse().ok().and_then(|slug| context.previous(&slug));
-    let node = published
-        .filter(|_| workspace.loaded.config.network.publish_addresses)
-        .and_then(|entry| LocalNode::from_entry(&entry));
+    let node = published.and_then(|entry| LocalNode::from_entry(&entry));
     Ok(context.with_node(node))
 }

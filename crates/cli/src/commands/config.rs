@@ -128,7 +128,7 @@ fn check_settings(loaded: &LoadedConfig) -> Result<(), Failure> {
     let home = Home::new(loaded.home());
     if home.is_initialised() {
         charter_file::load(&home)?;
-        policy::read(&policy::path(&home, &loaded.config))?;
+        policy::read(&policy::path(&home))?;
         if !home.is_reader() {
             read_key(&home.transport_key(), KeyRole::Transport)?;
         }

@@ -6,7 +6,7 @@ use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::Entry;
 
 use crate::interop::curl;
-use crate::town::{Node, Town, free_port, service, wait_for};
+use crate::town::{Node, Town, free_port, wait_for};
 
 /// Moves a stopped node to a new port, and returns its new address.
 pub(crate) fn move_to_another_port(node: &mut Node) -> String {
@@ -94,28 +94,4 @@ fn address_change_leaves_draft_file_untouched() {
         3,
         "nothing is left to publish"
     );
-
-    // With automatic publishing off, the addresses come from the draft, which lists none.
-    assert_eq!(uelzen.stop(), 0);
-    uelzen
-        .run(&["config", "set", "network.publish_addresses", "false"])
-        .ok();
-    uelzen.start();
-    uelzen.wait_ready();
-    uelzen.write_draft("landraeume", &service("LandRäume"));
-    uelzen
-        .run(&[
-            "publish",
-            "node",
-            "landraeume",
-            "--yes",
-            "--no-input",
-            "--json",
-        ])
-        .ok();
-    wait_for("the entry as it is drafted", || {
-        others
-            .iter()
-            .all(|other| known_at(other).is_some_and(|known| known.addresses.is_empty()))
-    });
 }

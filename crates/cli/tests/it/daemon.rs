@@ -23,16 +23,12 @@ fn sighup_reloads_the_settings_only_if_they_are_valid() {
     wait_check_level(node, port, "disk_low", 0);
     node.run(&["config", "set", "health.disk_free_min", "1000TiB"])
         .ok();
-    node.run(&["config", "set", "network.connections_in", "9"])
+    node.run(&["config", "set", "network.inbound", "false"])
         .ok();
     node.signal(Signal::HUP);
     wait_check_level(node, port, "disk_low", 1);
     wait_check_level(node, port, "restart_needed", 1);
-    assert!(
-        node.run(&["status"])
-            .stdout
-            .contains("network.connections_in")
-    );
+    assert!(node.run(&["status"]).stdout.contains("network.inbound"));
 
     fs::write(&file, "[health]\ndisk_free_min = \"a lot\"\n").unwrap();
     node.signal(Signal::HUP);

@@ -467,7 +467,7 @@ fn private_data_is_omitted_from_the_report() {
             "network.bootstrap",
             &format!("/dns/nas.intern/tcp/443/https/p2p/{UNUSED_PEER_ID}"),
         ),
-        ("health.lag_max", "2h"),
+        ("assets.total", "32GiB"),
     ] {
         uelzen.run(&["config", "set", key, value]).ok();
     }
@@ -481,7 +481,7 @@ fn private_data_is_omitted_from_the_report() {
     let text = fs::read_to_string(&report).unwrap();
     for expected in [
         env!("CARGO_PKG_VERSION"),
-        "health.lag_max = \"2h\"",
+        "assets.total = \"32GiB\"",
         "proxy.url = (…)",
         "node started",
         "error    proxy:",

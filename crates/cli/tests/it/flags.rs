@@ -41,7 +41,6 @@ const WITH_CATALOGS: &[Row] = &[
     ("export dcat --all", "-o TMP/catalog.ttl", "-@prefix"),
     ("config show", "--origin", "+config.toml"),
     ("status", "--color always", "+\x1b["),
-    ("status", "KREISNETZ_UI__COLOR=always", "+\x1b["),
     ("status", "KREISNETZ_UI__ACCESSIBLE=true", "+County: "),
 ];
 
@@ -62,7 +61,6 @@ const TEN_DAYS_LATER: &[Row] = &[
 #[rustfmt::skip]
 const STOPPED: &[Row] = &[
     ("status --timeout 1s --json", "--wait", "+\"timeout\""),
-    ("config check", "KREISNETZ_NODE__POLICY_FILE=config.toml", "+local policy"),
     ("draft new service x -n", "KREISNETZ_NODE__DRAFTS=entwuerfe", "+entwuerfe/x.toml"),
     ("man", "--to TMP/man", "-.SH"),
 ];

@@ -109,9 +109,6 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
 #[test]
 fn nodes_sharing_a_key_converge() {
     let mut town = Town::founded(2);
-    town.nodes[0]
-        .run(&["config", "set", "replication.reconcile_every", "2s"])
-        .ok();
     let mut clone = town.clone_node(0);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
@@ -124,18 +121,26 @@ fn nodes_sharing_a_key_converge() {
     neighbour.start();
     neighbour.wait_ready();
     let nodes = [&*uelzen, &clone, neighbour];
-    for node in nodes {
-        node.wait_title("uelzen/raeume", "Dienst");
-        node.wait_title("uelzen/lotse", "Dienst");
-    }
-    wait_same_head(&nodes);
+    // The clones share a peer id, so an announcement reaches only one of them. `sync` stands in for
+    // the periodic comparison that brings it to the other.
+    let converge = |slugs: &[&str]| {
+        wait_for("the same head everywhere", || {
+            for twin in [&*uelzen, &clone] {
+                twin.run(&["sync", "--timeout", "2s"]);
+            }
+            std::thread::sleep(std::time::Duration::from_secs(1));
+            nodes.iter().all(|node| {
+                let has = |slug| node.title(&format!("uelzen/{slug}")).is_some();
+                slugs.iter().all(has) && head(node) == head(uelzen)
+            })
+        });
+    };
+    converge(&["raeume", "lotse"]);
 
     // If each clone responded to every foreign head by signing a new one, the nodes would never
     // converge on this head.
     let published = uelzen.publish_service("rufbus", "Rufbus");
-    for node in nodes {
-        node.wait_title("uelzen/rufbus", "Rufbus");
-    }
+    converge(&["rufbus"]);
     for node in nodes {
         assert_eq!(head(node)[1], published["head"]);
     }

@@ -25,18 +25,6 @@ const FAULTS: &[Fault] = &[
         peer: None,
     },
     Fault {
-        id: "no_peers",
-        settings: &[("health.no_peers_after", "\"1s\"")],
-        clock: NOW,
-        peer: None,
-    },
-    Fault {
-        id: "lag",
-        settings: &[("health.lag_max", "\"1s\"")],
-        clock: NOW,
-        peer: None,
-    },
-    Fault {
         id: "clock_off",
         settings: &[],
         clock: "+10min",
@@ -177,12 +165,7 @@ fn warnings_are_reported_consistently() {
             assert_eq!(neighbour.stop(), 0);
         }
         for (key, _) in *settings {
-            let default = if *key == "health.disk_free_min" {
-                "\"2GiB\""
-            } else {
-                "\"1d\""
-            };
-            node.run(&["config", "set", key, default]).ok();
+            node.run(&["config", "set", key, "2GiB"]).ok();
         }
     }
 }

@@ -288,18 +288,14 @@ fn binding_a_socket_never_replaces_a_file_or_listener() {
     let (regular_file, foreign) = (node.home.join("brief.txt"), node.home.join("fremd.sock"));
     fs::write(&regular_file, "unersetzlich").unwrap();
     let _listener = UnixListener::bind(&foreign).unwrap();
-    for key in ["control.socket", "control.read_socket"] {
-        let before = node.run(&["config", "get", key]).ok().stdout;
-        for (path, code) in [(&regular_file, 13), (&foreign, 5)] {
-            node.run(&["config", "set", key, path.to_str().unwrap()])
-                .ok();
-            let refused = run_with_timeout(node, &["run"]);
-            assert!(
-                refused.code == code && refused.stderr.contains(path.to_str().unwrap()),
-                "{refused:?}"
-            );
-        }
-        node.run(&["config", "set", key, before.trim()]).ok();
+    for (path, code) in [(&regular_file, 13), (&foreign, 5)] {
+        node.run(&["config", "set", "web.socket", path.to_str().unwrap()])
+            .ok();
+        let refused = run_with_timeout(node, &["run"]);
+        assert!(
+            refused.code == code && refused.stderr.contains(path.to_str().unwrap()),
+            "{refused:?}"
+        );
     }
     assert_eq!(fs::read_to_string(&regular_file).unwrap(), "unersetzlich");
     assert!(

@@ -1,11 +1,8 @@
 //! Effects of settings on a running node. Settings that change a command's output are in `flags`.
 
-use rustix::process::Signal;
-
 use crate::assets::write_asset;
-use crate::health::{enable_metrics, wait_check_level};
 use crate::portals::get;
-use crate::town::{Node, Town, free_port, service, wait_for, wrap_command};
+use crate::town::{Node, Town, free_port, wait_for, wrap_command};
 
 fn set(node: &Node, settings: &[(&str, &str)]) {
     for (key, value) in settings {
@@ -16,12 +13,11 @@ fn set(node: &Node, settings: &[(&str, &str)]) {
 #[test]
 fn settings_take_effect() {
     let mut town = Town::founded(2);
-    let (metrics, web) = (enable_metrics(&town.nodes[1]), free_port());
+    let web = free_port();
     set(
         &town.nodes[1],
         &[
             ("assets.total", "1MiB"),
-            ("health.no_peers_after", "0s"),
             ("log.format", "json"),
             ("node.contact", "poststelle@kreis.example"),
             ("web.enabled", "true"),
@@ -53,40 +49,6 @@ fn settings_take_effect() {
             .to_string()
             .contains("assets.total")
     );
-
-    wait_check_level(node, metrics, "no_peers", 0);
-    set(node, &[("health.peers_min", "2")]);
-    node.signal(Signal::HUP);
-    wait_check_level(node, metrics, "no_peers", 1);
-}
-
-#[test]
-fn connection_limits_are_enforced() {
-    for settings in [
-        [
-            ("network.connections_out", "1"),
-            ("network.inbound", "false"),
-        ],
-        [
-            ("network.connections_in", "1"),
-            ("network.private_ranges", "[]"),
-        ],
-    ] {
-        let mut town = Town::founded(3);
-        set(&town.nodes[0], &settings);
-        town.nodes.iter_mut().for_each(Node::start);
-        for other in &town.nodes[1..] {
-            other.wait_ready();
-            other.write_draft("raeume", &service("Räume"));
-            other.publish();
-        }
-        let node = &town.nodes[0];
-        node.wait_responsive();
-        wait_for("both catalogs", || node.search("Grillplatz").len() == 2);
-        wait_for(&format!("one peer with {settings:?}"), || {
-            node.status()["peers"]["connected"] == 1
-        });
-    }
 }
 
 #[test]

@@ -199,8 +199,4 @@ fn warns_about_old_backup() {
     assert!(!warns(&town));
     town.advance_days(8);
     assert!(warns(&town), "it is too old");
-    town.nodes[0]
-        .run(&["config", "set", "health.backup_max_age", "30d"])
-        .ok();
-    assert!(!warns(&town));
 }

@@ -11,7 +11,7 @@ use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use toml::Value;
 
-use super::units::{Rate, Size, Span};
+use super::units::{Rate, Size};
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
 macro_rules! settings {
@@ -84,7 +84,6 @@ pub struct Key {
 pub(super) enum Kind {
     Bool,
     Count(i64, i64),
-    Duration(&'static str, &'static str),
     Choice(&'static [&'static str]),
     Text(Format),
     List(Format),
@@ -116,7 +115,6 @@ impl Format {
 }
 
 pub(super) const ANY: Format = Format::new("config_wrong_text", |_| true);
-pub(super) const NON_EMPTY: Format = Format::new("config_wrong_text", |text| !text.is_empty());
 
 pub(super) const SIZE: Format =
     Format::new("config_wrong_size", |text| text.parse::<Size>().is_ok()).public();
@@ -254,10 +252,6 @@ impl Key {
         match (self.kind, value) {
             (Kind::Bool, Value::Boolean(_)) => true,
             (Kind::Count(min, max), Value::Integer(count)) => (min..=max).contains(count),
-            (Kind::Duration(min, max), Value::String(text)) => {
-                let span = |text: &str| text.parse::<Span>().ok();
-                span(text).is_some_and(|value| (span(min)..=span(max)).contains(&Some(value)))
-            }
             (Kind::Choice(allowed), Value::String(text)) => allowed.contains(&text.as_str()),
             (Kind::Text(format), Value::String(text)) => (format.accepts)(text),
             (Kind::List(format), Value::Array(items)) => items
@@ -269,14 +263,12 @@ impl Key {
 
     /// Returns the ID and arguments of a message that describes the accepted values.
     pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
-        let bounds = |min, max| vec![("least", min), ("limit", max)];
         match self.kind {
             Kind::Bool => ("config_wrong_switch", vec![]),
             Kind::Count(min, max) => (
                 "config_wrong_count",
-                bounds(min.to_string(), max.to_string()),
+                vec![("least", min.to_string()), ("limit", max.to_string())],
             ),
-            Kind::Duration(min, max) => ("config_wrong_duration", bounds(min.into(), max.into())),
             Kind::Choice(allowed) => ("config_wrong_choice", vec![("allowed", allowed.join(", "))]),
             Kind::List(format) if format.problem == ANY.problem => ("config_wrong_list", vec![]),
             Kind::Text(format) | Kind::List(format) => (format.problem, vec![]),

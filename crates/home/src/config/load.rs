@@ -195,13 +195,13 @@ impl LoadedConfig {
     /// Returns the path of the full-access socket.
     #[must_use]
     pub fn control_socket(&self) -> PathBuf {
-        self.home().join(&self.config.control.socket)
+        Home::new(self.home()).control_socket()
     }
 
     /// Returns the path of the read-only socket.
     #[must_use]
     pub fn read_socket(&self) -> PathBuf {
-        self.home().join(&self.config.control.read_socket)
+        Home::new(self.home()).read_socket()
     }
 
     /// Returns the path of the socket for the county's web server, if configured.
@@ -297,11 +297,11 @@ impl LoadedConfig {
         }
     }
 
-    /// Returns the key and path of every configured Unix socket.
+    /// Returns every Unix socket, with the setting or flag that determines its path.
     fn sockets(&self) -> impl Iterator<Item = (&'static str, PathBuf)> {
         [
-            ("control.socket", Some(self.control_socket())),
-            ("control.read_socket", Some(self.read_socket())),
+            ("--home", Some(self.control_socket())),
+            ("--home", Some(self.read_socket())),
             ("web.socket", self.web_socket()),
             ("web.proposals", self.proposals_socket()),
             ("web.public_listen", self.public_socket()),

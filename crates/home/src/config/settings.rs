@@ -9,13 +9,13 @@ use std::path::PathBuf;
 
 use serde::Deserialize;
 
-use super::key::Kind::{Bool, Choice, Count, Duration, List, Text};
+use super::key::Kind::{Bool, Choice, Count, List, Text};
 use super::key::{
-    ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX, NON_EMPTY,
+    ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX,
     OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RELAY, ROLE_MAILBOX, SITE, SIZE, Section,
     URL, settings, split_url,
 };
-use super::units::{Rate, Size, Span};
+use super::units::{Rate, Size};
 use crate::Home;
 
 settings! {
@@ -26,8 +26,6 @@ settings! {
         county: String = "", Text(ANY), Restart;
         /// Email address of a team or office, never of a person.
         contact: String = "", Text(ANY), Restart;
-        /// Path of the file that lists allowed and blocked publishers, relative to the home.
-        policy_file: PathBuf = "policy.toml", Text(ANY), Reload;
         /// Drafts directory, relative to the home.
         drafts: PathBuf = "drafts", Text(ANY), Restart;
         /// Disk space to reserve in the home. The reserve is released when the disk is full, so
@@ -47,19 +45,12 @@ settings! {
         https_listen: String = "", Text(OPTIONAL_IP_PORT), Restart;
         /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
         https_proxies: Vec<String> = [], List(RANGE), Restart;
-        /// Whether to automatically publish the current peer id and addresses in the catalog entry
-        /// `node`. If false, the values in that entry's draft are published instead.
-        publish_addresses: bool = true, Bool, Restart;
         /// Multiaddresses to dial in addition to those in the charter.
         bootstrap: Vec<String> = [], List(PEER), Restart;
         /// Whether to accept inbound connections. A node is a full member even without them.
         inbound: bool = true, Bool, Restart;
         /// Non-public CIDR ranges that may be dialled, such as "10.0.0.0/8".
         private_ranges: Vec<String> = [], List(RANGE), Restart;
-        /// Maximum number of inbound connections.
-        connections_in: u32 = 128, Count(1, 128), Restart;
-        /// Maximum number of outbound connections.
-        connections_out: u32 = 48, Count(1, 48), Restart;
     }
 
     /// The outbound proxy. The node tries to connect directly, through the proxy, and over HTTPS.
@@ -71,12 +62,6 @@ settings! {
         except: Vec<String> = [], List(ANY), Restart;
         /// File that contains `name:password`, relative to the home.
         password_file: PathBuf = "", Text(ANY), Restart;
-    }
-
-    /// Synchronisation of catalogs.
-    replication: Replication {
-        /// How often to compare the stored catalogs with those of a peer.
-        reconcile_every: Span = "5min", Duration("1s", "1d"), Reload;
     }
 
     /// Storage of asset files.
@@ -91,14 +76,6 @@ settings! {
         upload_rate: Rate = "none", Text(RATE), Restart;
         /// Disk space to keep free.
         free_min: Size = "1GiB", Text(SIZE), Restart;
-    }
-
-    /// The control API. Access is governed by the file mode of each socket.
-    control: Control {
-        /// The full-access socket, relative to the home. The whole path is limited to 107 bytes.
-        socket: PathBuf = "run/control.sock", Text(NON_EMPTY), Restart;
-        /// The read-only socket, relative to the home. The whole path is limited to 107 bytes.
-        read_socket: PathBuf = "run/read.sock", Text(NON_EMPTY), Restart;
     }
 
     /// The web server. It serves the staff pages, the public page and the catalog export for data
@@ -187,16 +164,8 @@ settings! {
 
     /// Thresholds of the health checks.
     health: Health {
-        /// Warn if fewer than this many peers are connected.
-        peers_min: u32 = 1, Count(0, 1000), Reload;
-        /// How long the node may have fewer than `peers_min` peers before it warns.
-        no_peers_after: Span = "2min", Duration("0s", "365d"), Reload;
-        /// Warn if the node has not compared its catalogs with a peer for this long.
-        lag_max: Span = "24h", Duration("1s", "365d"), Reload;
         /// Warn if the free disk space falls below this size.
         disk_free_min: Size = "2GiB", Text(SIZE), Reload;
-        /// Warn if the newest backup in `backup.dir` is older than this.
-        backup_max_age: Span = "7d", Duration("1s", "3650d"), Reload;
     }
 
     /// The log, on stderr.
@@ -222,8 +191,6 @@ settings! {
     ui: Ui {
         /// Language; "auto" follows the locale.
         lang: String = "auto", Choice(&["auto", "de", "en"]), Restart;
-        /// Coloured output.
-        color: String = "auto", Choice(&["auto", "always", "never"]), Restart;
         /// Whether to format the output for screen readers, as `ACCESSIBLE=1` does.
         accessible: bool = false, Bool, Restart;
     }

@@ -15,7 +15,7 @@ const SAMPLE_HEADER: &str = "\
 # kreisnetz: every setting with its default.
 #
 # Copy what you change to config.toml in the home folder, or to /etc/kreisnetz/config.toml for the machine.
-# Durations and sizes need a unit (30s 5min 12h 7d, 64MiB 2GiB).
+# Sizes need a unit (64MiB, 2GiB).
 # \"(reload)\": a change takes effect on SIGHUP. All others need a restart.
 ";
 
@@ -32,7 +32,6 @@ fn sample(prefix: &str) -> String {
         for key in section.keys {
             let values = match key.kind {
                 Kind::Count(min, max) => format!(" From {min} to {max}."),
-                Kind::Duration(min, max) => format!(" From {min} to {max}."),
                 Kind::Choice(allowed) => format!(" One of: {}.", allowed.join(", ")),
                 _ => String::new(),
             };
@@ -96,7 +95,6 @@ fn every_accepted_value_can_be_deserialised() {
     for key in keys() {
         let values = match key.kind {
             Kind::Count(min, max) => vec![min.to_string(), max.to_string()],
-            Kind::Duration(min, max) => vec![min.to_owned(), max.to_owned()],
             Kind::Choice(allowed) => allowed.iter().map(ToString::to_string).collect(),
             _ => continue,
         };
@@ -135,10 +133,6 @@ fn rejects_malformed_web_addresses() {
 #[test]
 fn listeners_cannot_share_an_address() {
     for (text, key) in [
-        (
-            "[control]\nread_socket = 'run/control.sock'",
-            "control.read_socket",
-        ),
         ("[web]\nsocket = 'run/read.sock'", "web.socket"),
         ("[web]\nsocket = 'a'\nproposals = 'a'", "web.proposals"),
         (
@@ -160,7 +154,7 @@ fn listeners_cannot_share_an_address() {
 
 #[test]
 fn all_errors_are_reported_with_line_numbers() {
-    let home = home("[network]\nlisen = []\nconnections_in = 1000\n\n[nod]\ncounty = \"03360\"\n");
+    let home = home("[network]\nlisen = []\ninbound = 1000\n\n[nod]\ncounty = \"03360\"\n");
     let failure = load(sources(home.path(), &[])).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::ConfigInvalid);
     let found: Vec<_> = failure
@@ -356,7 +350,7 @@ fn applies_only_reloadable_settings() {
     let running = load(sources(home.path(), &[])).unwrap();
     fs::write(
         &file,
-        "[log]\nlevel = \"debug\"\n[network]\nconnections_in = 9\n",
+        "[log]\nlevel = \"debug\"\n[network]\ninbound = false\n",
     )
     .unwrap();
     let ReloadOutcome {
@@ -366,13 +360,10 @@ fn applies_only_reloadable_settings() {
     } = running.reload().unwrap();
     assert_eq!(
         (changed, waiting),
-        (
-            vec!["log.level", "backup.keep"],
-            vec!["network.connections_in"]
-        )
+        (vec!["log.level", "backup.keep"], vec!["network.inbound"])
     );
     assert_eq!(loaded.config.backup.keep, 7);
-    assert_eq!(loaded.config.network.connections_in, 128);
+    assert!(loaded.config.network.inbound);
 
     fs::write(&file, "[backup]\nkeep = many\n").unwrap();
     loaded.reload().unwrap_err();
@@ -389,28 +380,8 @@ fn rejection(name: &str, literal: &str) -> Option<&'static str> {
 
 #[test]
 fn configured_limits_cannot_exceed_their_maximum() {
-    assert_eq!(rejection("network.connections_in", "64"), None);
-    assert_eq!(
-        rejection("network.connections_in", "129"),
-        Some("config_wrong_count")
-    );
-    assert_eq!(rejection("replication.reconcile_every", "\"1d\""), None);
-    assert_eq!(
-        rejection("replication.reconcile_every", "\"25h\""),
-        Some("config_wrong_duration")
-    );
-}
-
-#[test]
-fn rejects_duration_without_unit() {
-    assert_eq!(
-        rejection("replication.reconcile_every", "300"),
-        Some("config_wrong_duration")
-    );
-    assert_eq!(
-        rejection("replication.reconcile_every", "\"300\""),
-        Some("config_wrong_duration")
-    );
+    assert_eq!(rejection("backup.keep", "1000"), None);
+    assert_eq!(rejection("backup.keep", "1001"), Some("config_wrong_count"));
 }
 
 #[test]

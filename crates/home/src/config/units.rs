@@ -88,7 +88,7 @@ macro_rules! deserialize_from_str {
         }
     )+};
 }
-deserialize_from_str!(Span Size Rate);
+deserialize_from_str!(Size Rate);
 
 #[cfg(test)]
 mod tests {

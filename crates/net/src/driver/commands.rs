@@ -138,7 +138,7 @@ impl Driver {
             listening: self.swarm.listeners().cloned().collect(),
             reconciled_at: self.peers.reconciled_at(),
             traffic: self.swarm.behaviour().traffic().figures(),
-            connectivity: self.peers.connectivity(self.clocks.waiting.now()),
+            alone_for: self.peers.alone_for(self.clocks.waiting.now()),
             unreached: self.dialler.unreached(),
             proxy: self.rules.proxy().address().map(str::to_owned),
         }

@@ -11,7 +11,7 @@ use super::Clocks;
 use crate::agent::version_in;
 use crate::behaviour::Behaviour;
 use crate::dialler::Dialler;
-use crate::handle::{Connectivity, Link, PeerReport};
+use crate::handle::{Link, PeerReport};
 use crate::translate::{self, Direction};
 
 #[derive(Debug)]
@@ -36,8 +36,8 @@ pub(super) struct PeerTable {
     members: BTreeSet<PeerId>,
     /// When we last compared catalogs with another member's node.
     reconciled_at: Option<Timestamp>,
-    /// Maps `n` to the last time that the number of connected members dropped to `n`.
-    dropped_to: BTreeMap<usize, Duration>,
+    /// The uptime at which a member last disconnected.
+    member_left_at: Duration,
 }
 
 impl PeerTable {
@@ -69,8 +69,9 @@ impl PeerTable {
     }
 
     fn record_drop(&mut self, before: usize, now: Duration) {
-        let counts = self.connected_members().count()..before;
-        self.dropped_to.extend(counts.map(|count| (count, now)));
+        if self.connected_members().count() < before {
+            self.member_left_at = now;
+        }
     }
 
     /// Returns the remote address of a connected peer.
@@ -105,17 +106,10 @@ impl PeerTable {
         self.record_drop(before, now);
     }
 
-    /// Returns how many members are connected, and how low that number has recently dropped. `now`
-    /// is the uptime.
-    pub(super) fn connectivity(&self, now: Duration) -> Connectivity {
-        Connectivity::new(
-            self.connected_members().count(),
-            now,
-            self.dropped_to
-                .iter()
-                .map(|(count, at)| (*count, now.saturating_sub(*at)))
-                .collect(),
-        )
+    /// Returns how long no member has been connected, or `None` if one is. `now` is the uptime.
+    pub(super) fn alone_for(&self, now: Duration) -> Option<Duration> {
+        let is_alone = self.connected_members().next().is_none();
+        is_alone.then(|| now.saturating_sub(self.member_left_at))
     }
 
     pub(super) fn identified(&mut self, peer: PeerId, agent: &str) {
@@ -233,13 +227,13 @@ mod tests {
         table.reconciled(sibling, 0, 0, now);
         table.reconciled(guest, 0, 0, now);
         table.disconnected(&member, at(40));
-        assert_eq!(table.connectivity(at(50)).fewer_than(1), Some(at(50)));
+        assert_eq!(table.alone_for(at(50)), Some(at(50)));
         assert_eq!(table.reconciled_at(), None);
 
         table.set_owners(&[(guest, other)].into_iter().collect(), at(60));
-        assert_eq!(table.connectivity(at(70)).fewer_than(1), None);
+        assert_eq!(table.alone_for(at(70)), None);
         assert_eq!(table.reconciled_at(), Some(now));
         table.set_owners(&owners, at(80));
-        assert_eq!(table.connectivity(at(90)).fewer_than(1), Some(at(10)));
+        assert_eq!(table.alone_for(at(90)), Some(at(10)));
     }
 }

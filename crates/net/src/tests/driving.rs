@@ -190,15 +190,15 @@ async fn reports_peers_and_status() {
     let status = coesfeld.handle.status().await.unwrap();
     assert_eq!((status.connected, status.known, status.lag), (1, 1, 0));
     assert_eq!(
-        (status.reconciled_at, status.connectivity.connected()),
-        (None, 0)
+        (status.reconciled_at, status.alone_for.is_some()),
+        (None, true)
     );
     let owners = [(peer_of("Uelzen"), uelzen.publisher())].into_iter();
     let admission = std::sync::Arc::new(super::county::admission());
     let events = coesfeld.handle.set_admission(admission, owners.collect());
     events.await.unwrap();
     let status = coesfeld.handle.status().await.unwrap();
-    assert!(status.reconciled_at.is_some() && status.connectivity.connected() == 1);
+    assert!(status.reconciled_at.is_some() && status.alone_for.is_none());
     assert_eq!(coesfeld.handle.reconcile_now().await.unwrap(), 1);
 
     coesfeld.handle.refuse(peer_of("Uelzen")).await.unwrap();

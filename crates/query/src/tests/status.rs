@@ -1,6 +1,5 @@
 //! `status`, and queries against a stopped node.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_api::failure::ErrorCode;
@@ -11,12 +10,12 @@ use kreisnetz_api::{
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dialler::Unreached;
-use kreisnetz_net::handle::{Connectivity, NetworkStatus};
+use kreisnetz_net::handle::NetworkStatus;
 use libp2p::PeerId;
 
 use super::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
 use crate::StoppedNode;
-use crate::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds, open_stopped};
+use crate::{ChangedSettings, QueryView, RuntimeStatus, StatusContext, open_stopped};
 use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 
@@ -27,7 +26,6 @@ pub(super) fn running() -> RuntimeStatus {
         network: NetworkStatus {
             connected: 2,
             known: 5,
-            connectivity: Connectivity::new(2, Duration::from_secs(3600), BTreeMap::new()),
             reconciled_at: Some(START),
             ..NetworkStatus::default()
         },
@@ -46,7 +44,7 @@ pub(super) fn running() -> RuntimeStatus {
 fn isolated(seconds: u64) -> RuntimeStatus {
     let mut node = running();
     node.network.connected = 0;
-    node.network.connectivity = Connectivity::new(0, Duration::from_secs(seconds), BTreeMap::new());
+    node.network.alone_for = Some(Duration::from_secs(seconds));
     node
 }
 
@@ -55,16 +53,12 @@ pub(super) fn status(
     catalogs: &QueryView,
     node: Option<&RuntimeStatus>,
 ) -> StatusData {
-    let thresholds = Thresholds {
-        disk_free_min: "0B".parse().unwrap(),
-        ..Thresholds::from(&Config::default().health)
-    };
     let store = world.home().store();
     catalogs
         .status(&StatusContext {
             store: &store,
             backups: None,
-            thresholds,
+            disk_free_min: "0B".parse().unwrap(),
             node,
             language: Language::English,
         })

@@ -17,7 +17,7 @@ pub(crate) struct Sockets {
 }
 
 impl Sockets {
-    /// Binds the configured sockets, replacing stale socket files.
+    /// Binds the sockets, replacing stale socket files.
     ///
     /// # Errors
     ///
@@ -31,8 +31,8 @@ impl Sockets {
             None => Err(()),
         };
         Ok(Self {
-            read: open(loaded.read_socket(), "control.read_socket", GROUP_MODE).await?,
-            control: open(loaded.control_socket(), "control.socket", CONTROL_MODE).await?,
+            read: open(loaded.read_socket(), "--home", GROUP_MODE).await?,
+            control: open(loaded.control_socket(), "--home", CONTROL_MODE).await?,
             group: group.ok(),
         })
     }
