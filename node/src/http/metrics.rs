@@ -213,16 +213,6 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         "Messages that nobody has read",
         data.inbox.unread.map(saturating_i64),
     );
-    gauges.add(
-        "foreign_heads",
-        "Own heads that this machine did not sign and nobody has acknowledged",
-        saturating_i64(data.keys.foreign_heads.count),
-    );
-    gauges.add(
-        "moved",
-        "Whether the county has moved to another machine",
-        i64::from(data.keys.moved),
-    );
     gauges.add_optional(
         "backup_age_seconds",
         "Time since the last backup",

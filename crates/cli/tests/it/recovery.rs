@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use crate::assets::write_asset;
 use crate::backups::has_all_files;
 use crate::health::{enable_metrics, wait_check_level};
-use crate::portals::get;
 use crate::town::{Node, Town, service, wait_for};
 
 fn wait_epoch(node: &Node, epoch: &Value) {
@@ -134,11 +133,6 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     uelzen.start();
     uelzen.wait_ready();
     wait_check_level(uelzen, owner_port, "foreign_head", 1);
-    assert!(
-        get(owner_port, "/metrics", &[])
-            .2
-            .contains("kreisnetz_foreign_heads 1\n")
-    );
     wait_for("the list of changes", || {
         uelzen.status()["keys"]["foreign_heads"]["listed"][0]["changed"]
             == json!(["falsch", "raeume"])
@@ -170,11 +164,6 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     thief.wait_responsive();
     wait_check_level(&thief, thief_port, "moved", 2);
     assert_eq!(thief.status()["keys"]["moved"], true);
-    assert!(
-        get(thief_port, "/metrics", &[])
-            .2
-            .contains("kreisnetz_moved 1\n")
-    );
     thief.write_draft("noch-eins", &service("Noch eine Fälschung"));
     thief
         .run(&["publish", "--yes", "--json"])

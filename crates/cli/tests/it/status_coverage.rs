@@ -24,8 +24,6 @@ const UNCHANGED: &[&str] = &[
     "reader",
     // Tested in `recovery`.
     "keys.moved",
-    "kreisnetz_moved",
-    "kreisnetz_foreign_heads",
     "keys.foreign_heads.",
     // Tested in `admission`.
     "members.lapsed",
