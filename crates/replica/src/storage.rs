@@ -28,9 +28,8 @@ mod verify;
 mod view;
 
 pub use admission::compute_membership;
-pub use command::{ImportOutcome, ImportPart};
-pub use handle::WriteGroup;
-pub use handle::{COMMANDS_MAX, StorageHandle, StorageStopped};
+pub use handle::{StorageHandle, StorageStopped, WriteGroup};
+pub use import::{ImportOutcome, ImportPart};
 pub use open::open;
 pub use open::open_with_lag;
 pub use open_files::OpenFiles;

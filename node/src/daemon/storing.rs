@@ -97,7 +97,11 @@ async fn submit(
                     writes.identity(identity),
                 ));
             }
-            StoreJob::ForgetIdentity { publisher } => storage.forget_identity(publisher).await?,
+            StoreJob::ForgetIdentity { publisher } => {
+                if let Err(failure) = storage.forget_identity(publisher).await {
+                    tracing::warn!(event = "identity_kept", %publisher, %failure, "an unused identity was not deleted");
+                }
+            }
             StoreJob::Catalog { delta, reply } if is_small => writes.catalog(delta, reply),
             StoreJob::Catalog { delta, reply } => {
                 tasks.spawn(store_catalog(storage.clone(), delta, reply));

@@ -5,14 +5,13 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::{Delegation, Identity, PublisherId, Signed, Signer};
 use kreisnetz_protocol::StoreOutcome;
 use tokio::sync::mpsc;
 
 use super::batch::Batch;
-use super::command::{Command, Exclusive, Put};
-use super::state::{Step, respond, respond_and_stop, respond_or_stop};
+use super::command::{Command, Put};
+use super::state::{Step, respond};
 use super::verify::verify;
 use super::{Storage, StorageHandle, admission};
 use crate::derived::{KnownPublisher, MembershipView};
@@ -53,8 +52,9 @@ impl Storage {
         let storage = handle.downgrade();
         let wake = move || {
             if let Some(storage) = storage.upgrade() {
-                // The storage thread may already have exited on the same error.
-                let _ = storage.blocking_send(Command::Exclusive(Exclusive::Wake));
+                // Any command makes the storage thread look for the indexer's error. It may
+                // already have exited on the same error.
+                let _ = storage.blocking_send(Command::Group(Vec::new()));
             }
         };
         let index = self
@@ -144,106 +144,12 @@ impl Storage {
             Command::PutIdentity(put) => {
                 drop(put.reply.send(Err(Failure::new(ErrorCode::DiskFull))))
             }
-            Command::Exclusive(other) => {
+            Command::Run(job) => {
                 self.commit_batch(std::mem::take(batch))?;
-                self.execute(other)?;
+                job(self)?;
             }
         }
         ControlFlow::Continue(())
-    }
-
-    fn execute(&mut self, command: Exclusive) -> Step {
-        if !self.has_space_for(&command) {
-            let refusal = Failure::new(ErrorCode::DiskFull);
-            let refusal = if matches!(command, Exclusive::Import { .. }) {
-                refusal.detail("others")
-            } else {
-                refusal
-            };
-            command.reject(&refusal);
-            return ControlFlow::Continue(());
-        }
-        match command {
-            Exclusive::PutConflict { conflict, reply } => {
-                respond_or_stop(self.put_conflict(*conflict), reply)
-            }
-            Exclusive::Examine { head, reply } => respond_or_stop(self.examine(&head), reply),
-            Exclusive::Publish {
-                request: order,
-                reply,
-            } => self.publish(*order, reply),
-            Exclusive::Import { parts, reply } => respond_or_stop(self.import(parts), reply),
-            Exclusive::WaitIndexed { reply } => {
-                self.backlog.on_caught_up(Box::new(move || {
-                    let _ = reply.send(());
-                }));
-                ControlFlow::Continue(())
-            }
-            Exclusive::RunDailyTasks { reply } => match self.run_daily_tasks() {
-                Ok(()) => respond(reply, ()),
-                Err(failure) => ControlFlow::Break(failure),
-            },
-            Exclusive::ForgetIdentity { publisher, reply } => {
-                match self.forget_identity(&publisher) {
-                    Ok(()) => respond(reply, ()),
-                    Err(failure) => ControlFlow::Break(failure),
-                }
-            }
-            Exclusive::Acknowledge { count, reply } => {
-                respond_or_stop(self.acknowledge(count), reply)
-            }
-            Exclusive::UpdateCharter { update, reply } => self.update_charter(update, reply),
-            Exclusive::ForgetLost { leaves, reply } => {
-                respond_or_stop(self.forget_lost(&leaves), reply)
-            }
-            Exclusive::NextPosition { reply } => respond(reply, self.next_position()),
-            Exclusive::PutRecord { name, bytes, reply } => {
-                match self.store.put_peer_state(&name, &bytes) {
-                    Ok(()) => respond(reply, Ok(())),
-                    Err(error) => respond_and_stop(reply, store::storage_failure(&error)),
-                }
-            }
-            Exclusive::RecordVersion {
-                slug,
-                about,
-                name,
-                reply,
-            } => respond_or_stop(self.record_version(slug, &about, name), reply),
-            Exclusive::Admit { policy, reply } => {
-                if let Some(policy) = policy {
-                    self.admission.set_policy(policy);
-                }
-                respond_or_stop(self.readmit(), reply)
-            }
-            Exclusive::Sweep { is_settled, reply } => {
-                respond_or_stop(self.sweep(is_settled), reply)
-            }
-            Exclusive::Wake => ControlFlow::Continue(()),
-        }
-    }
-
-    /// Whether there is enough disk space for a command. Running out of space during a write would
-    /// terminate the process.
-    fn has_space_for(&self, command: &Exclusive) -> bool {
-        match command {
-            Exclusive::Publish { .. } | Exclusive::UpdateCharter { .. } => {
-                self.disk_space.make_space()
-            }
-            Exclusive::Import { .. } => self.disk_space.level() == SpaceLevel::Plenty,
-            Exclusive::PutConflict { .. }
-            | Exclusive::Acknowledge { .. }
-            | Exclusive::ForgetLost { .. }
-            | Exclusive::Examine { .. }
-            | Exclusive::PutRecord { .. }
-            | Exclusive::RecordVersion { .. }
-            | Exclusive::ForgetIdentity { .. }
-            | Exclusive::Admit { .. } => self.disk_space.can_write(),
-            Exclusive::WaitIndexed { .. }
-            | Exclusive::RunDailyTasks { .. }
-            | Exclusive::NextPosition { .. }
-            | Exclusive::Sweep { .. }
-            | Exclusive::Wake => true,
-        }
     }
 
     /// Commits a batch in one transaction, then sends the replies.
@@ -270,7 +176,7 @@ impl Storage {
     }
 
     /// Deletes a publisher's identity unless it is still in use.
-    fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
+    pub(super) fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_bare = |known: &KnownPublisher| known.head.is_none() && *publisher != self.own();
         let is_removable = self
             .derived
@@ -289,12 +195,6 @@ impl Storage {
             self.admission.forget(publisher);
         }
         Ok(())
-    }
-
-    /// Sets a new local policy and recomputes the membership.
-    pub fn admit(&mut self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
-        self.admission.set_policy(policy);
-        self.readmit()
     }
 
     /// Recomputes the membership and makes the result visible to all readers.

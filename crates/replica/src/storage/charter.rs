@@ -1,6 +1,6 @@
 //! Charter updates.
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use tokio::sync::oneshot;
 
 use super::Storage;
@@ -15,6 +15,9 @@ impl Storage {
         update: Update,
         reply: oneshot::Sender<Result<bool, Failure>>,
     ) -> Step {
+        if !self.disk_space.make_space() {
+            return respond(reply, Err(ErrorCode::DiskFull.into()));
+        }
         let current = self.membership.borrow().charter.clone();
         let chain = match update.store(&current, &self.charter_file) {
             Ok(Some(chain)) => chain,

@@ -13,14 +13,17 @@ use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{HeadInspection, Reader};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
-use super::command::{Command, Exclusive, Put, PutIdentity};
+use super::command::{Command, Put, PutIdentity};
+use super::state::{Step, Storage, respond, respond_or_stop};
 use super::verify::verify;
 use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
 use crate::derived::MembershipView;
 use kreisnetz_home::charter_file::Update;
+use kreisnetz_home::disk_space::SpaceLevel;
+use kreisnetz_home::store::storage_failure;
 
 /// Capacity of the command queue. Senders wait when it is full.
-pub const COMMANDS_MAX: usize = 256;
+const COMMANDS_MAX: usize = 256;
 
 /// Maximum number of catalogs that are verified concurrently.
 const VERIFYING_MAX: usize = 2;
@@ -37,7 +40,7 @@ impl From<StorageStopped> for Failure {
 }
 
 /// Identities and small catalogs to write in one transaction.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct WriteGroup(Vec<Command>);
 
 impl WriteGroup {
@@ -60,6 +63,8 @@ impl WriteGroup {
 }
 
 /// Sends commands to the storage thread. The thread exits cleanly once the last handle is dropped.
+///
+/// Every write fails if the disk is full or failing, or if the thread has exited.
 #[derive(Clone, Debug)]
 pub struct StorageHandle {
     commands: mpsc::Sender<Command>,
@@ -84,10 +89,6 @@ impl StorageHandle {
 
     /// Verifies a downloaded catalog and stores it durably. If it is our own catalog, merges it
     /// with the local version instead.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn put(&self, delta: Box<Delta>) -> Result<StoreOutcome, StorageStopped> {
         if delta.head.publisher == self.own {
             return self
@@ -139,53 +140,34 @@ impl StorageHandle {
 
     /// Stores a conflict between two versions of a catalog. Does nothing if a stored conflict takes
     /// precedence.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn put_conflict(&self, conflict: Box<Conflict>) -> Result<(), Failure> {
-        self.call_exclusive(|reply| Exclusive::PutConflict { conflict, reply })
-            .await?
+        self.write(|storage| storage.put_conflict(*conflict)).await
     }
 
     /// Compares a catalog head with the stored history. Raises an alarm if another machine signed
     /// it in our name.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<HeadInspection, Failure> {
-        self.call_exclusive(|reply| Exclusive::Examine { head, reply })
-            .await?
+        self.write(move |storage| storage.examine(&head)).await
     }
 
     /// Clears the alarm about another machine signing our catalog.
     ///
     /// Returns `false` and does nothing if `count` is not the current number of incidents.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn acknowledge(&self, count: u64) -> Result<bool, Failure> {
-        self.call_exclusive(|reply| Exclusive::Acknowledge { count, reply })
-            .await?
+        self.write(move |storage| storage.acknowledge(count)).await
     }
 
     /// Stores a charter update durably and recomputes the membership. Returns whether anything
     /// changed.
     pub async fn update_charter(&self, update: Update) -> Result<bool, Failure> {
-        self.call_exclusive(|reply| Exclusive::UpdateCharter { update, reply })
+        self.run_with_reply(|storage, reply| storage.update_charter(update, reply))
             .await?
     }
 
     /// Deletes entries that were overwritten in a merge. The caller must save them as drafts first.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn forget_lost(&self, leaves: Vec<Leaf>) -> Result<(), Failure> {
-        self.call_exclusive(|reply| Exclusive::ForgetLost { leaves, reply })
-            .await?
+        self.write(move |storage| storage.forget_lost(&leaves))
+            .await
     }
 
     /// Signs a new version of our catalog and stores it durably.
@@ -196,41 +178,36 @@ impl StorageHandle {
     /// `seq_exhausted`, `too_large` or `disk_full`. Nothing was published unless the error states
     /// otherwise.
     pub async fn publish(&self, request: PublishCommand) -> Result<PublishedHead, Failure> {
-        self.call_exclusive(|reply| Exclusive::Publish {
-            request: Box::new(request),
-            reply,
+        self.run_with_reply(|storage, reply| storage.publish(request, reply))
+            .await?
+    }
+
+    /// Durably stores identities and catalogs from a bundle. Returns one outcome per part.
+    pub async fn import(&self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
+        self.run_with_reply(|storage, reply| {
+            if storage.disk_space.level() != SpaceLevel::Plenty {
+                let failure = Failure::new(ErrorCode::DiskFull).detail("others");
+                return respond(reply, Err(failure));
+            }
+            respond_or_stop(storage.import(parts), reply)
         })
         .await?
     }
 
-    /// Durably stores identities and catalogs from a bundle. Returns one outcome per part.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
-    pub async fn import(&self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
-        self.call_exclusive(|reply| Exclusive::Import { parts, reply })
-            .await?
-    }
-
     /// Waits until everything stored so far is searchable.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`StorageStopped`] if the thread has exited.
     pub async fn wait_indexed(&self) -> Result<(), StorageStopped> {
-        self.call_exclusive(|reply| Exclusive::WaitIndexed { reply })
-            .await
+        self.run_with_reply(|storage, reply| {
+            let notify = move || drop(respond(reply, ()));
+            storage.backlog.on_caught_up(Box::new(notify));
+            Step::Continue(())
+        })
+        .await
     }
 
     /// Deletes a publisher's identity unless it is still in use. It is in use if it has a catalog,
     /// or if a vouch, the charter or the policy refers to it.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`StorageStopped`] if the thread has exited.
-    pub async fn forget_identity(&self, publisher: PublisherId) -> Result<(), StorageStopped> {
-        self.call_exclusive(|reply| Exclusive::ForgetIdentity { publisher, reply })
+    pub async fn forget_identity(&self, publisher: PublisherId) -> Result<(), Failure> {
+        self.write(move |storage| storage.forget_identity(&publisher))
             .await
     }
 
@@ -240,7 +217,7 @@ impl StorageHandle {
     ///
     /// Returns `moved` or `seq_exhausted` if no further head can be signed.
     pub async fn next_position(&self) -> Result<Position, Failure> {
-        self.call_exclusive(|reply| Exclusive::NextPosition { reply })
+        self.run_with_reply(|storage, reply| respond(reply, storage.next_position()))
             .await?
     }
 
@@ -264,67 +241,55 @@ impl StorageHandle {
     }
 
     /// Stores opaque bytes under `name`, replacing any previous value.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn put_record(&self, name: &str, bytes: Vec<u8>) -> Result<(), Failure> {
         let name = name.to_owned();
-        self.call_exclusive(|reply| Exclusive::PutRecord { name, bytes, reply })
-            .await?
+        self.write(move |storage| {
+            let stored = storage.store.put_peer_state(&name, &bytes);
+            stored.map_err(|error| storage_failure(&error))
+        })
+        .await
     }
 
     /// Privately records which version of an adopted entry we use. `slug` is the slug of our
     /// adoption.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn record_version(
         &self,
         slug: Slug,
         about: EntryRef,
         name: Option<String>,
     ) -> Result<(), Failure> {
-        self.call_exclusive(|reply| Exclusive::RecordVersion {
-            slug,
-            about,
-            name,
-            reply,
-        })
-        .await?
-    }
-
-    /// Runs the daily tasks, such as recounting adopters, if the date has changed.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`StorageStopped`] if the thread has exited.
-    pub async fn run_daily_tasks(&self) -> Result<(), StorageStopped> {
-        self.call_exclusive(|reply| Exclusive::RunDailyTasks { reply })
+        self.write(move |storage| storage.record_version(slug, &about, name))
             .await
     }
 
+    /// Verifies and stores another member's confirmation that it has seen a catalog.
+    pub async fn put_witness(&self, bytes: Vec<u8>) -> Result<WitnessResult, Failure> {
+        self.write(move |storage| {
+            let derived = storage.derived.borrow().clone();
+            let membership = storage.membership.borrow().clone();
+            super::store_witness(&mut storage.store, &derived, &membership, &bytes)
+                .map_err(|error| storage_failure(&error))
+        })
+        .await
+    }
+
+    /// Runs the daily tasks, such as recounting adopters, if the date has changed.
+    pub async fn run_daily_tasks(&self) -> Result<(), Failure> {
+        self.run(Storage::run_daily_tasks).await
+    }
+
     /// Recomputes membership under `policy` and publishes the result to all readers.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is full or failing, or the thread has exited.
     pub async fn admit(&self, policy: Policy) -> Result<Arc<MembershipView>, Failure> {
-        let policy = Some(policy);
-        self.call_exclusive(|reply| Exclusive::Admit { policy, reply })
-            .await?
+        self.write(|storage| {
+            storage.admission.set_policy(policy);
+            storage.readmit()
+        })
+        .await
     }
 
     /// Recomputes the membership under the current policy.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`Self::admit`].
     pub async fn readmit(&self) -> Result<Arc<MembershipView>, Failure> {
-        let policy = None;
-        self.call_exclusive(|reply| Exclusive::Admit { policy, reply })
-            .await?
+        self.write(Storage::readmit).await
     }
 
     /// Performs the deletions that are due. Returns the publishers whose catalogs were deleted
@@ -332,24 +297,45 @@ impl StorageHandle {
     ///
     /// Set `is_settled` once membership is stable. Until then, the catalogs of former members are
     /// kept.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the disk is failing or the thread has exited.
     pub async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
-        self.call_exclusive(|reply| Exclusive::Sweep { is_settled, reply })
-            .await?
+        self.run(move |storage| storage.sweep(is_settled)).await
     }
 
     pub(crate) fn downgrade(&self) -> mpsc::WeakSender<Command> {
         self.commands.downgrade()
     }
 
-    async fn call_exclusive<T>(
+    /// Like [`Self::run`], but refuses with `disk_full` if there is no space for a small write.
+    /// Running out of space during a write would stop the thread.
+    async fn write<T: Send + 'static>(
         &self,
-        command: impl FnOnce(oneshot::Sender<T>) -> Exclusive,
+        job: impl FnOnce(&mut Storage) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        self.run_with_reply(|storage, reply| {
+            if !storage.disk_space.can_write() {
+                return respond(reply, Err(ErrorCode::DiskFull.into()));
+            }
+            respond_or_stop(job(storage), reply)
+        })
+        .await?
+    }
+
+    /// Runs `job` on the storage thread. An error from `job` also stops the thread.
+    async fn run<T: Send + 'static>(
+        &self,
+        job: impl FnOnce(&mut Storage) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        self.run_with_reply(|storage, reply| respond_or_stop(job(storage), reply))
+            .await?
+    }
+
+    /// Runs `job` on the storage thread, after the writes queued before it are durable.
+    async fn run_with_reply<T: Send + 'static>(
+        &self,
+        job: impl FnOnce(&mut Storage, oneshot::Sender<T>) -> Step + Send + 'static,
     ) -> Result<T, StorageStopped> {
-        self.call(|reply| Command::Exclusive(command(reply))).await
+        self.call(|reply| Command::Run(Box::new(|storage| job(storage, reply))))
+            .await
     }
 
     async fn call<T>(
@@ -398,13 +384,8 @@ mod tests {
         let (handle, mut queue) =
             StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
         assert!(!handle.responds_within(Duration::from_millis(10)).await);
-        let worker = std::thread::spawn(move || {
-            while let Some(command) = queue.blocking_recv() {
-                if let Command::Exclusive(Exclusive::RunDailyTasks { reply }) = command {
-                    let _ = reply.send(());
-                }
-            }
-        });
+        // A dropped command ends the wait just as a reply does.
+        let worker = std::thread::spawn(move || while queue.blocking_recv().is_some() {});
         assert!(handle.responds_within(Duration::from_secs(60)).await);
         drop(handle);
         worker.join().unwrap();

@@ -6,13 +6,56 @@
 use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::VerifiedUpdate;
-use kreisnetz_identity::Identity;
+use kreisnetz_catalog::{Delta, Head, VerifiedUpdate};
+use kreisnetz_identity::{Identity, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{ApplyOutcome, Base, Rejection, StorageError};
 
-use super::{ImportOutcome, ImportPart, Storage};
+use super::Storage;
 use kreisnetz_home::store;
+
+/// One publisher's catalog from a bundle.
+#[allow(
+    clippy::large_enum_variant,
+    reason = "the usual variant is the large one"
+)]
+#[derive(Debug)]
+pub enum ImportPart {
+    /// The catalog of another publisher.
+    Catalog {
+        identity: Arc<Identity>,
+        update: VerifiedUpdate,
+    },
+    /// A complete version of our own catalog, to be verified and merged with the stored one.
+    Own(Box<Delta>),
+}
+
+/// The outcome for one publisher of a bundle.
+#[allow(
+    clippy::large_enum_variant,
+    reason = "a few at a time, and the usual variant is the large one"
+)]
+#[derive(Clone, Debug)]
+pub enum ImportOutcome {
+    /// The catalog was stored with this head. For our own catalog, the head may be the result of a
+    /// merge.
+    Stored(Verified<Head>),
+    /// The same or a newer version is already stored.
+    AlreadyStored,
+    /// Rejected, with the reason code.
+    Rejected(&'static str),
+}
+
+impl ImportOutcome {
+    /// Returns the newly stored head, if any.
+    #[must_use]
+    pub const fn head(&self) -> Option<&Verified<Head>> {
+        match self {
+            Self::Stored(head) => Some(head),
+            Self::AlreadyStored | Self::Rejected(_) => None,
+        }
+    }
+}
 
 impl Storage {
     /// Stores the parts of a bundle. Returns the outcome of each part, in order.

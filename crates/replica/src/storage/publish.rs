@@ -100,6 +100,9 @@ impl Storage {
         request: PublishCommand,
         reply: oneshot::Sender<Result<PublishedHead, Failure>>,
     ) -> Step {
+        if !self.disk_space.make_space() {
+            return respond(reply, Err(ErrorCode::DiskFull.into()));
+        }
         let derived = self.derived.borrow().clone();
         let own = self.own();
         let based_on = request.based_on;
