@@ -42,11 +42,11 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 #[derive(Clone, Debug)]
 pub(crate) struct Assets {
     store: Arc<BlobStore>,
-    net: NetworkHandle,
-    store_view: StoreView,
-    book: AddressBook,
-    storage: StorageHandle,
-    clock: Clock,
+    pub(crate) net: NetworkHandle,
+    pub(crate) store_view: StoreView,
+    pub(crate) book: AddressBook,
+    pub(crate) storage: StorageHandle,
+    pub(crate) clock: Clock,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
     /// Notified when a failing replica holder is replaced.
     substituted: Arc<Notify>,
@@ -71,11 +71,12 @@ impl Assets {
     pub(crate) fn new(
         store: Arc<BlobStore>,
         net: NetworkHandle,
-        store_view: StoreView,
         book: AddressBook,
+        storage: StorageHandle,
         withheld: withheld::WithheldSender,
-        (storage, clock): (StorageHandle, Clock),
+        clock: Clock,
     ) -> Self {
+        let store_view = book.store_view().clone();
         Self {
             sightings: sightings::Sightings::new(store_view.reader.clone(), storage.clone()),
             store,

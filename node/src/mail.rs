@@ -28,14 +28,12 @@ use kreisnetz_api::{Admission, Check, Level, SearchRequest, StatusRequest};
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace, searches};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_query::{MailError, MailProblem, QueryView};
-use kreisnetz_replica::storage::StoreView;
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
-use crate::service::{Node, SharedSettings};
+use crate::service::Node;
 use compose::Composer;
 use outbox::{Audience, Origin};
 use relay::Relay;
@@ -61,10 +59,8 @@ const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 const HITS_MAX: u64 = 200;
 
 /// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
-pub(crate) async fn run(
-    (node, settings, store_view, net): (Node, SharedSettings, StoreView, NetworkHandle),
-    stop: CancellationToken,
-) {
+pub(crate) async fn run(node: Node, stop: CancellationToken) {
+    let (settings, store_view, net) = (&node.settings, &node.store_view, &node.net);
     let (mut changes, mut reloads) = (store_view.changes(), settings.subscribe());
     let (started, mut mailer) = (Instant::now(), None);
     while !stop.is_cancelled() {

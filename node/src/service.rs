@@ -99,24 +99,24 @@ impl Deref for Node {
 }
 
 pub(crate) struct NodeState {
-    settings: SharedSettings,
-    home: Home,
-    disk_space: DiskSpace,
-    store_view: StoreView,
+    pub(crate) settings: SharedSettings,
+    pub(crate) home: Home,
+    pub(crate) disk_space: DiskSpace,
+    pub(crate) store_view: StoreView,
     authoring: Authoring<Announcer>,
     editing: editing::Editing,
-    assets: Assets,
+    pub(crate) assets: Assets,
     fetches: Semaphore,
-    net: NetworkHandle,
-    book: AddressBook,
-    clock: Clock,
+    pub(crate) net: NetworkHandle,
+    pub(crate) book: AddressBook,
+    pub(crate) clock: Clock,
     started: Instant,
     readers: Arc<Semaphore>,
     exports: Arc<Semaphore>,
     imports: Arc<Semaphore>,
-    storage: StorageHandle,
-    supervisor: Supervisor,
-    lookups: Lookups,
+    pub(crate) storage: StorageHandle,
+    pub(crate) supervisor: Supervisor,
+    pub(crate) lookups: Lookups,
     /// The current problem with sending mail, if any.
     pub(crate) mail_problem: watch::Sender<Option<kreisnetz_query::MailProblem>>,
     /// Notified when a user saves a search.
@@ -160,17 +160,19 @@ impl Node {
     pub(crate) fn new(
         settings: SharedSettings,
         home: Home,
-        (storage, store_view): (StorageHandle, StoreView),
-        (net, announcer, assets, book, this_node): (
-            NetworkHandle,
-            Announcer,
-            Assets,
-            AddressBook,
-            Option<watch::Receiver<LocalNode>>,
-        ),
-        clock: Clock,
+        assets: Assets,
+        announcer: Announcer,
+        this_node: Option<watch::Receiver<LocalNode>>,
         supervisor: Supervisor,
     ) -> Self {
+        let Assets {
+            net,
+            book,
+            storage,
+            store_view,
+            clock,
+            ..
+        } = assets.clone();
         let disk_space = DiskSpace::new(&home);
         let drafts = home.resolve(&settings.borrow().loaded.config.node.drafts);
         let authoring = Authoring::new(
@@ -213,9 +215,9 @@ impl Node {
         )
     }
 
-    /// Returns the publishers that local users looked up by id.
-    pub(crate) fn lookups(&self) -> Lookups {
-        self.lookups.clone()
+    /// Whether the node keeps copies of files for other publishers.
+    pub(crate) fn is_steward(&self) -> bool {
+        self.settings().loaded.config.assets.steward && !self.store_view.membership().is_reader()
     }
 
     /// Verifies and stores a publisher's hex-encoded identity document.
@@ -298,8 +300,7 @@ impl Node {
 }
 
 impl NodeState {
-    /// Returns the current settings.
-    fn settings(&self) -> Arc<Settings> {
+    pub(crate) fn settings(&self) -> Arc<Settings> {
         self.settings.borrow().clone()
     }
 }

@@ -53,13 +53,13 @@ impl Supervisor {
     pub(crate) fn spawn_restartable<C, F>(
         &self,
         part: Component,
-        context: C,
+        context: &C,
         start: impl Fn(C, CancellationToken) -> F + Send + 'static,
     ) where
         C: Clone + Send + 'static,
         F: Future<Output = ()> + Send + 'static,
     {
-        let supervisor = self.clone();
+        let (supervisor, context) = (self.clone(), context.clone());
         self.tasks.spawn(async move {
             let (mut backoff, mut has_failed) = (RESTART_MIN, false);
             loop {
@@ -124,7 +124,7 @@ impl Supervisor {
 
     /// Spawns a task that is cancelled when the node stops. If the task exits earlier, the node
     /// shuts down.
-    pub(crate) fn spawn_critical_until_stop(
+    pub(crate) fn spawn_until_stop(
         &self,
         name: &'static str,
         task: impl Future<Output = ()> + Send + 'static,
@@ -133,6 +133,10 @@ impl Supervisor {
         self.spawn_critical(name, async move {
             stop.run_until_cancelled(task).await;
         });
+    }
+
+    pub(crate) fn stop_token(&self) -> CancellationToken {
+        self.stop.clone()
     }
 
     /// Waits until shutdown is requested.
@@ -208,17 +212,13 @@ mod tests {
     async fn reports_and_restarts_panicked_task() {
         let supervisor = Supervisor::new(CancellationToken::new());
         let starts = Arc::new(AtomicUsize::new(0));
-        supervisor.spawn_restartable(
-            Component::Files,
-            Arc::clone(&starts),
-            |starts, stop| async move {
-                assert!(
-                    starts.fetch_add(1, Ordering::Relaxed) > 1,
-                    "the first two fail"
-                );
-                stop.cancelled().await;
-            },
-        );
+        supervisor.spawn_restartable(Component::Files, &starts, |starts, stop| async move {
+            assert!(
+                starts.fetch_add(1, Ordering::Relaxed) > 1,
+                "the first two fail"
+            );
+            stop.cancelled().await;
+        });
         while starts.load(Ordering::Relaxed) < 3 {
             sleep(Duration::from_millis(1)).await;
         }

@@ -76,6 +76,10 @@ impl AddressBook {
         }
     }
 
+    pub fn store_view(&self) -> &StoreView {
+        &self.store_view
+    }
+
     /// Keeps other tasks from sending the charter, contacts and members to the network task.
     ///
     /// Each update replaces the previous one, so a stale update must not arrive last. Hold the guard

@@ -7,54 +7,34 @@
 use std::time::Duration;
 
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::service::{Lookups, SharedSettings};
-use kreisnetz_home::Home;
+use crate::service::Node;
 use kreisnetz_home::policy;
-use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// Delay between a change and the recomputation of membership.
 const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
 const POLICY_POLL_INTERVAL: Duration = Duration::from_secs(60);
 
-/// The local policy file and its last valid content.
-#[derive(Clone, Debug)]
-pub(super) struct PolicyFile {
-    pub(super) home: Home,
-    pub(super) settings: SharedSettings,
-    pub(super) current: Policy,
-}
-
-impl PolicyFile {
-    /// Rereads the policy file. Keeps the previous policy if the file is invalid. This way, a typo
-    /// cannot unblock anyone.
-    fn reread(&mut self) -> Policy {
-        match policy::read(&policy::path(&self.home)) {
-            Ok(policy) => self.current = policy,
-            Err(failure) => {
-                tracing::warn!(event = "policy_refused", %failure, "invalid local policy; keeping the previous one")
-            }
+/// Rereads the policy file. Keeps `current` if the file is invalid, so a typo cannot unblock
+/// anyone.
+fn reread(node: &Node, current: &mut Policy) {
+    match policy::read(&policy::path(&node.home)) {
+        Ok(policy) => *current = policy,
+        Err(failure) => {
+            tracing::warn!(event = "policy_refused", %failure, "invalid local policy; keeping the previous one")
         }
-        self.current.clone()
     }
 }
 
 /// Recomputes the membership after each change, until `stop` is cancelled.
-pub(super) async fn run(
-    (store_view, storage, net, lookups): (StoreView, StorageHandle, NetworkHandle, Lookups),
-    mut policy: PolicyFile,
-    stop: CancellationToken,
-) {
-    let (mut due, mut settings, mut lookup_ids) = (
-        store_view.admission_changes(),
-        policy.settings.subscribe(),
-        lookups.subscribe(),
-    );
-    let mut before = Some(policy.current.clone());
-    let request_identities = || lookups.request_identities(&net, &store_view);
+pub(super) async fn run(node: Node, stop: CancellationToken) {
+    let mut due = node.store_view.admission_changes();
+    let (mut settings, mut lookup_ids) = (node.settings.subscribe(), node.lookups.subscribe());
+    let mut current = node.store_view.membership().register.policy().clone();
+    let mut before = Some(current.clone());
+    let request_identities = || node.lookups.request_identities(&node.net, &node.store_view);
     if request_identities().await.is_err() {
         return;
     }
@@ -84,13 +64,13 @@ pub(super) async fn run(
             }
             due.mark_unchanged();
         }
-        let current = policy.reread();
+        reread(&node, &mut current);
         if !is_notified && before.as_ref() == Some(&current) {
             continue;
         }
-        match storage.admit(current.clone()).await {
+        match node.storage.admit(current.clone()).await {
             Ok(_) if request_identities().await.is_err() => return,
-            Ok(_) => before = Some(current),
+            Ok(_) => before = Some(current.clone()),
             Err(failure) => {
                 tracing::warn!(event = "admission_waits", %failure, "admission failed; membership is unchanged");
                 before = None;

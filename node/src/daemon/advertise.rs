@@ -5,16 +5,19 @@ use std::time::{Duration, Instant};
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::LocalNode;
-use kreisnetz_identity::Signature;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_home::{Home, peer_id, read_key};
+use kreisnetz_identity::{KeyRole, PublisherId, Signature};
 use kreisnetz_net::dial_rules::DialRules;
-use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_net::peer_address::Contact;
+use kreisnetz_replica::address_book::NODE_SLUG;
+use kreisnetz_replica::storage::StoreView;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use super::parse_all;
+use super::network::parse_all;
 use crate::service::Node;
 use kreisnetz_home::config::Config;
 
@@ -27,9 +30,47 @@ const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
 /// Frequent checks would make the two machines keep overwriting each other's addresses.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
+/// The address settings, and the addresses that the next publication will name.
+#[derive(Clone, Debug)]
+pub(super) struct OwnAddresses {
+    reach: AddressConfig,
+    known: watch::Sender<LocalNode>,
+}
+
+impl OwnAddresses {
+    pub(super) fn new(config: &Config, home: &Home, own: &PublisherId) -> Result<Self, Failure> {
+        let key = read_key(&home.transport_key(), KeyRole::Transport)?;
+        let reach =
+            AddressConfig::new(config, peer_id(&key), key.sign(&LocalNode::statement(own)))?;
+        let known = watch::Sender::new(reach.this_node(&[]));
+        Ok(Self { reach, known })
+    }
+
+    pub(super) fn subscribe(&self) -> watch::Receiver<LocalNode> {
+        self.known.subscribe()
+    }
+
+    /// Takes over the addresses that we last published, so that an embedded node, which listens
+    /// nowhere, does not erase them.
+    pub(super) fn keep_published(&self, store_view: &StoreView) {
+        let (reader, own) = (&store_view.reader, store_view.membership().own);
+        let published = |peer_id: &str| {
+            let leaf = reader.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
+            let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
+            let view = entry.node()?;
+            let listed = view
+                .nodes()
+                .find(|listed| listed.peer_id() == Some(peer_id))?;
+            Some(listed.addresses().into_iter().map(str::to_owned).collect())
+        };
+        self.known
+            .send_modify(|node| node.addresses = published(&node.peer_id).unwrap_or_default());
+    }
+}
+
 /// The configured addresses at which others can reach this node.
 #[derive(Clone, Debug)]
-pub(super) struct AddressConfig {
+struct AddressConfig {
     peer_id: String,
     /// Proof that the peer id belongs to this publisher.
     proof: Signature,
@@ -48,7 +89,7 @@ impl AddressConfig {
     /// # Errors
     ///
     /// Returns `config_invalid` if an address or range cannot be parsed.
-    pub(super) fn new(config: &Config, peer_id: String, proof: Signature) -> Result<Self, Failure> {
+    fn new(config: &Config, peer_id: String, proof: Signature) -> Result<Self, Failure> {
         let external: Vec<Multiaddr> = parse_all("network.external", &config.network.external)?;
         let ranges: Vec<IpNet> =
             parse_all("network.private_ranges", &config.network.private_ranges)?;
@@ -73,7 +114,7 @@ impl AddressConfig {
     ///
     /// A private address is included only if `network.external` lists it and
     /// `network.private_ranges` allows it.
-    pub(super) fn this_node(&self, listening: &[Multiaddr]) -> LocalNode {
+    fn this_node(&self, listening: &[Multiaddr]) -> LocalNode {
         let public = DialRules::default();
         let configured = self.external.iter().filter(|address| {
             self.rules.check(address).is_ok() && is_publishable(&self.peer_id, address)
@@ -144,12 +185,8 @@ impl Schedule {
 
 /// Keeps this node's published peer id and addresses up to date. Publishes nothing until the node
 /// has synced with a peer.
-pub(super) async fn run(
-    node: Node,
-    net: NetworkHandle,
-    (reach, known): (AddressConfig, watch::Sender<LocalNode>),
-    stop: CancellationToken,
-) {
+pub(super) async fn run(node: Node, addresses: OwnAddresses, stop: CancellationToken) {
+    let (OwnAddresses { reach, known }, net) = (addresses, &node.net);
     let mut schedule = Schedule::default();
     let mut logged: Option<ErrorCode> = None;
     loop {

@@ -4,14 +4,11 @@
 use std::time::Duration;
 
 use kreisnetz_api::health::Component;
-use kreisnetz_net::handle::NetworkHandle;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use crate::service::SharedSettings;
-use crate::supervisor::Supervisor;
-use kreisnetz_home::{DiskSpace, SpaceLevel};
-use kreisnetz_replica::storage::StorageHandle;
+use crate::service::Node;
+use kreisnetz_home::SpaceLevel;
 
 /// Interval between checks.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
@@ -19,17 +16,13 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Monitors free space until `stop` is cancelled.
-pub(super) async fn watch_space(
-    disk_space: DiskSpace,
-    settings: SharedSettings,
-    net: NetworkHandle,
-    stop: CancellationToken,
-) {
+pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
+    let net = &node.net;
     let mut before = None;
     loop {
         let (disk, reserve) = (
-            disk_space.clone(),
-            settings.borrow().loaded.config.node.reserve.bytes(),
+            node.disk_space.clone(),
+            node.settings().loaded.config.node.reserve.bytes(),
         );
         let check =
             tokio::task::spawn_blocking(move || (disk.resize_reserve(reserve), disk.level()));
@@ -68,11 +61,8 @@ pub(super) async fn watch_space(
 }
 
 /// Records whether the storage thread is responsive, until `stop` is cancelled.
-pub(super) async fn watch_storage(
-    storage: StorageHandle,
-    supervisor: Supervisor,
-    stop: CancellationToken,
-) {
+pub(super) async fn watch_storage(node: Node, stop: CancellationToken) {
+    let (storage, supervisor) = (&node.storage, &node.supervisor);
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

@@ -4,7 +4,6 @@
 //! the network, logs nothing, fetches no files as a steward, and signs nothing unasked except the
 //! merge after a fork.
 
-use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::mpsc;
@@ -16,9 +15,10 @@ use kreisnetz_home::{DiskSpace, Home, HomeLock};
 use kreisnetz_net::peer_address::Contact;
 use tokio_util::sync::CancellationToken;
 
-use super::notify::Notifier;
 use super::readers::retry_while_in_use;
-use super::{Role, block_on, serve};
+use super::startup::Startup;
+use super::{block_on, shut_down, spawn_common_tasks};
+use crate::assets;
 
 /// A temporary node that runs on a thread of the current process. Dropping this value stops the
 /// node.
@@ -29,12 +29,12 @@ pub struct Embedded {
 }
 
 /// The parameters and channels for the thread of an [`Embedded`] node.
-pub(super) struct Link {
-    pub(super) stop: CancellationToken,
-    pub(super) contacts: Vec<Contact>,
-    pub(super) has_web: bool,
+struct Link {
+    stop: CancellationToken,
+    contacts: Vec<Contact>,
+    has_web: bool,
     /// Signals that the node has started. Carries the address of its web server, if any.
-    pub(super) ready: mpsc::Sender<Option<SocketAddr>>,
+    ready: mpsc::Sender<Option<SocketAddr>>,
 }
 
 impl Embedded {
@@ -121,19 +121,37 @@ fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
     kreisnetz_net::warm_up_rng();
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
-    let proxy = loaded.proxy()?;
-    home.require_initialised()?;
+    let mut startup = Startup::new(loaded, home.clone())?;
+    (startup.stop, startup.contacts) = (link.stop, link.contacts);
+    close_listeners(&mut startup.loaded.config, link.has_web);
     let _mark = kreisnetz_home::EmbeddedMark::set(&home)?;
     let _lock = retry_while_in_use(|| HomeLock::acquire(&home))?;
     DiskSpace::new(&home).make_space();
-    let notifier = Notifier::new(&BTreeMap::new());
-    let starting = notifier.starting();
-    let role = Role::Embedded(link);
-    block_on(serve(loaded, home, proxy, role, notifier, starting))
+    block_on(async {
+        let opened = retry_while_in_use(|| startup.open_storage())?;
+        let started = startup.start(opened).await?;
+        let (node, web_address) = (started.node, started.tasks.listeners.web_address());
+        node.mark_embedded();
+        if let Some(addresses) = &started.addresses {
+            addresses.keep_published(&node.store_view);
+        }
+        spawn_common_tasks(&node, started.tasks);
+        let tasks = &node.supervisor;
+        if !home.is_reader() {
+            tasks.spawn_until_stop(
+                "files",
+                assets::serve_only(node.assets.clone(), node.is_steward()),
+            );
+        } else if link.has_web {
+            tasks.spawn_until_stop("sync", node.clone().keep_synced());
+        }
+        let _ = link.ready.send(web_address);
+        shut_down(node, started.storage_thread).await
+    })
 }
 
 /// Turns off all listeners, except the web listener if `has_web` is set.
-pub(super) fn close_listeners(config: &mut Config, has_web: bool) {
+fn close_listeners(config: &mut Config, has_web: bool) {
     config.network.inbound = false;
     config.metrics.enabled = false;
     config.web.enabled = has_web;

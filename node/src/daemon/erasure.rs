@@ -5,7 +5,7 @@
 //! withdrawal may have been signed with a stolen key.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
@@ -17,7 +17,6 @@ use tokio::time::{Instant, sleep, sleep_until};
 use kreisnetz_authoring::drafts::published::PublishedDrafts;
 use kreisnetz_authoring::drafts::withdrawn;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_replica::derived::erasure::is_erased;
 use kreisnetz_replica::storage::StoreView;
 
@@ -28,13 +27,12 @@ const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
 /// Minimum time between two checks.
 const INTERVAL_MIN: Duration = Duration::from_secs(1);
 
-pub(super) async fn run(
-    node: Node,
-    drafts: PathBuf,
-    conflicts: PathBuf,
-    store_view: StoreView,
-    clock: Clock,
-) {
+pub(super) async fn run(node: Node) {
+    let (store_view, clock) = (&node.store_view, node.clock);
+    let drafts = node
+        .home
+        .resolve(&node.settings().loaded.config.node.drafts);
+    let conflicts = node.home.conflicts();
     let mut memberships = store_view.membership_changes();
     let mut forks = store_view.fork_changes();
     let mut wake_at = Instant::now();

@@ -4,11 +4,11 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_net::handle::NetworkHandle;
 use tokio::sync::watch;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
+use crate::service::Node;
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
@@ -16,7 +16,8 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
 /// Keeps the network task informed of the catalog versions that lost a fork. Runs forever.
-pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
+pub(super) async fn offer_losers(node: Node) {
+    let (store_view, net) = (&node.store_view, &node.net);
     let mut changes = store_view.fork_changes();
     loop {
         let reader = store_view.reader.clone();
@@ -35,10 +36,10 @@ pub(super) async fn offer_losers(store_view: StoreView, net: NetworkHandle) {
 }
 
 /// Saves our entries as drafts when a merge overwrites them. Runs forever.
-pub(super) async fn save_lost_entries(home: Home, store_view: StoreView, storage: StorageHandle) {
-    let mut changes = store_view.fork_changes();
+pub(super) async fn save_lost_entries(node: Node) {
+    let mut changes = node.store_view.fork_changes();
     loop {
-        let saved = save(home.clone(), &store_view, &storage).await;
+        let saved = save(node.home.clone(), &node.store_view, &node.storage).await;
         if let Err(failure) = &saved {
             tracing::warn!(event = "lost_entries_not_saved", %failure, "entries that lost a merge stay in the store until they can be saved as drafts");
         }

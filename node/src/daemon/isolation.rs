@@ -13,12 +13,11 @@ use kreisnetz_catalog::{Head, parse_head, verify_head};
 use kreisnetz_identity::{Identity, Verified};
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::DialRules;
-use kreisnetz_net::handle::{Link, NetworkHandle, PeerReport};
+use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_protocol::{Request, Response};
 use tokio::time::{sleep, timeout};
 
-use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::storage::{StorageHandle, StoreView};
+use crate::service::Node;
 
 const INITIAL_DELAY: Duration = Duration::from_secs(30);
 const INTERVAL_MAX: Duration = Duration::from_secs(15 * 60);
@@ -29,10 +28,7 @@ const PEERS_MAX: usize = 4;
 pub(super) struct IsolationMonitor {
     pub(super) identity: Arc<Identity>,
     pub(super) rules: DialRules,
-    pub(super) net: NetworkHandle,
-    pub(super) book: AddressBook,
-    pub(super) store_view: StoreView,
-    pub(super) storage: StorageHandle,
+    pub(super) node: Node,
 }
 
 impl IsolationMonitor {
@@ -42,7 +38,7 @@ impl IsolationMonitor {
         let mut interval = INITIAL_DELAY;
         loop {
             // Ignore the error: if the network has stopped, the node is shutting down.
-            let status = self.net.status().await.unwrap_or_default();
+            let status = self.node.net.status().await.unwrap_or_default();
             let isolated_for = status.alone_for.unwrap_or_default();
             if isolated_for < INITIAL_DELAY {
                 interval = INITIAL_DELAY;
@@ -61,7 +57,7 @@ impl IsolationMonitor {
             .iter()
             .map(|peer| timeout(REQUEST_TIMEOUT, self.request_head(peer)));
         for head in join_all(requests).await.into_iter().flatten().flatten() {
-            if let Err(failure) = self.storage.examine(Box::new(head)).await {
+            if let Err(failure) = self.node.storage.examine(Box::new(head)).await {
                 tracing::warn!(event = "head_not_examined", %failure, "failed to check a head against the stored history");
             }
         }
@@ -69,9 +65,9 @@ impl IsolationMonitor {
 
     /// Returns a random sample of other members' dialable nodes.
     async fn sample_peers(&self) -> Vec<PeerReport> {
-        let mut peers = self.net.peers().await.unwrap_or_default();
+        let mut peers = self.node.net.peers().await.unwrap_or_default();
         let (owners, own) = (
-            self.book.owners(&self.store_view.membership()),
+            self.node.book.owners(&self.node.store_view.membership()),
             self.identity.publisher(),
         );
         peers.retain(|peer| {

@@ -5,7 +5,6 @@ use std::time::Duration;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_net::handle::NetworkHandle;
 use tokio_util::sync::CancellationToken;
 
 use crate::service::{Node, RENEW_AFTER};
@@ -38,9 +37,9 @@ impl HeadAge {
 
 /// Re-signs our catalog whenever its signature is older than [`RENEW_AFTER`]. Starts only after the
 /// node has synced with a peer.
-pub(super) async fn run(node: Node, net: NetworkHandle, stop: CancellationToken) {
+pub(super) async fn run(node: Node, stop: CancellationToken) {
     let renewing = async {
-        if net.caught_up().await.is_err() {
+        if node.net.caught_up().await.is_err() {
             return;
         }
         let (mut age, mut logged) = (HeadAge::default(), None);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::service::{Settings, SharedSettings};
+use crate::service::{Node, Settings, SharedSettings};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use tokio::sync::{Notify, watch};
@@ -17,17 +17,28 @@ pub(super) fn channel(loaded: LoadedConfig) -> SharedSettings {
     Arc::new(watch::Sender::new(Arc::new(Settings { loaded })))
 }
 
+/// The parts of the node that a reload involves.
+#[derive(Clone)]
+pub(super) struct Reloader {
+    pub(super) node: Node,
+    pub(super) requests: Arc<Notify>,
+    pub(super) log: LogControl,
+    pub(super) notifier: Notifier,
+}
+
 /// Reloads the settings on request, until `stop` is cancelled.
-pub(super) async fn reload_on_request(
-    settings: SharedSettings,
-    reload: Arc<Notify>,
-    (log, notifier): (LogControl, Notifier),
-    stop: CancellationToken,
-) {
+pub(super) async fn reload_on_request(reloader: Reloader, stop: CancellationToken) {
+    let Reloader {
+        node,
+        requests,
+        log,
+        notifier,
+    } = reloader;
+    let settings = &node.settings;
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            () = reload.notified() => {}
+            () = requests.notified() => {}
         }
         notifier.reloading();
         let before = Arc::clone(&settings.borrow());

@@ -8,7 +8,6 @@ use tokio::time::timeout;
 
 use super::notify::Notifier;
 use crate::service::Node;
-use crate::service::SharedSettings;
 
 /// Initial update interval. Doubles after each update.
 const UPDATE_MIN: Duration = Duration::from_secs(1);
@@ -16,7 +15,8 @@ const UPDATE_MIN: Duration = Duration::from_secs(1);
 const UPDATE_MAX: Duration = Duration::from_secs(60);
 
 /// Periodically updates the status line that `systemctl status` shows. Never returns.
-pub(super) async fn run(notifier: Notifier, node: Node, settings: SharedSettings) {
+pub(super) async fn run(notifier: Notifier, node: Node) {
+    let settings = &node.settings;
     let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
     let language = settings.borrow().loaded.config.ui.lang.parse();
     let language = language.unwrap_or(Language::English);

@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
-use kreisnetz_net::handle::NetworkHandle;
 use tokio::time::{Instant, timeout};
 
-use kreisnetz_replica::storage::{StorageHandle, StoreView};
+use crate::service::Node;
 
 const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
 /// How long membership must be stable before the catalogs of former members are deleted. This gives
@@ -18,7 +17,8 @@ const SETTLE_TIME: Duration = Duration::from_secs(20);
 const SETTLE_TIME_MAX: Duration = Duration::from_secs(10 * 60);
 
 /// Triggers the deletion of obsolete catalogs, periodically and after membership changes.
-pub(super) async fn run(storage: StorageHandle, store_view: StoreView, net: NetworkHandle) {
+pub(super) async fn run(node: Node) {
+    let (storage, store_view, net) = (&node.storage, &node.store_view, &node.net);
     let mut memberships = store_view.membership_changes();
     let (mut caught_up, mut changed) = (None, Instant::now());
     loop {

@@ -5,11 +5,10 @@
 //! deadlocked or blocked on a hung disk.
 
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
-use kreisnetz_net::handle::NetworkHandle;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::UnixStream;
 use tokio::time::{sleep, timeout};
@@ -18,8 +17,6 @@ use tokio_util::task::AbortOnDropHandle;
 use super::notify::Notifier;
 use crate::service::Node;
 use kreisnetz_home::system::threads::cpu_time;
-use kreisnetz_replica::index::IndexView;
-use kreisnetz_replica::storage::StorageHandle;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
@@ -39,13 +36,13 @@ pub(super) struct Probe {
 
 /// Returns a liveness probe for each component of the node. A probe passes on any response, even an
 /// error.
-pub(super) fn probes(
-    net: NetworkHandle,
-    storage: StorageHandle,
-    index: IndexView,
-    node: Node,
-    control_socket: PathBuf,
-) -> Vec<Probe> {
+pub(super) fn probes(node: &Node) -> Vec<Probe> {
+    let (net, storage, index) = (
+        node.net.clone(),
+        node.storage.clone(),
+        node.store_view.index(),
+    );
+    let (node, control_socket) = (node.clone(), node.settings().loaded.control_socket());
     vec![
         Probe::new("network", &[], net, |net| async move {
             let _ = net.status().await;

@@ -191,9 +191,7 @@ impl Node {
             self.storage.run_daily_tasks().await?;
         }
         if is_embedded && !self.assets.store().retained().is_empty() {
-            let is_steward = self.settings().loaded.config.assets.steward;
-            let is_reader = self.store_view.membership().is_reader();
-            self.assets.tidy(is_steward && !is_reader).await;
+            self.assets.tidy(self.is_steward()).await;
         }
         self.storage.wait_indexed().await?;
         let home = self.home.clone();
