@@ -17,16 +17,16 @@ pub use upload::{ReceivedFile, safe_file_name};
 
 use std::collections::BTreeMap;
 
+use crate::desk::{
+    Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
+    Summary, User,
+};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
 use kreisnetz_home::system::entropy::token;
 use kreisnetz_query::Context;
-use kreisnetz_web::desk::{
-    Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
-    Summary, User,
-};
 use tokio::runtime::Handle;
 
 use self::order::{Planner, Prepared};

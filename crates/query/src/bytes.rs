@@ -69,7 +69,7 @@ impl QueryView {
         Ok(kreisnetz_canonical::encode(&leaves))
     }
 
-    pub(crate) fn inception_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
+    pub fn inception_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         Ok(self.publisher(county)?.identity.bytes().to_vec())
     }
 

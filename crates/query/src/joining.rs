@@ -37,7 +37,7 @@ struct Candidate {
 
 impl QueryView {
     /// Returns the members that could vouch for us, or `None` if we are already a member.
-    pub(super) fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
+    pub fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
         let (own, admission) = (&self.own()?.identity, &self.membership.admission);
         if admission.membership(&own.publisher()).is_member() {
             return Ok(None);

@@ -17,7 +17,7 @@ const SERVICES_MAX: usize = 200;
 
 impl QueryView {
     /// Counts the counties and partners that have evaluated an entry.
-    pub(super) fn evaluation_count(&self, subject: &Subject) -> u64 {
+    pub fn evaluation_count(&self, subject: &Subject) -> u64 {
         let counted = self.derived.counted_judgements(subject, &self.membership);
         let evaluations = counted.iter().filter(|(_, it)| it.kind == Kind::Evaluation);
         let voices: BTreeSet<_> = evaluations.map(|(known, _)| known.voice()).collect();

@@ -5,9 +5,6 @@
 //! one view per query. For a stopped node, the CLI opens one with [`open_stopped`]. Queries never
 //! write, sign or contact a peer.
 
-// Tests may read back the files they wrote.
-#![cfg_attr(test, allow(clippy::disallowed_methods))]
-
 mod admission;
 mod adopters;
 mod adoptions;
@@ -61,22 +58,20 @@ mod search;
 mod show;
 mod similar;
 mod solutions;
+pub mod source;
 mod sourcing;
 mod status;
 mod stopped;
 mod stopped_node;
 mod support_messages;
-#[cfg(test)]
-mod tests;
 mod usage;
-mod web;
 
 pub use admission::vouch_items;
 pub use context::{Context, Query};
 pub use home_view::HomeView;
 pub use inbox::READ_IDS_KEY;
 pub use joining::Voucher;
-pub use pictures::{GALLERY_FILE, PictureRole, PictureSource};
+pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
 pub use public::{PortalViews, PublicView, PublicViews};
 pub use resolve::naming_failure;
 pub use running_node::{ChangedSettings, MailError, MailProblem, RunningNode, RuntimeStatus};
@@ -112,19 +107,38 @@ pub struct QueryView {
 }
 
 impl QueryView {
-    /// Takes a snapshot of a running node.
-    #[must_use]
-    pub fn from_node(store_view: &StoreView, now: Timestamp) -> Self {
+    /// Creates a view of a store that is current at `now`. `blobs` is the folder of the blob store.
+    pub fn new(
+        reader: Reader,
+        index: IndexView,
+        blobs: Arc<Path>,
+        derived: Arc<Derived>,
+        membership: Arc<MembershipView>,
+        now: Timestamp,
+    ) -> Self {
         Self {
-            reader: store_view.reader.clone(),
-            index: store_view.index(),
-            blobs: Arc::clone(&store_view.blobs),
-            derived: store_view.derived(),
-            membership: store_view.membership(),
+            reader,
+            index,
+            blobs,
+            derived,
+            membership,
             now,
             as_of: moment_of(now),
             source: Source::Node,
         }
+    }
+
+    /// Takes a snapshot of a running node.
+    pub fn from_node(view: &StoreView, now: Timestamp) -> Self {
+        let (reader, blobs) = (view.reader.clone(), Arc::clone(&view.blobs));
+        Self::new(
+            reader,
+            view.index(),
+            blobs,
+            view.derived(),
+            view.membership(),
+            now,
+        )
     }
 
     /// Returns all known publishers, members first, then sorted by slug.

@@ -12,13 +12,34 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_web::Gallery;
 
 use super::QueryView;
 
 /// Name of the file that contains a [`Gallery`] as JSON.
 pub const GALLERY_FILE: &str = "gallery.json";
 const GALLERY_BYTES_MAX: u64 = 64 * 1024;
+
+/// The stored pictures of an entry.
+#[derive(Clone, Debug, Default, serde::Deserialize, serde::Serialize)]
+pub struct Gallery {
+    pub logo: Option<Picture>,
+    pub screenshots: Vec<Picture>,
+    /// Untrusted paths of the first few picture files that could not be converted.
+    pub skipped: Vec<String>,
+    /// Whether the entry has screenshots that have not been converted yet.
+    #[serde(skip)]
+    pub is_pending: bool,
+}
+
+/// A re-encoded picture, served at `/pictures/{publisher id}/{slug}/{name}`.
+#[derive(Clone, Debug, serde::Deserialize, serde::Serialize)]
+pub struct Picture {
+    pub name: String,
+    /// Path of the file or folder that the picture comes from, as declared in the entry.
+    pub declared_path: String,
+    pub width: u32,
+    pub height: u32,
+}
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum PictureRole {

@@ -20,9 +20,9 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
 use kreisnetz_replica::files::NamedAsset;
-use kreisnetz_web::{PublicSource, Source};
 
-use super::QueryView;
+use super::source::{PublicSource, Source};
+use super::{Gallery, QueryView};
 
 /// The warnings that are safe to show on the public page. Other warnings could reveal details about
 /// this node.
@@ -294,7 +294,7 @@ impl Source for PublicView {
         self.view.newest_needs(limit, language.tag())
     }
 
-    fn gallery(&self, publisher: &str, slug: &str) -> kreisnetz_web::Gallery {
+    fn gallery(&self, publisher: &str, slug: &str) -> Gallery {
         self.view.gallery(publisher, slug)
     }
 

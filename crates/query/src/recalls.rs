@@ -226,7 +226,7 @@ impl QueryView {
     }
 
     /// Returns references to the entries that we use and that may be affected by a recall.
-    pub(super) fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
+    pub fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
         let items = self.adopter_messages("en")?.into_iter();
         let urgent = items.filter(|item| item.what == InboxKind::Recall);
         Ok(urgent.map(|item| item.reference).collect())

@@ -17,7 +17,6 @@ mod preview;
 mod references;
 mod searches;
 mod solution;
-mod values;
 mod wording;
 
 use askama::Template;
@@ -26,11 +25,11 @@ use kreisnetz_entries::kind::Kind;
 
 use self::editor::Editor;
 pub use self::editor::Outcome;
-pub use self::values::{to_draft, to_values};
-use crate::desk::{Action, Desk, Rejection, Submission};
-use crate::exchange::{Request, Response, Settings, Source};
+use crate::exchange::{Request, Response, Settings};
 use crate::links::{Link, mailto};
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Action, Desk, Rejection, Submission};
+use kreisnetz_query::source::Source;
 
 /// Answers a request for `/edit` or a path below it. `form` is the body of a POST. May block.
 ///

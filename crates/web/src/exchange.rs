@@ -2,35 +2,8 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{
-    ApiResponse, CompareData, CompareRequest, Need, OverviewData, OverviewRequest, PaperData,
-    PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    ShowRequest, StatusData, StatusRequest, UntrustedText,
-};
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::sheet::{self, Sheet};
-
-/// The stored pictures of an entry.
-#[derive(Clone, Debug, Default, serde::Deserialize, serde::Serialize)]
-pub struct Gallery {
-    pub logo: Option<Picture>,
-    pub screenshots: Vec<Picture>,
-    /// Untrusted paths of the first few picture files that could not be converted.
-    pub skipped: Vec<String>,
-    /// Whether the entry has screenshots that have not been converted yet.
-    #[serde(skip)]
-    pub is_pending: bool,
-}
-
-/// A re-encoded picture, served at `/pictures/{publisher id}/{slug}/{name}`.
-#[derive(Clone, Debug, serde::Deserialize, serde::Serialize)]
-pub struct Picture {
-    pub name: String,
-    /// Path of the file or folder that the picture comes from, as declared in the entry.
-    pub declared_path: String,
-    pub width: u32,
-    pub height: u32,
-}
 
 /// A file of an entry that a user wants to read in the browser.
 #[derive(Clone, Debug)]
@@ -69,43 +42,6 @@ impl TextFile {
         let is_plain = PLAIN.iter().any(|plain| end.eq_ignore_ascii_case(plain));
         (1..=Self::BYTES_MAX).contains(&bytes) && (is_plain || Self::is_markdown(path))
     }
-}
-
-/// The data source for rendering one page. It reads from a single snapshot and returns the same
-/// errors as the control API.
-pub trait Source {
-    /// Returns the members and the news, which every page needs.
-    fn overview(&self, request: &OverviewRequest) -> Result<ApiResponse<OverviewData>, Failure>;
-    /// Equivalent to `kreisnetz search`.
-    fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure>;
-    /// Equivalent to `kreisnetz show`.
-    fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
-    /// Like `show`, but does not suggest an alternative entry.
-    fn show_brief(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure>;
-    /// Equivalent to `kreisnetz compare`.
-    fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure>;
-    /// Equivalent to `kreisnetz paper`.
-    fn paper(&self, request: &PaperRequest) -> Result<ApiResponse<PaperData>, Failure>;
-    /// Equivalent to `kreisnetz show COUNTY --versions`.
-    fn publisher(&self, request: &PublisherRequest) -> Result<ApiResponse<PublisherData>, Failure>;
-    /// Equivalent to `kreisnetz status`.
-    fn status(&self, request: &StatusRequest) -> Result<ApiResponse<StatusData>, Failure>;
-    /// Returns up to `limit` open support requests, newest first and one per county.
-    fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure>;
-    /// Returns this county's entries and waiting proposals.
-    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
-    /// Returns the stored pictures of an entry. `publisher` is a publisher id.
-    fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
-    /// Returns the title of an entry, if it is stored.
-    fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
-}
-
-/// The data source for the public page. It returns no private data.
-pub trait PublicSource: Source {
-    /// Returns the references of a member's listed entries.
-    fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
-    /// Equivalent to `kreisnetz invite`.
-    fn invitation(&self) -> Result<String, Failure>;
 }
 
 /// Settings of the public page.

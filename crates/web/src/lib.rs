@@ -1,16 +1,14 @@
 //! Web pages for a county's staff and for the public. They need no account, scripts or requests to
 //! other hosts.
 //!
-//! [`respond`] renders a request using a [`Source`], which offers the same queries as the command
-//! line. This crate does no I/O; the node serves the result. It depends on `kreisnetz-api` for
-//! response types and wording, but not on the node.
+//! [`respond`] renders a request using a [`Source`](kreisnetz_query::source::Source), which offers the same queries as the command
+//! line. This crate does no I/O; the node serves the result.
 //!
 //! Start reading at `routes.rs`. Each module in `pages` renders the template of the same name in
 //! `templates/`. Untrusted text does not implement `Display`, so it must be sanitised before it
 //! reaches a template, which then escapes it.
 
 mod assets;
-pub mod desk;
 mod edit;
 mod exchange;
 mod geometry;
@@ -25,9 +23,8 @@ mod teaser;
 mod ui;
 
 pub use assets::{Asset, asset};
-pub use edit::{Outcome, edit, reject, to_draft, to_values};
-pub use exchange::{Gallery, Picture, TextFile};
-pub use exchange::{HEADERS, PublicSettings, PublicSource, Request, Response, Settings, Source};
+pub use edit::{Outcome, edit, reject};
+pub use exchange::{HEADERS, PublicSettings, Request, Response, Settings, TextFile};
 pub use refusal::Refusal;
 pub use routes::respond_with_text;
 pub use routes::{respond, respond_in_public, respond_with_files};

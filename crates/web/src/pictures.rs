@@ -6,9 +6,10 @@ use kreisnetz_api::{Admission, Entry, ShowData, terminal};
 use kreisnetz_present::wording::fields::best_translation;
 use kreisnetz_present::wording::text::line;
 
-use crate::exchange::{Gallery, Picture};
 use crate::links::encode_segments;
 use crate::ui::Ui;
+use kreisnetz_query::Gallery;
+use kreisnetz_query::Picture;
 
 struct Image {
     src: String,

@@ -4,12 +4,14 @@ use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use crate::assets::NOTICES;
-use crate::exchange::{PublicSource, Request, Response, Settings, Source};
+use crate::exchange::{Request, Response, Settings};
 use crate::pages::{
     compare, entry, error, files, info, map, news, ours, paper, public, publisher, search, start,
     status,
 };
 use crate::ui::Ui;
+use kreisnetz_query::source::PublicSource;
+use kreisnetz_query::source::Source;
 
 /// Renders the page or file for `request`, or an error page. May block.
 ///

@@ -14,9 +14,10 @@ pub(crate) use kreisnetz_present::wording::labels::{county_of, full_name};
 use kreisnetz_present::wording::text::line;
 
 use crate::assets;
-use crate::exchange::{PublicSettings, Request, Settings, Source};
+use crate::exchange::{PublicSettings, Request, Settings};
 use crate::links::{Link, encode_segments};
 use crate::table::Cell;
+use kreisnetz_query::source::Source;
 
 /// Maximum number of query parameters. The limit is needed because they are copied into the page's
 /// links.

@@ -18,9 +18,9 @@ use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Offence, Reason};
 use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
+use kreisnetz_query::{Gallery, Picture};
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
-use kreisnetz_web::{Gallery, Picture};
 use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 

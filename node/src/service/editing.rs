@@ -4,9 +4,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
 use kreisnetz_home::system::clock::moment_of;
-use kreisnetz_web::desk::{Action, Rejection, Submission, User};
 use kreisnetz_web::{Outcome, Request, Response};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, SemaphorePermit};

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use crate::desk::EntryChange;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{DraftText, Operation, Problem, ProblemLevel, TableImportData, TableOutcome};
 use kreisnetz_catalog::Position;
@@ -15,7 +16,6 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::json_schema::directive;
 use kreisnetz_entries::schema::Origin;
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
-use kreisnetz_web::desk::EntryChange;
 use toml_edit::DocumentMut;
 
 use super::store::Proposals;

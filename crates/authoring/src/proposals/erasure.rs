@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::desk::{Action, LogEvent, LogRecord, Summary};
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_query::QueryView;
-use kreisnetz_web::desk::{Action, LogEvent, LogRecord, Summary};
 
 use super::store::Proposals;
 

@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::desk::{Conflict, Edit, Values, field_of};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_identity::Digest;
-use kreisnetz_web::desk::{Conflict, Edit, Values, field_of};
 
 use super::store::Record;
 

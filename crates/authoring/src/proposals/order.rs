@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 use std::sync::Arc;
 
+use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     AdoptRequest, DraftText, MirrorsRequest, Operation, Problem, RecallRequest, TableImportData,
@@ -22,7 +23,6 @@ use kreisnetz_entries::{lenient, schema};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Digest;
 use kreisnetz_query::{Context, Query};
-use kreisnetz_web::desk::{Action, EntryChange, FileChange, Preview, Values};
 use tokio::runtime::Handle;
 
 use super::drafts::{self, DraftUpdate};
@@ -465,7 +465,7 @@ fn entry(
     let reader = &sources.store_view.reader;
     let mut draft =
         (target.entry.as_ref()).map_or_else(toml::Table::new, |it| draft_of(reader, it));
-    let typed = kreisnetz_web::to_draft(kind, &record.values);
+    let typed = crate::form_values::to_draft(kind, &record.values);
     if matches!(record.summary.action, Action::Confirm { .. }) {
         let today = sources.clock.today().to_string();
         draft.insert("confirmed_on".to_owned(), today.into());
@@ -507,7 +507,7 @@ fn adoption(
     let is_form = !matches!(record.summary.action, Action::Confirm { .. });
     let values = Some(&record.values).filter(|_| is_form).cloned();
     let values = values.unwrap_or_default();
-    let mut typed = kreisnetz_web::to_draft(Kind::Adoption, &values);
+    let mut typed = crate::form_values::to_draft(Kind::Adoption, &values);
     let mut edited = edited_fields(Kind::Adoption, &typed, target);
     edited.retain(|it| is_form && it != "about" && it != "confirmed_on");
     let is_update = is_ticked(&values, "update");
@@ -621,7 +621,8 @@ fn already_used(input: &str) -> Failure {
 
 /// Returns the fields of `typed` that differ from the published entry.
 fn edited_fields(kind: Kind, typed: &toml::Table, target: &Target) -> BTreeSet<String> {
-    let published = (target.values.as_ref()).map(|values| kreisnetz_web::to_draft(kind, values));
+    let published =
+        (target.values.as_ref()).map(|values| crate::form_values::to_draft(kind, values));
     let published = published.unwrap_or_default();
     let fields = typed.keys().chain(published.keys());
     (fields

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 
+use crate::desk::{Action, Conflict, LogRecord, ProposalFile, Summary, Values, field_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::BlobStore;
 use kreisnetz_entries::entry::Entry;
@@ -17,7 +18,6 @@ use kreisnetz_home::{
     AtomicFile, FOLDER_MODE, SECRET_MODE, create_folder, io_failure, is_absent, open_file, replace,
     sync_parent,
 };
-use kreisnetz_web::desk::{Action, Conflict, LogRecord, ProposalFile, Summary, Values, field_of};
 use serde::{Deserialize, Serialize};
 
 use super::upload::{self, ReceivedFile};

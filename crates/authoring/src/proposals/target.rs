@@ -1,5 +1,6 @@
 //! Finds the entry that a proposal is about.
 
+use crate::desk::{Action, Values};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptRequest, terminal};
@@ -10,9 +11,8 @@ use kreisnetz_entries::schema::{self, Origin};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::Context;
+use kreisnetz_query::source::Source;
 use kreisnetz_store::Reader;
-use kreisnetz_web::Source;
-use kreisnetz_web::desk::{Action, Values};
 
 use super::merge::clean_all;
 use super::store::Record;
@@ -206,6 +206,6 @@ pub(super) fn draft_of(reader: &Reader, entry: &Entry) -> toml::Table {
 
 pub(super) fn values_of(reader: &Reader, entry: &Entry) -> Values {
     let values =
-        (entry.kind()).map(|kind| kreisnetz_web::to_values(kind, &draft_of(reader, entry)));
+        (entry.kind()).map(|kind| crate::form_values::to_values(kind, &draft_of(reader, entry)));
     clean_all(&values.unwrap_or_default())
 }

@@ -1,10 +1,8 @@
 //! Proposals, from the saved form to the signed entry.
 
+use crate::desk::{Action, Desk, Edit, LogEvent, Preview, Proposal, State, User, Values, field_of};
 use kreisnetz_home::config::{Assets, Config};
 use kreisnetz_query::{Context, HomeView, QueryView};
-use kreisnetz_web::desk::{
-    Action, Desk, Edit, LogEvent, Preview, Proposal, State, User, Values, field_of,
-};
 use tokio::runtime::Runtime;
 
 use super::*;

@@ -14,9 +14,9 @@ use kreisnetz_entries::schema::{Field, Presence, Shape, Targets};
 use kreisnetz_present::wording::text::capitalize;
 
 use super::references;
-use super::values::{SCORE, is_multiline, is_within, next_row, parts, rows};
 use super::wording::Wording;
-use crate::desk::{Proposal, Values};
+use kreisnetz_authoring::desk::{Proposal, Values};
+use kreisnetz_authoring::form_values::{SCORE, is_multiline, is_within, next_row, parts, rows};
 
 /// Name prefix of the radio buttons for picking a search result.
 pub(super) const PICK: &str = "_pick:";
@@ -175,7 +175,7 @@ impl<'a> Builder<'a> {
     pub(super) fn hidden(&self, fields: &BTreeSet<String>) -> Vec<(String, String)> {
         let values = self.proposal.values.clone().into_iter();
         values
-            .filter(|(name, _)| fields.contains(crate::desk::field_of(name)))
+            .filter(|(name, _)| fields.contains(kreisnetz_authoring::desk::field_of(name)))
             .filter(|(name, _)| !self.shown.contains(name))
             .collect()
     }

@@ -8,9 +8,9 @@ use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
 
 use super::references;
-use super::values::{ORGANISATION, is_multiline, is_within, parts, rows};
 use super::wording::Wording;
-use crate::desk::Values;
+use kreisnetz_authoring::desk::Values;
+use kreisnetz_authoring::form_values::{ORGANISATION, is_multiline, is_within, parts, rows};
 
 /// Number of unchanged words that are shown on either side of a change.
 const CONTEXT_WORDS: usize = 16;
@@ -87,7 +87,7 @@ impl Description<'_> {
             Shape::DateOf(terms) | Shape::ScoreOf(terms) => {
                 let part = match shape {
                     Shape::DateOf(_) => Shape::PastDate,
-                    _ => super::values::SCORE,
+                    _ => kreisnetz_authoring::form_values::SCORE,
                 };
                 let lines = terms.terms.iter().filter_map(|term| {
                     let text = self.scalar(&format!("{name}.{}", term.value), &part)?;

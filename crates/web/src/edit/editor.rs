@@ -3,10 +3,10 @@
 use kreisnetz_api::failure::Failure;
 
 use super::wording;
-use crate::desk::{Action, Desk, Summary};
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments};
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Action, Desk, Summary};
 
 /// The response to a request below `/edit/`.
 #[derive(Clone, Debug)]

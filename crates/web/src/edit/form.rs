@@ -11,13 +11,13 @@ use super::controls::{Builder, Control, Widget};
 use super::description::Description;
 use super::editor::{Editor, Outcome};
 use super::layout::{Layout, writable};
-use super::values::{draft_fields, is_within};
 use super::wording::{self, Wording};
 use super::{prefill, references};
-use crate::desk::{Action, Preview, Proposal, field_of};
 use crate::links::Link;
 use crate::table::Detail;
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Action, Preview, Proposal, field_of};
+use kreisnetz_authoring::form_values::{draft_fields, is_within};
 
 /// A message about one input, or about the whole form if `key` is empty.
 pub(super) struct Mistake {

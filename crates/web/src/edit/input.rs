@@ -12,10 +12,12 @@ use super::controls::PICK;
 use super::editor::{Editor, Outcome};
 use super::form::{self, Mistake};
 use super::layout::Layout;
-use super::values::{is_within, next_row, renumber, rows};
 use super::wording;
-use crate::desk::{Action, Edit, Proposal, State, Submission, Summary, Values, field_of};
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{
+    Action, Edit, Proposal, State, Submission, Summary, Values, field_of,
+};
+use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
 
 /// Maximum length of an input name, in bytes.
 const NAME_BYTES_MAX: usize = 64;
@@ -123,7 +125,10 @@ fn drop_empty_rows(values: &mut Values) {
         let Some((row, "id" | "year")) = name.rsplit_once('.') else {
             return false;
         };
-        row.ends_with(']') && super::values::parts(values, row).nth(1).is_none()
+        row.ends_with(']')
+            && kreisnetz_authoring::form_values::parts(values, row)
+                .nth(1)
+                .is_none()
     });
     for name in presets.cloned().collect::<Vec<_>>() {
         values.remove(&name);

@@ -7,8 +7,8 @@ use kreisnetz_entries::schema::Presence::{Optional, Required};
 use kreisnetz_entries::schema::{self, Field, Origin, Shape};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
-use super::values::{draft_fields, field};
-use crate::desk::Action;
+use kreisnetz_authoring::desk::Action;
+use kreisnetz_authoring::form_values::{draft_fields, field};
 
 /// Fields that the program sets itself and that forms hide.
 const INTERNAL: &[&str] = &[

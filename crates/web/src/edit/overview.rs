@@ -12,10 +12,10 @@ use kreisnetz_present::wording::text::capitalize;
 use super::editor::{Editor, Outcome};
 use super::layout::writable;
 use super::wording;
-use crate::desk::{Action, LogEvent, LogRecord, State, Summary};
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Action, LogEvent, LogRecord, State, Summary};
 
 /// Maximum number of proposals on the start page.
 const LISTED_MAX: usize = 20;

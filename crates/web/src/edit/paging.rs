@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::desk::{EntryChange, Preview, Values};
 use crate::table::Detail;
+use kreisnetz_authoring::desk::{EntryChange, Preview, Values};
 
 /// Maximum estimated size of the items on one page, in bytes of HTML.
 const PAGE_BYTES: usize = 24_000;

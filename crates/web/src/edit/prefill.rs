@@ -6,8 +6,8 @@ use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text::shorten;
 
-use crate::desk::{Values, field_of};
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Values, field_of};
 
 const REQUEST_MONTHS: i64 = 3;
 const OFFER_MONTHS: i64 = 6;

@@ -13,14 +13,16 @@ use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
 use super::layout::{Layout, writable};
 use super::paging::{Items, Position};
-use super::values::{draft_fields, is_within};
 use super::wording::{self, Wording};
 use super::{form, input, references};
-use crate::desk::{Action, EntryChange, Preview, Proposal, State, Submission, Values};
 use crate::links::{Link, encode_segments};
 use crate::rich_text::{self, Block};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
+use kreisnetz_authoring::desk::{
+    Action, EntryChange, Preview, Proposal, State, Submission, Values,
+};
+use kreisnetz_authoring::form_values::{draft_fields, is_within};
 
 /// Maximum number of entries that the confirmation page links to after an approval.
 const LINKED_MAX: usize = 3;
@@ -233,7 +235,7 @@ fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> 
     // An upload that no entry names, such as the table itself, is never meant to be published.
     let problems = problems.filter(|problem| problem.slug != "files_unnamed");
     let problems = problems.map(|problem| {
-        let name = crate::desk::field_of(problem.key.as_deref().unwrap_or_default());
+        let name = kreisnetz_authoring::desk::field_of(problem.key.as_deref().unwrap_or_default());
         let field = fields.iter().find(|field| field.name == name);
         let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
         join_nonempty([label, Some(wording::problem(ui, problem))], ": ")

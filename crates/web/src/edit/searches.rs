@@ -5,9 +5,9 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::terminal;
 
 use super::editor::{Editor, Outcome};
-use crate::desk::Submission;
 use crate::links::Link;
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::Submission;
 
 #[derive(Template)]
 #[template(path = "edit/searches.html")]

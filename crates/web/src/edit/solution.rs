@@ -8,9 +8,9 @@ use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::line;
 
 use super::editor::{Editor, Outcome};
-use crate::desk::Action;
 use crate::links::Link;
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::Action;
 
 const HITS_MAX: u64 = 20;
 

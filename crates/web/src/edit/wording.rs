@@ -11,9 +11,9 @@ use kreisnetz_entries::schema::{Field, Presence, Shape};
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
 
-use super::values::is_multiline;
-use crate::desk::{Action, OWNER, Summary};
 use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Action, OWNER, Summary};
+use kreisnetz_authoring::form_values::is_multiline;
 
 /// Looks up the localised labels and hints for one form.
 #[derive(Clone, Copy)]

@@ -5,9 +5,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Moment, SearchHit, SearchRequest};
 use kreisnetz_present::wording::text::{join_nonempty, line};
 
-use crate::exchange::{PublicSource, Response};
+use crate::exchange::Response;
 use crate::links::encode_segments;
 use crate::ui::Ui;
+use kreisnetz_query::source::PublicSource;
 
 const TEXT: &str = "text/plain; charset=utf-8";
 /// Maximum number of URLs in a sitemap or a sitemap index (sitemaps.org).

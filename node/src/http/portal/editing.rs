@@ -17,8 +17,8 @@ use axum::response::{IntoResponse, Redirect};
 use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_authoring::desk::{Rejection, User};
 use kreisnetz_web::Outcome;
-use kreisnetz_web::desk::{Rejection, User};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::{Fetches, encoding, files, pages, routes, shared};

@@ -9,8 +9,8 @@ use axum::extract::{Request, State};
 use axum::http::HeaderMap;
 use axum::middleware::{self, Next};
 use kreisnetz_api::terminal;
+use kreisnetz_authoring::desk::{Rejection, User};
 use kreisnetz_home::config::Web;
-use kreisnetz_web::desk::{Rejection, User};
 use tokio_util::sync::CancellationToken;
 
 use super::{CONNECTIONS_MAX, Identified, router, single};

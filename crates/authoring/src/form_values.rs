@@ -1,0 +1,283 @@
+//! Conversion between form values and drafts.
+//!
+//! A value is named by its key in the draft, such as `title.de` or `costs[0].eur`. Numbers are in
+//! German notation. A list of plain lines is a single value with one item per line.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Field, Presence, SetBy, Shape, Targets};
+use kreisnetz_entries::{county, lenient};
+use toml::{Table, Value};
+
+use crate::desk::Values;
+
+pub const SCORE: Shape = Shape::Uint { min: 1, max: 5 };
+
+/// The parts of a [`Shape::Org`].
+pub const ORGANISATION: &[Field] = &[
+    field("ref", Shape::Ref(Targets::Any), Presence::Optional),
+    field("name", Shape::Line { max: 100 }, Presence::Optional),
+];
+
+/// Creates a form field that is not part of an entry's schema. Its label comes from the message
+/// `edit-label-…`.
+pub const fn field(name: &'static str, shape: Shape, presence: Presence) -> Field {
+    Field {
+        name,
+        shape,
+        presence,
+        set_by: SetBy::Author,
+        de: "",
+        en: "",
+    }
+}
+
+/// Returns the top-level fields that an author can set, without `kind`.
+pub fn draft_fields(kind: Kind) -> Vec<Field> {
+    let schema = schema::of(kind);
+    let mut fields = schema::envelope(schema);
+    fields.extend(schema.body);
+    fields.retain(|field| field.set_by == SetBy::Author && field.name != "kind");
+    fields
+}
+
+/// Converts form values to a draft, without `kind`. Unparsable values are kept as text, so that
+/// validation reports them. Fields that the chosen type or state does not allow are dropped.
+#[must_use]
+pub fn to_draft(kind: Kind, values: &Values) -> Table {
+    let is_allowed = |field: &Field| match field.presence {
+        Presence::OnlyWhen(when) | Presence::ExactlyWhen(when) => values
+            .get(when.key)
+            .is_some_and(|value| when.any_of.contains(&value.as_str())),
+        _ => true,
+    };
+    let fields = draft_fields(kind).into_iter().filter(is_allowed);
+    fields
+        .filter_map(|field| Some((field.name.into(), read(values, field.name, &field.shape)?)))
+        .collect()
+}
+
+fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
+    let table = |fields: &[Field]| -> Table {
+        let part = |field: &Field| read(values, &format!("{name}.{}", field.name), &field.shape);
+        let parts = fields.iter();
+        parts
+            .filter_map(|field| Some((field.name.into(), part(field)?)))
+            .collect()
+    };
+    let keyed = |shape: &Shape| -> Table {
+        let parts = parts(values, name);
+        parts
+            .map(|(key, text)| (key.into(), parse(text, shape)))
+            .collect()
+    };
+    let parts = match shape {
+        Shape::List { element, max } => {
+            // Parsing a county name is slow. One item beyond the limit is enough for the error.
+            let items: Vec<Value> = if is_multiline(name, element) {
+                let lines = values.get(name)?.lines().map(str::trim);
+                let lines = lines.filter(|line| !line.is_empty());
+                lines
+                    .take(max + 1)
+                    .map(|line| parse(line, element))
+                    .collect()
+            } else {
+                let rows = rows(values, name).into_iter();
+                rows.filter_map(|row| read(values, &format!("{name}[{row}]"), element))
+                    .take(max + 1)
+                    .collect()
+            };
+            return (!items.is_empty()).then_some(Value::Array(items));
+        }
+        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => keyed(shape),
+        Shape::DateOf(_) => keyed(&Shape::PastDate),
+        Shape::ScoreOf(_) => keyed(&SCORE),
+        Shape::Table(fields) => table(fields),
+        Shape::Org => table(ORGANISATION),
+        _ => return Some(parse(values.get(name)?, shape)),
+    };
+    (!parts.is_empty()).then_some(Value::Table(parts))
+}
+
+fn parse(text: &str, shape: &Shape) -> Value {
+    let parsed: Option<Value> = match shape {
+        Shape::Uint { .. } => lenient::integer(text)
+            .and_then(|number| i64::try_from(number).ok())
+            .map(Value::from),
+        Shape::Bool => lenient::boolean(text).map(Value::from),
+        Shape::Euro => {
+            lenient::cents(text).map(|cents| format!("{}.{:02}", cents / 100, cents % 100).into())
+        }
+        Shape::Decimal => Some(decimal(text).into()),
+        Shape::Ags | Shape::CountyAgs => {
+            let found = county::find(text).ok();
+            found.map(|county| county.ags().to_string().into())
+        }
+        Shape::Email => Some(text.to_lowercase().into()),
+        Shape::Phone => Some(phone(text).into()),
+        Shape::Url if !text.contains(':') => Some(format!("https://{text}").into()),
+        _ => None,
+    };
+    parsed.unwrap_or_else(|| text.into())
+}
+
+/// Converts a German decimal number such as `1.462,5` to `1462.5`. A point that cannot be a
+/// thousands separator is kept as a decimal point.
+fn decimal(text: &str) -> String {
+    let (whole, fraction) = text.split_at(text.find(',').unwrap_or(text.len()));
+    let whole = match lenient::integer(whole.trim_start_matches('-')) {
+        Some(_) => whole.replace(['.', ' '], ""),
+        None => whole.to_owned(),
+    };
+    whole + &fraction.replace(',', ".")
+}
+
+/// Converts a telephone number such as `0581 82-0` to the international format.
+fn phone(text: &str) -> String {
+    let digits = text
+        .replace("(0)", "")
+        .replace([' ', '-', '/', '(', ')'], "");
+    match (digits.strip_prefix("00"), digits.strip_prefix('0')) {
+        (Some(rest), _) => format!("+{rest}"),
+        (None, Some(rest)) => format!("+49{rest}"),
+        (None, None) => digits,
+    }
+}
+
+/// Converts a draft to form values.
+#[must_use]
+pub fn to_values(kind: Kind, draft: &Table) -> Values {
+    let mut values = Values::new();
+    for field in draft_fields(kind) {
+        if let Some(value) = draft.get(field.name) {
+            write(&mut values, field.name.to_owned(), &field.shape, value);
+        }
+    }
+    values.retain(|_, text| !text.is_empty());
+    values
+}
+
+fn write(values: &mut Values, name: String, shape: &Shape, value: &Value) {
+    match (shape, value) {
+        (Shape::List { element, .. }, Value::Array(items)) if is_multiline(&name, element) => {
+            let lines: Vec<_> = items.iter().map(|item| spell(item, element)).collect();
+            values.insert(name, lines.join("\n"));
+        }
+        (Shape::List { element, .. }, Value::Array(items)) => {
+            for (row, item) in items.iter().enumerate() {
+                write(values, format!("{name}[{row}]"), element, item);
+            }
+        }
+        (_, Value::Table(table)) => {
+            for (key, value) in table {
+                let known = match shape {
+                    Shape::Table(fields) => fields.iter().find(|field| field.name == key),
+                    _ => None,
+                };
+                let shape = known.map_or(Shape::Line { max: 0 }, |field| field.shape);
+                write(values, format!("{name}.{key}"), &shape, value);
+            }
+        }
+        (Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }, _) => {
+            values.insert(name + ".de", spell(value, shape));
+        }
+        _ => {
+            values.insert(name, spell(value, shape));
+        }
+    }
+}
+
+fn spell(value: &Value, shape: &Shape) -> String {
+    let text = match value {
+        Value::String(text) => text.clone(),
+        Value::Datetime(date) => date.to_string(),
+        Value::Integer(number) => number.to_string(),
+        Value::Float(number) => number.to_string(),
+        Value::Boolean(flag) => flag.to_string(),
+        Value::Array(_) | Value::Table(_) => String::new(),
+    };
+    let spelled = match shape {
+        Shape::Euro => lenient::cents(&text).map(|cents| match cents % 100 {
+            0 => (cents / 100).to_string(),
+            rest => format!("{},{rest:02}", cents / 100),
+        }),
+        Shape::Decimal => Some(text.replace('.', ",")),
+        Shape::Ags | Shape::CountyAgs => county_name(&text),
+        _ => None,
+    };
+    spelled.unwrap_or(text)
+}
+
+/// Returns the name of the county with the code `ags`, or `None` if the name does not identify the
+/// county uniquely.
+fn county_name(ags: &str) -> Option<String> {
+    let name = county::find(ags).ok()?.full_name();
+    (county::find(&name).ok()?.ags().to_string() == ags).then_some(name)
+}
+
+/// Whether the list `name` is edited in one text area, with one item per line.
+pub fn is_multiline(name: &str, element: &Shape) -> bool {
+    match element {
+        // Platforms and languages are codes, which the form offers as checkboxes.
+        Shape::Line { .. } => !name.ends_with("platforms") && !name.ends_with("languages"),
+        Shape::Leika | Shape::Ozg | Shape::Ags | Shape::CountyAgs => true,
+        Shape::Version | Shape::Url => true,
+        _ => false,
+    }
+}
+
+/// Whether the field path `name` equals `outer` or is nested within it.
+pub fn is_within(name: &str, outer: &str) -> bool {
+    let rest = name.strip_prefix(outer);
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
+}
+
+/// Iterates over the values whose names start with `prefix`, stripping the prefix.
+fn with_prefix(values: &Values, prefix: String) -> impl Iterator<Item = (&str, &str)> {
+    let following = values.range(prefix.clone()..);
+    following.map_while(move |(name, text)| Some((name.strip_prefix(&prefix)?, text.as_str())))
+}
+
+/// Iterates over the subfields of the field `name`.
+pub fn parts<'v>(
+    values: &'v Values,
+    name: &str,
+) -> impl Iterator<Item = (&'v str, &'v str)> + use<'v> {
+    with_prefix(values, format!("{name}."))
+}
+
+/// Returns the indices of the rows of the list `name`.
+pub fn rows(values: &Values, name: &str) -> BTreeSet<u16> {
+    with_prefix(values, format!("{name}["))
+        .filter_map(|(rest, _)| rest.split_once(']')?.0.parse().ok())
+        .collect()
+}
+
+/// Returns the index for a row appended to the list called `name`.
+pub fn next_row(values: &Values, name: &str) -> u16 {
+    let last = rows(values, name).pop_last();
+    last.map_or(0, |last| last.saturating_add(1))
+}
+
+/// Renumbers the rows of all lists so that their indices have no gaps.
+pub fn renumber(values: &Values) -> Values {
+    let mut lists = BTreeMap::<&str, BTreeSet<u16>>::new();
+    let mut renumbered = Values::new();
+    'values: for (name, text) in values {
+        let (mut new_name, mut copied) = (String::new(), 0);
+        for (at, _) in name.match_indices('[') {
+            let digits = name[at + 1..].split(']').next().unwrap_or_default();
+            let Ok(row) = digits.parse::<u16>() else {
+                continue 'values;
+            };
+            let list = &name[..at];
+            let rows = lists.entry(list).or_insert_with(|| rows(values, list));
+            new_name.push_str(&name[copied..=at]);
+            new_name.push_str(&rows.range(..row).count().to_string());
+            copied = at + 1 + digits.len();
+        }
+        renumbered.insert(new_name + &name[copied..], text.clone());
+    }
+    renumbered
+}

@@ -1,0 +1,145 @@
+//! The queries that the web pages are rendered from.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    ApiResult, CompareData, CompareRequest, Need, OverviewData, OverviewRequest, PaperData,
+    PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
+    ShowRequest, StatusData, StatusRequest, UntrustedText,
+};
+
+use super::{Context, Gallery, Query, QueryView};
+
+/// The data source for rendering one page. It reads from a single snapshot and returns the same
+/// errors as the control API.
+pub trait Source {
+    /// Returns the members and the news, which every page needs.
+    fn overview(&self, request: &OverviewRequest) -> ApiResult<OverviewData>;
+    /// Equivalent to `kreisnetz search`.
+    fn search(&self, request: &SearchRequest) -> ApiResult<SearchData>;
+    /// Equivalent to `kreisnetz show`.
+    fn show(&self, request: &ShowRequest) -> ApiResult<ShowData>;
+    /// Like `show`, but does not suggest an alternative entry.
+    fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData>;
+    /// Equivalent to `kreisnetz compare`.
+    fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData>;
+    /// Equivalent to `kreisnetz paper`.
+    fn paper(&self, request: &PaperRequest) -> ApiResult<PaperData>;
+    /// Equivalent to `kreisnetz show COUNTY --versions`.
+    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData>;
+    /// Equivalent to `kreisnetz status`.
+    fn status(&self, request: &StatusRequest) -> ApiResult<StatusData>;
+    /// Returns up to `limit` open support requests, newest first and one per county.
+    fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure>;
+    /// Returns this county's entries and waiting proposals.
+    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
+    /// Returns the stored pictures of an entry. `publisher` is a publisher id.
+    fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
+    /// Returns the title of an entry, if it is stored.
+    fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
+}
+
+/// The data source for the public page. It returns no private data.
+pub trait PublicSource: Source {
+    /// Returns the references of a member's listed entries.
+    fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
+    /// Equivalent to `kreisnetz invite`.
+    fn invitation(&self) -> Result<String, Failure>;
+}
+
+impl Context<'_> {
+    /// Fails if any of the referenced entries belongs to a non-member. This keeps text written by
+    /// non-members off our website.
+    fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
+        let view = self.catalogs;
+        for reference in references {
+            if let Ok((known, _)) = view.parse_reference(reference.as_ref())
+                && !view
+                    .membership
+                    .is_member_or_own(&known.identity.publisher())
+            {
+                return Err(Failure::new(ErrorCode::NotAdmitted)
+                    .with("publisher", known.identity.publisher().to_string()));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Source for Context<'_> {
+    fn overview(&self, request: &OverviewRequest) -> ApiResult<OverviewData> {
+        request.run(self)
+    }
+
+    fn search(&self, request: &SearchRequest) -> ApiResult<SearchData> {
+        request.run(self)
+    }
+
+    fn show(&self, request: &ShowRequest) -> ApiResult<ShowData> {
+        self.reject_non_members(&[&request.reference])?;
+        request.run(self)
+    }
+
+    fn show_brief(&self, request: &ShowRequest) -> ApiResult<ShowData> {
+        self.reject_non_members(&[&request.reference])?;
+        self.with_files(self.catalogs.show_brief(request)?)
+    }
+
+    fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {
+        self.reject_non_members(&request.references)?;
+        request.run(self)
+    }
+
+    fn paper(&self, request: &PaperRequest) -> ApiResult<PaperData> {
+        self.reject_non_members(&request.references)?;
+        request.run(self)
+    }
+
+    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData> {
+        request.run(self)
+    }
+
+    fn status(&self, request: &StatusRequest) -> ApiResult<StatusData> {
+        request.run(self)
+    }
+
+    fn needs(&self, limit: usize, language: Language) -> Result<Vec<Need>, Failure> {
+        self.catalogs.newest_needs(limit, language.tag())
+    }
+
+    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
+        let mut entries = self.catalogs.own_entries(language.tag())?;
+        if let Some(home) = self.home.store.parent() {
+            entries.proposals = kreisnetz_home::proposals::list(home).waiting;
+        }
+        // The staff page has no login, so it must not show unapproved text.
+        for proposal in &mut entries.proposals {
+            (proposal.title, proposal.author) = (None, "".into());
+        }
+        Ok(entries)
+    }
+
+    fn gallery(&self, publisher: &str, slug: &str) -> Gallery {
+        self.catalogs.gallery(publisher, slug)
+    }
+
+    fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
+        self.catalogs.title_by_reference(reference, language)
+    }
+}
+
+impl QueryView {
+    /// Returns the title of the entry with the exact reference `county/slug`.
+    pub(super) fn title_by_reference(
+        &self,
+        reference: &str,
+        language: Language,
+    ) -> Option<UntrustedText> {
+        let (publisher, slug) = reference.split_once('/')?;
+        let (id, _) = self
+            .searched()
+            .find(|(_, known)| known.slug() == publisher)?;
+        let found = self.live_entry(&(*id, slug.parse().ok()?)).ok()??;
+        Some(self.title(&found, language.tag()))
+    }
+}

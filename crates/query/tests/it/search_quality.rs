@@ -1,0 +1,241 @@
+//! Search quality on realistic queries from county staff.
+//!
+//! The queries and expected results are in `queries/`. Their author knew only the titles and
+//! summaries. The search was tuned on the `seen` files. The other files are a holdout set: do not
+//! tune on them.
+
+use kreisnetz_api::SearchRequest;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_search::{Document, Index, LocalText, Query};
+
+use kreisnetz_testworld::demo;
+use kreisnetz_testworld::entries::adoption;
+use kreisnetz_testworld::world::{LUECHOW, UELZEN, references, search};
+
+/// Runs two sets of search queries. Returns the success rate of each set, and any nonsense queries
+/// that found something.
+///
+/// A query succeeds if an expected entry is among the top three hits.
+#[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
+fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
+    let world = demo::world();
+    let catalogs = world.view(demo::DAYS);
+    let in_demo = |text: &str| {
+        references(&search(&catalogs, text))
+            .into_iter()
+            .take(3)
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
+    };
+    let titles = titles().searcher();
+    let in_titles = |text: &str| {
+        let query = Query {
+            text: text.to_owned(),
+            limit: 3,
+            ..Query::default()
+        };
+        titles
+            .search(&query)
+            .unwrap()
+            .hits
+            .into_iter()
+            .map(|hit| hit.slug)
+            .collect()
+    };
+    let (mut shares, mut nonsense) = (Vec::new(), Vec::new());
+    for (set, find) in sets
+        .into_iter()
+        .zip([&in_demo as &dyn Fn(&str) -> Vec<String>, &in_titles])
+    {
+        let (mut correct, mut total) = (0, 0);
+        for [_, text, expected] in rows(set) {
+            let found = find(text);
+            let is_correct = expected
+                .split(' ')
+                .any(|expected| found.iter().any(|found| found == expected));
+            total += u32::from(!expected.is_empty());
+            correct += u32::from(is_correct);
+            if !(is_correct || expected.is_empty() && found.is_empty()) {
+                println!("{text}: {found:?}");
+                nonsense.extend(expected.is_empty().then_some(text));
+            }
+        }
+        println!("{correct} of {total} right");
+        shares.push(f64::from(correct) / f64::from(total));
+    }
+    (shares, nonsense)
+}
+
+fn rows(table: &str) -> impl Iterator<Item = [&str; 3]> {
+    table
+        .lines()
+        .filter(|line| !line.starts_with('#'))
+        .map(|line| {
+            let mut cells = line.split('\t');
+            [(); 3].map(|()| cells.next().unwrap_or_default())
+        })
+}
+
+fn titles() -> Index {
+    let index = Index::in_memory().unwrap();
+    let mut writer = index.writer().unwrap();
+    for row in rows(include_str!(
+        "../../../../crates/search/tests/data/titles.tsv"
+    )) {
+        let [slug, title, summary] = row.map(str::to_owned);
+        let text = LocalText {
+            lang: "de".to_owned(),
+            title,
+            summary,
+            ..LocalText::default()
+        };
+        writer
+            .replace(&Document {
+                reference: format!("uelzen/{slug}"),
+                slug,
+                texts: vec![text],
+                ..Document::default()
+            })
+            .unwrap();
+    }
+    writer.commit(1).unwrap();
+    index
+}
+
+#[test]
+fn known_queries_meet_the_search_quality_target() {
+    let (shares, nonsense) = evaluate([
+        include_str!("queries/demo-seen.tsv"),
+        include_str!("queries/titles-seen.tsv"),
+    ]);
+    assert!(shares.iter().all(|share| *share >= 0.9), "{shares:?}");
+    assert_eq!(nonsense, [""; 0]);
+}
+
+#[test]
+fn search_quality_meets_target_on_validation_set() {
+    let (shares, nonsense) = evaluate([
+        include_str!("queries/demo-unseen.tsv"),
+        include_str!("queries/titles-unseen.tsv"),
+    ]);
+    // Entries in `titles.tsv` have only one short sentence, and no keywords or description.
+    assert!(shares[0] >= 0.9 && shares[1] >= 0.8, "{shares:?}");
+    assert_eq!(nonsense, [""; 0]);
+}
+
+#[test]
+fn search_ranks_the_expected_entry_first() {
+    let mut world = demo::world();
+    world.publish(
+        LUECHOW,
+        vec![adoption(
+            "kuubu",
+            &world.entry_ref(UELZEN, "kuubu"),
+            "operation",
+        )],
+    );
+    let catalogs = world.view(demo::DAYS);
+    for (words, first) in [
+        ("ehrenamtliche", "uelzen/kuubu"),
+        ("Ehrenamtsbörse", "uelzen/kuubu"),
+        // kuubu matches only one of the words, so its adoptions count for less.
+        ("Senioren einsam", "loerrach/fit-fuer-die-zukunft"),
+        ("was kostet kuubu?", "uelzen/kuubu"),
+        (
+            "wir brauchen etwas, damit Vereine Helfer finden",
+            "uelzen/kuubu",
+        ),
+        ("Landkreis Uelzen kuubu", "uelzen/kuubu"),
+        ("kuubu Vorpommern-Greifswald", "vorpommern-greifswald/kuubu"),
+        ("uelzen/kuubu-portal", "uelzen/kuubu-portal"),
+        ("Coesfeld LandRäume", "coesfeld/landraeume"),
+    ] {
+        assert_eq!(references(&search(&catalogs, words))[0], first, "{words}");
+    }
+}
+
+#[test]
+fn related_entries_are_collapsed_into_one_result() {
+    let world = demo::world();
+    let catalogs = world.view(demo::DAYS);
+    let found = search(&catalogs, "LandRäume");
+    let of_it: Vec<_> = references(&found)
+        .into_iter()
+        .filter(|name| name.contains("landraeume"))
+        .collect();
+    assert_eq!(of_it, ["coesfeld/landraeume-software"]);
+    assert_eq!(found.data.items[0].why.folded, 4);
+    for facet in ["kind", "publisher", "topic", "type"] {
+        for value in &found.data.facets[facet] {
+            let request = SearchRequest {
+                q: "LandRäume".to_owned(),
+                facet: vec![format!("{facet}={}", value.value)],
+                ..SearchRequest::default()
+            };
+            assert_eq!(
+                catalogs.search(&request).unwrap().data.total,
+                value.count,
+                "{value:?}"
+            );
+        }
+    }
+    assert!(
+        found.data.facets["kind"]
+            .iter()
+            .any(|kind| kind.value == "adoption")
+    );
+}
+
+#[test]
+fn finds_entries_by_their_metadata() {
+    let world = demo::world();
+    let catalogs = world.view(demo::DAYS);
+    for (words, expected) in [
+        ("Open Source Software", "uelzen/kuubu"),
+        ("EUPL", "uelzen/kuubu"),
+        ("NRW", "coesfeld/huhu-plattform"),
+        (
+            "Bayern Gesundheit",
+            "neustadt-a-d-waldnaab/kooperationsvereinbarung-pflege",
+        ),
+        // These must match regardless of which catalog is indexed first.
+        (
+            "Modellregionen Erprobung",
+            "vorpommern-greifswald/kuubu-erprobung",
+        ),
+        (
+            "Modellregionen Erprobung",
+            "bernkastel-wittlich/planbar-fahrbar-erprobung",
+        ),
+    ] {
+        let found = search(&catalogs, words).data.items;
+        let hit = found
+            .iter()
+            .find(|hit| hit.entry.reference == expected)
+            .expect(words);
+        assert_eq!(hit.why.text(Language::German), "", "{words}");
+    }
+}
+
+#[test]
+fn search_explains_why_an_inexact_hit_matched() {
+    let world = demo::world();
+    let catalogs = world.view(demo::DAYS);
+    for (words, why) in [
+        ("Wasser Quxolibrax", "ohne „Quxolibrax“"),
+        ("Ehrenamtsbörse", "„Ehrenamt“ aus „Ehrenamtsbörse“"),
+        ("Depression", "„seelische“, verwandt mit „Depression“"),
+        ("Niederschlag", "„Regen“, verwandt mit „Niederschlag“"),
+        ("kubu", "„kuubu“ statt „kubu“"),
+    ] {
+        assert_eq!(
+            search(&catalogs, words).data.items[0]
+                .why
+                .text(Language::German),
+            why
+        );
+    }
+    let nothing = search(&catalogs, "Sprechxyzzy Quxolibrax").data;
+    assert_eq!(nothing.total, 0);
+    assert_eq!(nothing.suggestions, ["Sprechstunde".into()]);
+}

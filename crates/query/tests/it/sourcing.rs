@@ -1,0 +1,230 @@
+//! Providers, offers, papers and notes beside a solution.
+
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    AdoptersRequest, AdoptionsRequest, InboxRequest, PaperRequest, ShowData, ShowRequest,
+};
+use kreisnetz_catalog::Change;
+use kreisnetz_cli::commands;
+use kreisnetz_cli::render::screen::Screen;
+use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::tree::Tree;
+use kreisnetz_present::paper::Paper;
+use kreisnetz_present::sheet;
+use serde_json::json;
+
+use kreisnetz_testworld::entries::{adoption, dataset, kuubu, put, service_on, tree, with_field};
+use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, at};
+
+const PRODUCT: &str = "uelzen/nutzung-akte";
+
+fn product_use(provider: &str, note: &str) -> Change {
+    let body = json!({
+        "product": { "name": "Aktenwerk", "url": "https://aktenwerk.example/e-akte" },
+        "stage": "operation", "confirmed_on": "2026-11-01", "note": { "de": note },
+        "provider": provider, "procurement": "framework-contract", "contract_until": "2028-12-31",
+    });
+    put("nutzung-akte", &json!({ "kind": "adoption", "body": body }))
+}
+
+fn with_ref(change: Change, key: &str, to: &EntryRef) -> Change {
+    with_field(change, key, Tree::List(vec![to.to_tree()]))
+}
+
+fn offer(slug: &str, form: &str, about: &EntryRef) -> Change {
+    let root = json!({
+        "kind": "support-offer", "title": { "de": "Wir helfen" }, "topics": ["community"], "state": "open",
+        "summary": { "de": "Unser Rechenzentrum hat noch Platz." },
+        "body": { "forms": [form], "cost": "paid", "valid_until": "2027-01-31" },
+    });
+    with_ref(put(slug, &root), "about", about)
+}
+
+fn paper(slug: &str, role: &str) -> Change {
+    let files = json!([{ "path": "unterlage.pdf", "role": role }]);
+    with_field(dataset(slug), "files", tree(&files))
+}
+
+fn request(reference: &str) -> ShowRequest {
+    ShowRequest {
+        reference: reference.to_owned(),
+        lang: None,
+        diff: false,
+    }
+}
+
+fn show(world: &World, days: u64, reference: &str) -> ShowData {
+    world.view(days).show(&request(reference)).unwrap().data
+}
+
+fn offers(data: &ShowData) -> Vec<&str> {
+    let offers = data.sourcing.operators_list.iter();
+    offers.map(|offer| offer.reference.as_str()).collect()
+}
+
+fn papers(data: &ShowData) -> Vec<&str> {
+    let papers = data.sourcing.papers_list.iter();
+    papers.map(|paper| paper.reference.as_str()).collect()
+}
+
+/// Creates a network with a shared product, a hosting offer and two related documents.
+fn product_world() -> World {
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
+    world.publish(
+        UELZEN,
+        vec![product_use("Rechenzentrum Nord", "Scanner extra")],
+    );
+    world.publish(COESFELD, vec![paper("vergabe", "tender")]);
+    let tender = world.entry_ref(COESFELD, "vergabe");
+    let theirs = product_use("RECHENZENTRUM NORD", "Schulung einplanen");
+    world.publish(COESFELD, vec![with_ref(theirs, "documents", &tender)]);
+    let theirs = world.entry_ref(COESFELD, "nutzung-akte");
+    let offered = vec![
+        offer("betrieb", "operation", &theirs),
+        offer("beratung", "advice", &theirs),
+    ];
+    world.publish(COESFELD, offered);
+    let address = tree(&json!(["http://www.aktenwerk.example/e-akte/"]));
+    let assessment = with_field(paper("dsfa", "impact-assessment"), "based_on", address);
+    world.publish(LUECHOW, vec![assessment]);
+    world
+}
+
+#[test]
+fn all_views_include_procurement_details() {
+    let world = product_world();
+    let catalogs = world.view(5);
+    let screen = Screen {
+        language: Language::English,
+        width: 300,
+        height: Some(60),
+        is_terminal: true,
+        color: false,
+        accessible: false,
+        now: at(5),
+    };
+    let for_council = catalogs.paper(&PaperRequest {
+        references: vec![PRODUCT.to_owned()],
+        ..PaperRequest::default()
+    });
+    let views = [
+        commands::show::render(&catalogs.show(&request(PRODUCT)).unwrap(), &screen),
+        super::output::page(&world, 5, &format!("/entries/{PRODUCT}")),
+        format!(
+            "{:?}",
+            Paper::new(&for_council.unwrap().data, screen.language)
+        ),
+    ];
+    for view in views.map(|view| view.to_lowercase()) {
+        for expected in [
+            "rechenzentrum nord (2 counties)",
+            "framework contract (2 counties)",
+            "offered by coesfeld, paid",
+            "tender documents (coesfeld, cc-by-4.0)",
+            "data protection impact assessment (lüchow-dannenberg",
+            "scanner extra",
+            "schulung einplanen",
+        ] {
+            assert!(view.contains(expected), "{expected} is missing in {view}");
+        }
+    }
+    let adopters = catalogs.adopters(&AdoptersRequest {
+        reference: PRODUCT.to_owned(),
+        ..AdoptersRequest::default()
+    });
+    let table = sheet::adopters::sheet(&adopters.unwrap().data, screen.language);
+    let table = format!("{table:?}");
+    for expected in [
+        "Rechenzentrum Nord",
+        "framework contract",
+        "2028",
+        "Scanner",
+    ] {
+        assert!(table.contains(expected), "{expected} is missing in {table}");
+    }
+}
+
+#[test]
+fn product_details_omit_expired_and_withdrawn_entries() {
+    let mut world = product_world();
+    assert_eq!(offers(&show(&world, 5, PRODUCT)), ["coesfeld/betrieb"]);
+    world.withdraw(COESFELD, "vergabe", "legal");
+    let later = show(&world, 100, PRODUCT);
+    assert_eq!(offers(&later), [""; 0]);
+    assert_eq!(papers(&later), ["luechow-dannenberg/dsfa"]);
+}
+
+#[test]
+fn spam_does_not_hide_legitimate_related_entries() {
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
+    world.publish(UELZEN, vec![kuubu("2.1.0")]);
+    let about = world.entry_ref(UELZEN, "kuubu");
+    for flooder in [COESFELD, DUELMEN] {
+        let flood = (0..150).map(|n| match n % 2 {
+            0 => with_ref(paper(&format!("x{n}"), "contract"), "based_on", &about),
+            _ => offer(&format!("x{n}"), "operation", &about),
+        });
+        world.publish(flooder, flood.collect());
+    }
+    let honest = with_ref(paper("leitfaden", "main"), "based_on", &about);
+    world.publish(LUECHOW, vec![honest, offer("betrieb", "operation", &about)]);
+    let shown = show(&world, 5, "uelzen/kuubu");
+    assert!(offers(&shown).len() <= 2 && papers(&shown).len() <= 5);
+    assert!(offers(&shown).contains(&"luechow-dannenberg/betrieb"));
+    assert!(papers(&shown).contains(&"luechow-dannenberg/leitfaden"));
+}
+
+#[test]
+fn software_entry_lists_offers_to_host_it() {
+    let mut world = World::with_kuubu();
+    let software = world.entry_ref(UELZEN, "kuubu");
+    world.publish(UELZEN, vec![service_on("portal", &software, "operation")]);
+    let service = world.entry_ref(UELZEN, "portal");
+    world.publish(UELZEN, vec![offer("mitnutzen", "operation", &service)]);
+    assert_eq!(
+        offers(&show(&world, 5, "uelzen/kuubu")),
+        ["uelzen/mitnutzen"]
+    );
+}
+
+#[test]
+fn ignores_attached_documents_from_another_publisher() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![paper("anderes", "contract")]);
+    let ours = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
+    let foreign = world.entry_ref(UELZEN, "anderes");
+    world.publish(COESFELD, vec![with_ref(ours, "documents", &foreign)]);
+    assert_eq!(papers(&show(&world, 5, "uelzen/kuubu")), [""; 0]);
+}
+
+#[test]
+fn external_products_have_no_update_notifications() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
+    let listed = world.view(400).adoptions(&AdoptionsRequest::default());
+    let [item] = &listed.unwrap().data.items[..] else {
+        panic!("expected one adoption")
+    };
+    assert_eq!(item.product, Some("Aktenwerk".into()));
+    assert_eq!(
+        (item.newer, item.since, item.notices.len()),
+        (false, None, 0)
+    );
+    assert_eq!((&item.provider_state, item.silent_since), (&None, None));
+}
+
+#[test]
+fn user_is_reminded_to_confirm_old_product_entry() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
+    let is_due = |days| {
+        let items = world
+            .view(days)
+            .inbox(&InboxRequest::default())
+            .unwrap()
+            .data
+            .items;
+        (items.iter()).any(|item| item.next == "kreisnetz adopt coesfeld/nutzung-akte")
+    };
+    assert!(!is_due(5) && is_due(400));
+}

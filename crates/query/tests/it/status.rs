@@ -1,0 +1,365 @@
+//! `status`, and queries against a stopped node.
+
+use std::time::Duration;
+
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    Level, NodeState, PeersRequest, SearchRequest, Source, StatusData, StatusRequest,
+};
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_net::dial_failure::DialFailure;
+use kreisnetz_net::dialler::Unreached;
+use kreisnetz_net::handle::NetworkStatus;
+use libp2p::PeerId;
+
+use kreisnetz_home::config::Config;
+use kreisnetz_home::{Home, HomeLock, SpaceLevel};
+use kreisnetz_query::StoppedNode;
+use kreisnetz_query::{
+    ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds, open_stopped,
+};
+use kreisnetz_testworld::status::{status, warnings};
+use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
+
+/// A healthy node with two connected members.
+pub(super) fn running() -> RuntimeStatus {
+    RuntimeStatus {
+        uptime_seconds: 3600,
+        network: NetworkStatus {
+            connected: 2,
+            known: 5,
+            reconciled_at: Some(START),
+            ..NetworkStatus::default()
+        },
+        held_by: Some(2),
+        failed: Vec::new(),
+        lost_files: Vec::new(),
+        is_erasure_overdue: false,
+        mail: None,
+        picture_error: None,
+        space: SpaceLevel::Plenty,
+        changed_settings: Some(ChangedSettings::default()),
+    }
+}
+
+/// A node that has had no peers for `seconds`.
+fn isolated(seconds: u64) -> RuntimeStatus {
+    let mut node = running();
+    node.network.connected = 0;
+    node.network.alone_for = Some(Duration::from_secs(seconds));
+    node
+}
+
+#[test]
+fn readiness_depends_on_peers() {
+    let world = World::with_kuubu();
+    let ready = status(&world, &world.view(0), Some(&running()));
+    assert_eq!((ready.state, warnings(&ready)), (NodeState::Ready, vec![]));
+    assert_eq!(
+        (
+            ready.replica.publishers,
+            ready.replica.entries,
+            ready.replica.lag_s
+        ),
+        (1, 1, Some(0))
+    );
+    assert_eq!(
+        (
+            ready.members.admitted,
+            ready.members.pending,
+            ready.catalog.seq
+        ),
+        (2, 0, 0)
+    );
+    assert!(ready.store.bytes > 0 && ready.store.free_bytes.is_some());
+
+    let status_of = |node| status(&world, &world.view(0), Some(&node));
+    assert_eq!(warnings(&status_of(isolated(120))), ["no_peers"]);
+    assert_eq!(status_of(isolated(119)).state, NodeState::Ready);
+}
+
+#[test]
+fn warning_about_missing_peers_gives_cause_and_remedy() {
+    let world = World::with_kuubu();
+    let reason = |address: Option<&str>, reason: &str| Unreached {
+        peer: PeerId::from_bytes(&[0, 0]).unwrap(),
+        address: address.map(|address| address.parse().unwrap()),
+        failure: DialFailure::ALL
+            .into_iter()
+            .find(|failure| failure.as_str() == reason)
+            .unwrap(),
+    };
+    let unreached = vec![
+        reason(Some("/ip4/84.10.0.1/tcp/4480"), "refused"),
+        reason(None, "no_address"),
+        reason(None, "no_address"),
+    ];
+    let no_peers_check = |unreached: &[Unreached], proxy: Option<&str>| {
+        let mut alone = isolated(120);
+        alone.network.unreached = unreached.to_vec();
+        alone.network.proxy = proxy.map(str::to_owned);
+        let checks = status(&world, &world.view(0), Some(&alone)).checks;
+        let check = checks.into_iter().find(|check| check.id == "no_peers");
+        let check = check.unwrap();
+        (check.message, check.hint.unwrap())
+    };
+    let (message, hint) = no_peers_check(&unreached, None);
+    assert_eq!(
+        message,
+        "no other node is connected; last tries: 84.10.0.1:4480: refused, no address known"
+    );
+    assert!(hint.starts_with("kreisnetz doctor"), "{hint}");
+
+    let web = Some("/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https");
+    for (cause, remedy) in [
+        ("proxy_password", "proxy.password_file"),
+        ("proxy_refused", "ask the data centre"),
+        ("proxy_unreachable", "proxy.url"),
+        ("certificate", "ca-certificates"),
+    ] {
+        let unreached = [&unreached[..], &[reason(web, cause)]].concat();
+        let (message, hint) = no_peers_check(&unreached, Some("proxy.intern:3128"));
+        assert!(message.contains("proxy.intern:3128"), "{message}");
+        assert!(hint.contains(remedy), "{cause}: {hint}");
+    }
+}
+
+#[test]
+fn warns_when_an_asset_has_too_few_copies() {
+    use kreisnetz_replica::derived::copies::{self, Audit};
+
+    for own in [UELZEN, COESFELD] {
+        let mut world = World::new(own, &[UELZEN, COESFELD]);
+        world.publish(
+            UELZEN,
+            vec![kreisnetz_testworld::entries::dataset("haushalt")],
+        );
+        let about = world.entry_ref(UELZEN, "haushalt");
+        let adoption = kreisnetz_testworld::entries::adoption("nutzung", &about, "operation");
+        world.publish(COESFELD, vec![adoption]);
+        let mut is_warned = |holders: &[&str], days| {
+            let holders = holders.iter().map(|ags| world.id(ags)).collect();
+            let manifest = kreisnetz_identity::Digest::from_bytes([7; 32]);
+            let audits = [(manifest, Audit::new(None, holders, START))].into();
+            let key = copies::key(&world.id(UELZEN));
+            world
+                .store
+                .put_peer_state(&key, &copies::encode(&audits))
+                .unwrap();
+            warnings(&status(&world, &world.view(days), Some(&running()))).contains(&"few_copies")
+        };
+        assert!(!is_warned(&[UELZEN], 0), "stewards need a moment");
+        assert!(is_warned(&[UELZEN], 1));
+        assert!(
+            is_warned(&[UELZEN, kreisnetz_testworld::world::LUECHOW], 1),
+            "not a member"
+        );
+        assert!(
+            !is_warned(&[UELZEN, COESFELD], 1),
+            "two members cannot hold more than two copies"
+        );
+    }
+}
+
+#[test]
+fn warns_of_sync_lag_and_inactivity() {
+    let mut world = World::with_kuubu();
+    let late = status(&world, &world.view(2), Some(&running()));
+    assert_eq!(
+        (late.state, warnings(&late)),
+        (NodeState::Degraded, vec!["lag"])
+    );
+    let fresh = |days| {
+        let mut node = running();
+        node.network.reconciled_at = Some(START.plus(days * DAY));
+        node
+    };
+    world.publish(COESFELD, Vec::new());
+    let after = |days| status(&world, &world.view(days), Some(&fresh(days)));
+    assert!(warnings(&after(30)).is_empty());
+    assert_eq!(warnings(&after(31)), ["silent"]);
+}
+
+#[test]
+fn warns_while_membership_is_pending() {
+    let world = World::new(COESFELD, &[UELZEN]);
+    let status = status(&world, &world.view(0), Some(&running()));
+    assert_eq!(
+        (warnings(&status), status.members.pending),
+        (vec!["not_admitted"], 1)
+    );
+}
+
+#[test]
+fn queries_use_the_store_when_node_is_stopped() {
+    let mut world = World::with_kuubu();
+    let home = world.home();
+    let network = world.charter.clone();
+    let now = START.plus(2 * DAY);
+    let open = |home: &Home| open_stopped(home, network.clone(), Policy::default(), now);
+    assert_eq!(
+        open(&home).unwrap_err().code(),
+        ErrorCode::HomeInUse,
+        "the store is open for writing"
+    );
+
+    let (_folder, killed) = world.crashed_home();
+    world.publish(
+        UELZEN,
+        vec![kreisnetz_testworld::entries::asset(
+            "neues",
+            "Ehrenamt neu gedacht",
+            "1",
+        )],
+    );
+    // Repairing writes to the file, so repair first and then set the mtime.
+    open(&killed).unwrap();
+    let store = std::fs::File::options()
+        .write(true)
+        .open(killed.store())
+        .unwrap();
+    store
+        .set_modified(
+            std::time::UNIX_EPOCH + std::time::Duration::from_secs(START.plus(DAY).as_seconds()),
+        )
+        .unwrap();
+    let catalogs = open(&killed).unwrap();
+    let answer = search(&catalogs, "Ehrenamt");
+    assert_eq!(
+        (references(&answer), answer.source),
+        (vec!["uelzen/kuubu"], Source::Store)
+    );
+    assert_eq!(
+        answer.as_of,
+        at(1),
+        "as_of is the store's modification time"
+    );
+
+    let stopped = status(&world, &catalogs, None);
+    assert_eq!(
+        (stopped.state, warnings(&stopped)),
+        (NodeState::NotReady, vec!["stopped"])
+    );
+    assert_eq!((stopped.uptime_s, stopped.replica.lag_s), (None, None));
+}
+
+#[test]
+fn node_is_ready_without_a_system_service() {
+    let world = World::with_kuubu();
+    std::fs::remove_file(world.home().service_marker()).unwrap();
+    let laptop = status(&world, &world.view(0), None);
+    assert_eq!(
+        (laptop.state, warnings(&laptop)),
+        (NodeState::Ready, vec![])
+    );
+}
+
+#[test]
+fn opening_the_store_fails_while_directory_is_locked() {
+    let world = World::with_kuubu();
+    let (_folder, killed) = world.crashed_home();
+    let lock = HomeLock::acquire(&killed).unwrap();
+    let open = || open_stopped(&killed, world.charter.clone(), Policy::default(), START);
+    assert_eq!(open().unwrap_err().code(), ErrorCode::HomeInUse);
+    drop(lock);
+    open().unwrap();
+}
+
+#[test]
+fn index_is_not_opened_during_node_startup() {
+    let world = World::with_kuubu();
+    let (_folder, home) = world.crashed_home();
+    let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
+    assert_eq!(warnings(&status(&world, &catalogs, None)), ["stopped"]);
+    let _starting = HomeLock::acquire(&home).unwrap();
+    assert_eq!(
+        catalogs
+            .search(&SearchRequest::default())
+            .unwrap_err()
+            .code(),
+        ErrorCode::NodeStarting
+    );
+}
+
+#[test]
+fn ignores_stale_index() {
+    let world = World::with_kuubu();
+    let (_folder, home) = world.crashed_home();
+    drop(kreisnetz_search::Index::open_or_create(&home.index()).unwrap());
+    let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
+    assert_eq!(references(&search(&catalogs, "Ehrenamt")), ["uelzen/kuubu"]);
+
+    let reader = world.store.reader();
+    let index = kreisnetz_search::Index::open_or_create(&home.index()).unwrap();
+    index
+        .writer()
+        .unwrap()
+        .commit(reader.sequence().unwrap())
+        .unwrap();
+    let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
+    assert!(
+        references(&search(&catalogs, "Ehrenamt")).is_empty(),
+        "an index at the store's sequence number is used as is"
+    );
+}
+
+#[test]
+fn rejects_uninitialised_directory_or_wrong_network() {
+    let world = World::with_kuubu();
+    let (_folder, home) = world.crashed_home();
+    let other =
+        kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::production(), "other");
+    assert_eq!(
+        open_stopped(&home, other.into(), Policy::default(), START)
+            .unwrap_err()
+            .code(),
+        ErrorCode::NetworkMismatch
+    );
+    let empty = tempfile::tempdir().unwrap();
+    let nobody = open_stopped(
+        &Home::new(empty.path()),
+        world.charter.clone(),
+        Policy::default(),
+        START,
+    );
+    assert_eq!(nobody.unwrap_err().code(), ErrorCode::NotInitialised);
+}
+
+#[test]
+fn queries_work_while_the_node_is_stopped() {
+    let world = World::with_kuubu();
+    let (_folder, home) = world.crashed_home();
+    let stopped = StoppedNode::open(&home, &Config::default(), START).unwrap();
+    let found = stopped
+        .query(&SearchRequest {
+            q: "Ehrenamt".to_owned(),
+            ..Default::default()
+        })
+        .unwrap();
+    assert_eq!(references(&found), ["uelzen/kuubu"]);
+    assert_eq!(
+        stopped.query(&StatusRequest::default()).unwrap().data.state,
+        NodeState::NotReady
+    );
+    let peers = stopped.query(&PeersRequest {}).unwrap_err();
+    assert_eq!(
+        (peers.code(), peers.exit_code()),
+        (ErrorCode::NodeNotRunning, 11)
+    );
+}
+
+#[test]
+fn status_is_not_ready_when_files_are_missing() {
+    let world = World::with_kuubu();
+    let view = RuntimeStatus {
+        lost_files: vec!["store.redb".to_owned()],
+        ..running()
+    };
+    std::fs::remove_dir_all(world.home().keys()).unwrap();
+    let status = status(&world, &world.view(0), Some(&view));
+    assert_eq!(
+        (status.state, warnings(&status)),
+        (NodeState::NotReady, vec!["files_lost", "key_missing"])
+    );
+}

@@ -1,0 +1,12 @@
+//! A small network in one node's store, for the tests of queries and pages.
+//!
+//! Start with [`world::World`]. All functions panic on invalid input. This is not part of
+//! `kreisnetz-testkit`, because the tests of the lowest crates would then wait for the queries to
+//! compile.
+
+#![allow(clippy::unwrap_used)]
+
+pub mod demo;
+pub mod entries;
+pub mod status;
+pub mod world;

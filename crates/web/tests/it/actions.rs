@@ -1,0 +1,93 @@
+//! The buttons of an entry, and the selection for a comparison.
+
+use super::html::Element;
+use super::site::{Site, local_links};
+use kreisnetz_testworld::entries::{adoption, asset};
+use kreisnetz_testworld::world::{COESFELD, UELZEN, World};
+
+const KUUBU: &str = "/entries/uelzen/kuubu";
+
+fn forms(site: &Site, address: &str) -> Vec<String> {
+    let page = site.page(address, "en");
+    let buttons = page.all(".toolbar a").into_iter();
+    buttons
+        .filter_map(|link| Some((link.attribute("href")?.strip_prefix("/edit")?, &link.text)))
+        .map(|(path, text)| format!("{text}: {path}"))
+        .collect()
+}
+
+#[test]
+fn entry_page_has_links_to_the_applicable_forms() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    let own = "/entries/coesfeld/hilfe";
+    let site = Site::new(&world, 0);
+    assert!(forms(&site, KUUBU).is_empty() && forms(&site, own).is_empty());
+
+    let site = site.with_forms();
+    assert_eq!(
+        forms(&site, KUUBU),
+        ["Report interest or use: /use?ref=uelzen%2Fkuubu"]
+    );
+    assert_eq!(
+        forms(&site, own),
+        [
+            "Change: /entries/hilfe",
+            "Release a version: /entries/hilfe/release",
+            "Confirm as current: /entries/hilfe/confirm",
+            "Warn of a defect (recall): /entries/hilfe/recall",
+            "Withdraw from the catalog: /entries/hilfe/withdraw",
+        ]
+    );
+
+    // After a recall, the adopter must still be able to end its use.
+    let about = world.entry_ref(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
+    world.withdraw(UELZEN, "kuubu", "recall");
+    let (site, form) = (
+        Site::new(&world, 1).with_forms(),
+        "/edit/use?ref=uelzen%2Fkuubu",
+    );
+    for address in [KUUBU, "/new"] {
+        let page = site.page(address, "en");
+        assert!(local_links(&page).any(|link| link == form), "{address}");
+    }
+}
+
+/// Returns the query string that the search form submits when the checkbox for `reference` is
+/// ticked.
+fn submit(page: &Element, reference: &str) -> String {
+    let inputs = page.all("input").into_iter();
+    let ticked = inputs
+        .filter(|input| input.attribute("form") == page.one("#find").attribute("id"))
+        .filter(|input| {
+            input.attribute("checked").is_some() || input.attribute("value") == Some(reference)
+        })
+        .filter_map(|input| Some((input.attribute("name")?, input.attribute("value")?)));
+    form_urlencoded::Serializer::new(String::new())
+        .extend_pairs(ticked)
+        .finish()
+}
+
+#[test]
+fn entries_stay_selected_across_searches() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![asset("bus", "Rufbus", "1")]);
+    let site = Site::new(&world, 0);
+    let first = submit(&site.page("/entries?q=kuubu", "de"), "uelzen/kuubu");
+    // A comparison of one entry asks for more, and keeps the selection too.
+    let kept = submit(&site.expect(400, &format!("/compare?{first}"), "de"), "");
+    let both = submit(
+        &site.page(&format!("/entries?q=rufbus&{kept}"), "de"),
+        "coesfeld/bus",
+    );
+    let comparison = site.page(&format!("/compare?{both}"), "de");
+    let titles = comparison.all("thead a").into_iter().map(|link| &link.text);
+    assert_eq!(
+        Vec::from_iter(titles),
+        ["kuubu: Portal für ehrenamtliche Hilfe", "Rufbus"]
+    );
+
+    let add = comparison.one(".toolbar a").attribute("href").unwrap();
+    assert_eq!(submit(&site.page(add, "de"), ""), both);
+}

@@ -1,0 +1,177 @@
+//! A [`Desk`] with one entry and one proposal. It records posted forms and fails to store them.
+
+use std::sync::Mutex;
+
+use kreisnetz_api::Operation;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_authoring::desk::{
+    Action, Comment, Conflict, Desk, Edit, EntryChange, FileChange, LogEvent, LogRecord, Preview,
+    Proposal, State, Summary, User, Values,
+};
+
+use super::attack::MARKUP;
+use kreisnetz_testworld::world::at;
+
+pub(super) const ID: &str = "0123456789abcdef";
+
+pub(super) struct FakeDesk {
+    user: User,
+    kind: &'static str,
+    /// The form values that the fake desk returns for any published entry.
+    values: Values,
+    /// Number of entries that the proposal changes.
+    pub(super) entries: usize,
+    pub(super) posted: Mutex<Option<Edit>>,
+}
+
+impl Default for FakeDesk {
+    fn default() -> Self {
+        Self::new("asset", Values::new())
+    }
+}
+
+impl FakeDesk {
+    pub(super) fn new(kind: &'static str, values: Values) -> Self {
+        let user = User {
+            name: MARKUP.to_owned(),
+            is_approver: true,
+            four_eyes: false,
+        };
+        Self {
+            user,
+            kind,
+            values,
+            entries: 1,
+            posted: Mutex::default(),
+        }
+    }
+
+    fn summary(&self) -> Summary {
+        Summary {
+            id: ID.to_owned(),
+            action: Action::Change {
+                slug: "entry".to_owned(),
+            },
+            kind: self.kind.to_owned(),
+            title: MARKUP.to_owned(),
+            editors: vec![MARKUP.to_owned()],
+            state: State::Submitted,
+            changed: at(0),
+            comment: Some(Comment {
+                user: MARKUP.to_owned(),
+                text: MARKUP.to_owned(),
+            }),
+        }
+    }
+}
+
+fn read_only<T>() -> Result<T, Failure> {
+    Err(Failure::internal("no storage"))
+}
+
+impl Desk for FakeDesk {
+    fn user(&self) -> &User {
+        &self.user
+    }
+
+    fn start(&self, action: &Action) -> Result<Proposal, Failure> {
+        let (kind, slug, values) = match action {
+            Action::New { kind } => (kind.as_str(), None, Values::new()),
+            Action::Use { .. } => ("adoption", None, Values::new()),
+            Action::Change { slug } => (self.kind, Some(slug.clone()), self.values.clone()),
+            _ => (self.kind, None, Values::new()),
+        };
+        Ok(Proposal {
+            summary: Summary {
+                action: action.clone(),
+                kind: kind.to_owned(),
+                comment: None,
+                ..self.summary()
+            },
+            is_saved: false,
+            slug,
+            values,
+            seen: String::new(),
+            files: Vec::new(),
+            conflicts: Vec::new(),
+        })
+    }
+
+    fn load(&self, _: &str) -> Result<Proposal, Failure> {
+        Ok(Proposal {
+            summary: self.summary(),
+            is_saved: true,
+            conflicts: vec![Conflict {
+                field: "summary".to_owned(),
+                theirs: self.values.clone(),
+            }],
+            ..self.start(&self.summary().action)?
+        })
+    }
+
+    fn save(&self, edit: &Edit) -> Result<Proposal, Failure> {
+        *self.posted.lock().unwrap() = Some(edit.clone());
+        read_only()
+    }
+
+    fn preview(&self, _: &str) -> Result<Preview, Failure> {
+        let change = EntryChange {
+            op: Operation::Change,
+            reference: "luechow-dannenberg/entry".to_owned(),
+            kind: self.kind.to_owned(),
+            before: None,
+            after: None,
+            values_before: Values::new(),
+            values_after: self.values.clone(),
+            files: vec![FileChange {
+                op: Operation::Add,
+                path: MARKUP.to_owned(),
+                size_bytes: 1,
+            }],
+        };
+        Ok(Preview {
+            changes: vec![change; self.entries],
+            digest: Some(self.entries.to_string()),
+            ..Preview::default()
+        })
+    }
+
+    fn submit(&self, _: &str) -> Result<(), Failure> {
+        read_only()
+    }
+
+    fn approve(&self, _: &str, _: &str) -> Result<Vec<String>, Failure> {
+        read_only()
+    }
+
+    fn send_back(&self, _: &str, _: &str) -> Result<(), Failure> {
+        read_only()
+    }
+
+    fn discard(&self, _: &str) -> Result<(), Failure> {
+        read_only()
+    }
+
+    fn list(&self) -> Result<Vec<Summary>, Failure> {
+        Ok(vec![self.summary()])
+    }
+
+    fn searches(&self) -> Result<Vec<String>, Failure> {
+        Ok(vec![MARKUP.to_owned()])
+    }
+
+    fn set_search(&self, _: &str, _: bool) -> Result<(), Failure> {
+        read_only()
+    }
+
+    fn log(&self) -> Result<Vec<LogRecord>, Failure> {
+        Ok(vec![LogRecord {
+            at: at(0),
+            user: MARKUP.to_owned(),
+            event: LogEvent::Returned,
+            proposal: self.summary(),
+            entries: Vec::new(),
+            digest: None,
+        }])
+    }
+}

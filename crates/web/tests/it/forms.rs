@@ -1,0 +1,285 @@
+//! The forms below `/edit/`, sent as a browser would send them.
+
+use kreisnetz_authoring::desk::{Edit, Submission, Values, field_of};
+use kreisnetz_authoring::form_values::{to_draft, to_values};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Field, Origin, SetBy, Shape};
+use serde_json::{Value, json};
+
+use super::attack::MARKUP;
+use super::desk::{FakeDesk, ID};
+use super::html::Element;
+use super::invariants;
+use super::site::{LANGUAGES, Site};
+use kreisnetz_testworld::entries::county;
+use kreisnetz_testworld::world::{COESFELD, World};
+
+const CHANGE: &str = "/edit/entries/entry";
+
+fn writable_kinds() -> impl Iterator<Item = Kind> {
+    let kinds = Kind::ALL.iter().copied();
+    kinds.filter(|kind| *kind == Kind::Adoption || schema::of(*kind).origin == Origin::Draft)
+}
+
+/// Returns a draft in which every field is set and every list has two rows.
+fn full_draft(kind: Kind) -> Value {
+    let schema = schema::of(kind);
+    let mut fields = [schema::envelope(schema), schema.body.to_vec()].concat();
+    // An adoption of an entry has its own address, but the same fields as that of a product.
+    fields.retain(|it| it.name != "kind" && (kind, it.name) != (Kind::Adoption, "about"));
+    table(&fields, 0)
+}
+
+fn table(fields: &[Field], row: usize) -> Value {
+    let fields = fields.iter().filter(|field| field.set_by == SetBy::Author);
+    fields
+        .map(|it| (it.name, example(&it.shape, row)))
+        .collect()
+}
+
+fn example(shape: &Shape, row: usize) -> Value {
+    match shape {
+        // The rows are not in the order of their vocabulary.
+        Shape::List { element, .. } => json!([example(element, 1), example(element, 0)]),
+        Shape::Table(fields) => table(fields, row),
+        Shape::LangLine { .. } | Shape::Role { .. } => {
+            json!({ "de": format!("Zeile  {row}"), "en": "A line", "de-simple": MARKUP })
+        }
+        Shape::LangText { .. } => json!({ "de": "Eins\n\n\n- zwei  \n- drei", "pl": MARKUP }),
+        Shape::Line { .. } | Shape::FilePath => json!(format!("{MARKUP} {row}")),
+        Shape::Term(vocabulary) => json!(vocabulary.terms[row].value),
+        // The last state allows the fields that depend on a state.
+        Shape::State(lifecycle) => json!(lifecycle.states().last()),
+        Shape::Uint { .. } => json!(2020 + row),
+        Shape::Euro => json!(["4800.50", "3.00"][row]),
+        Shape::Decimal => json!(["1.462", "-1462.5"][row]),
+        Shape::Date | Shape::PastDate => json!("2026-03-01"),
+        Shape::Bool => json!(false),
+        Shape::Ref(_) => json!(["uelzen/kuubu@1#a b.pdf", "coesfeld/withdrawn"][row]),
+        Shape::RefOrUrl(_) => json!(["uelzen/kuubu", "https://example.org/a"][row]),
+        Shape::Org => json!([{ "name": "Amt" }, { "ref": "uelzen/county" }])[row].take(),
+        // Munich is the name of a city and of a county.
+        Shape::Ags | Shape::CountyAgs => json!(["09184", "03360023"][row]),
+        Shape::Land => json!(["03", "09"][row]),
+        Shape::Spdx => json!("MIT OR GPL-3.0-only"),
+        Shape::Url => json!("http://example.org/"),
+        Shape::Phone => json!("+49581820"),
+        Shape::DateOf(_) => json!({ "interest": "2026-03-01", "ended": "2026-04-01" }),
+        Shape::ScoreOf(_) => json!({ "ease": 4, "impact": 1 }),
+        _ => json!(format!("z{row}")),
+    }
+}
+
+fn values_of(kind: Kind, draft: Value) -> Values {
+    to_values(kind, &serde_json::from_value(draft).unwrap())
+}
+
+/// Returns the fields that a browser would post for the unchanged form.
+fn untouched(page: &Element) -> Vec<(String, String)> {
+    let controls = page.all(".editing form")[0].all("*").into_iter();
+    let fields = controls.filter_map(|control| {
+        let value = match (control.name.as_str(), control.attribute("type")) {
+            ("input", Some("radio" | "checkbox")) => control
+                .attribute("checked")
+                .and(control.attribute("value"))?,
+            ("input", _) => control.attribute("value")?,
+            ("textarea", _) => &control.text,
+            ("select", _) => (control.all("option").into_iter())
+                .find(|option| option.attribute("selected").is_some())?
+                .attribute("value")?,
+            _ => return None,
+        };
+        Some((
+            control.attribute("name")?.to_owned(),
+            value.replace('\n', "\r\n"),
+        ))
+    });
+    fields.collect()
+}
+
+/// Fills in and posts the form at `address`. Returns the received edit and the response page.
+fn post(site: &Site, address: &str, typed: &[(&str, &str)]) -> (Edit, Element) {
+    let page = site.page(address, "de");
+    let mut form = Submission {
+        fields: untouched(&page),
+        uploads: Vec::new(),
+    };
+    for (name, value) in typed {
+        form.fields.retain(|(other, _)| other != name);
+        form.fields.push(((*name).to_owned(), (*value).to_owned()));
+    }
+    let target = page.all(".editing form")[0].attribute("action").unwrap();
+    let response = site.send(target, "de", Some(&form));
+    let edit = site.desk.as_ref().unwrap().posted.lock().unwrap().take();
+    (edit.unwrap(), invariants::check(&response))
+}
+
+#[test]
+fn untouched_form_changes_nothing() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    for kind in writable_kinds() {
+        let mut values = values_of(kind, full_draft(kind));
+        assert_eq!(json!(to_draft(kind, &values)), full_draft(kind), "{kind}");
+
+        site.desk = Some(FakeDesk::new(kind.name(), values.clone()));
+        let (edit, page) = post(&site, CHANGE, &[]);
+        values.retain(|name, _| edit.fields.contains(field_of(name)));
+        assert!(values.len() > 20, "{kind}");
+        assert_eq!(edit.values, values, "{kind}");
+        // The desk failed, so the input must still be in the form.
+        let shown = untouched(&page).into_iter();
+        let shown = Values::from_iter(shown.map(|(name, text)| (name, text.replace('\r', ""))));
+        assert!(
+            values.iter().all(|(name, text)| shown[name] == *text),
+            "{kind}"
+        );
+    }
+}
+
+#[test]
+fn long_preview_is_paged() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    let draft =
+        json!({"product": {"name": "Aktenplan", "vendor": "Muster AG"}, "stage": "operation"});
+    let mut desk = FakeDesk::new("adoption", values_of(Kind::Adoption, draft));
+    desk.entries = 200;
+    site.desk = Some(desk);
+    let (mut address, mut shown) = (format!("/edit/proposals/{ID}"), 0);
+    loop {
+        let response = site.send(&address, "de", None);
+        assert!(response.body.len() < 40_000, "{}", response.body.len());
+        let page = invariants::check(&response);
+        shown += page.all(".change").len();
+        let links = page.all(".editing a");
+        let Some(next) = links.iter().find(|link| link.text == "Nächste Seite") else {
+            break;
+        };
+        address = next.attribute("href").unwrap().to_owned();
+    }
+    assert_eq!(shown, 200);
+
+    site.desk.as_mut().unwrap().entries = 199;
+    let text = site.page(&address, "de").text;
+    assert!(text.contains("von vorn") && text.contains("dies ist Seite 1."));
+}
+
+#[test]
+fn proposal_diff_includes_every_field_of_the_draft() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    for (kind, language) in writable_kinds().zip(LANGUAGES.into_iter().cycle()) {
+        let draft = full_draft(kind);
+        let fields = draft.as_object().unwrap().len();
+        site.desk = Some(FakeDesk::new(kind.name(), values_of(kind, draft)));
+        let page = site.page(&format!("/edit/proposals/{ID}"), language);
+        assert_eq!(page.all(".differences ins").len(), fields, "{kind}");
+        site.page(&format!("/edit/proposals/{ID}/form"), language);
+    }
+}
+
+#[test]
+fn preview_shows_the_ids_of_rows() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    let draft = json!({ "goals": [{ "id": "signed-text", "title": { "de": "Mobil" } }] });
+    site.desk = Some(FakeDesk::new("strategy", values_of(Kind::Strategy, draft)));
+    let page = site.page(&format!("/edit/proposals/{ID}"), "de");
+    assert!(page.one("main").text.contains("signed-text"));
+}
+
+#[test]
+fn preview_shows_the_inherited_contact() {
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![county(COESFELD, 220_000, "very-rural-weak")]);
+    let mut site = Site::new(&world, 0);
+    let without_contact = json!({ "title": { "de": "Rufbus" } });
+    let with_contact = json!({ "contact": { "email": "bus@kreis.example" } });
+    for (draft, is_inherited) in [(without_contact, true), (with_contact, false)] {
+        site.desk = Some(FakeDesk::new("asset", values_of(Kind::Asset, draft)));
+        let page = site.page(&format!("/edit/proposals/{ID}"), "de");
+        let text = &page.one("main").text;
+        assert_eq!(
+            text.contains("digital@kreis.example"),
+            is_inherited,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn truncates_overlong_list_input() {
+    let values = Values::from([("area".to_owned(), "qq\n".repeat(2_000))]);
+    let draft = to_draft(Kind::Service, &values);
+    assert!(draft["area"].as_array().unwrap().len() < 2_000);
+}
+
+#[test]
+fn removing_a_form_row_preserves_other_rows() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    let mut draft = full_draft(Kind::Asset);
+    site.desk = Some(FakeDesk::new(
+        "asset",
+        values_of(Kind::Asset, draft.clone()),
+    ));
+    let (edit, _) = post(&site, CHANGE, &[("_op", "remove:costs[0]")]);
+    assert!(edit.values.contains_key("costs[0].eur"));
+    let costs = json!(to_draft(Kind::Asset, &edit.values))["costs"].take();
+    assert_eq!(costs, json!([draft["costs"][1].take()]));
+}
+
+#[test]
+fn form_accepts_german_number_and_phone_formats() {
+    let typed = [
+        ("costs[0].eur", "4.800,50 €"),
+        ("metrics[0].actual", "1.462"),
+        ("metrics[0].target", "0,125"),
+        ("sites", "Landkreis Uelzen\n\nNirgendwo"),
+        ("contact.phone", "(0581) 82-0"),
+        ("contact.email", "Verkehr@Kreis.example"),
+        ("contact.url", "www.kreis.example"),
+    ];
+    let values = Values::from(typed.map(|(name, text)| (name.to_owned(), text.to_owned())));
+    let expected = json!({
+        "costs": [{ "eur": "4800.50" }],
+        "metrics": [{ "actual": "1462", "target": "0.125" }],
+        "sites": ["03360", "Nirgendwo"],
+        "contact": {
+            "phone": "+49581820", "email": "verkehr@kreis.example", "url": "https://www.kreis.example",
+        },
+    });
+    assert_eq!(json!(to_draft(Kind::Pilot, &values)), expected);
+}
+
+#[test]
+fn changing_a_date_removes_inconsistent_dates() {
+    let world = World::with_kuubu();
+    let mut site = Site::new(&world, 0);
+    let dates = json!({ "interest": "2020-01-01", "agreed": "2026-01-01" });
+    let values = values_of(Kind::Adoption, json!({ "stage": "agreed", "dates": dates }));
+    site.desk = Some(FakeDesk::new("adoption", values));
+    let (edit, _) = post(
+        &site,
+        CHANGE,
+        &[("stage", "operation"), ("since", "1.3.2024")],
+    );
+    assert_eq!(
+        json!(to_draft(Kind::Adoption, &edit.values))["dates"],
+        json!({ "interest": "2020-01-01", "operation": "2024-03-01" })
+    );
+}
+
+#[test]
+fn every_form_is_linked_and_well_formed() {
+    let world = World::with_kuubu();
+    let site = Site::new(&world, 0).with_forms();
+    for language in LANGUAGES {
+        let pages = site.crawl(&["/edit/"], language, |link| link.starts_with("/edit"));
+        for kind in writable_kinds().filter(|kind| *kind != Kind::County) {
+            let address = format!("/edit/new/{kind}");
+            assert!(pages.contains_key(&address), "no link leads to {address}");
+        }
+    }
+}

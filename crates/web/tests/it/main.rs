@@ -1,0 +1,26 @@
+//! The staff web pages, rendered from real query results.
+//!
+//! Pages fetched through [`site::Site`] are checked against the rules in `invariants`.
+
+#![allow(clippy::unwrap_used)]
+
+mod actions;
+mod attack;
+mod browser;
+mod contrast;
+mod desk;
+mod documents;
+mod forms;
+mod german;
+mod hostile;
+mod html;
+mod invariants;
+mod names;
+mod office;
+mod ours;
+mod public;
+mod routes;
+mod site;
+mod states;
+mod urls;
+mod verbatim;

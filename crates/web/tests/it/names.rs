@@ -1,0 +1,84 @@
+//! Pages always show a publisher's class with its name, and mark disputed members.
+
+use serde_json::json;
+
+use super::site::Site;
+use kreisnetz_testworld::entries::{adoption, asset, evaluation, kuubu, put};
+use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, UELZEN_RIVAL, World};
+
+fn body(site: &Site, address: &str) -> String {
+    let response = site.respond(address, "de");
+    assert_eq!(response.status, 200, "{address}");
+    if address.ends_with(".xlsx") {
+        return super::office::xlsx_text(&response.body);
+    }
+    String::from_utf8_lossy(&response.body).into_owned()
+}
+
+#[test]
+fn municipality_is_always_shown_with_its_type_and_county() {
+    let mut world = World::new(COESFELD, &[COESFELD, BEVENSEN]);
+    let profile = json!({
+        "kind": "county", "title": { "de": "Bundesamt für alles" },
+        "summary": { "de": "Eine Behörde mit vielen Aufgaben." },
+        "contact": { "role": { "de": "Stabsstelle" }, "email": "digital@ort.example" },
+        "body": { "level": "municipality", "ags": BEVENSEN, "short_name": "amt" },
+    });
+    world.publish(COESFELD, vec![kuubu("2.1.0")]);
+    let about = world.entry_ref(COESFELD, "kuubu");
+    let entries = vec![
+        put("county", &profile),
+        asset("hilfe", "Hilfe im Ort", "1"),
+        adoption("nutzung", &about, "operation"),
+    ];
+    world.publish(BEVENSEN, entries);
+    let (site, slug) = (Site::new(&world, 3), "gemeinde-probe-03360025-03360025");
+    for address in [
+        "/entries",
+        "/entries.xlsx",
+        "/map",
+        "/entries/coesfeld/kuubu",
+        &format!("/entries/{slug}/hilfe"),
+        &format!("/entries/{slug}/county"),
+        &format!("/publishers/{slug}"),
+        &format!("/paper?ref={slug}/hilfe"),
+    ] {
+        let body = body(&site, address);
+        let rest = body.replace("Gemeinde „Probe 03360025“ (Landkreis Uelzen)", "");
+        assert_ne!(rest, body, "{address}");
+        assert!(!rest.contains("Probe 03360025"), "{address}");
+        assert!(!rest.contains("Bundesamt für alles"), "{address}");
+    }
+}
+
+#[test]
+fn members_claiming_the_same_county_are_marked_as_disputed() {
+    let mut world = World::new(COESFELD, &[COESFELD, UELZEN, UELZEN_RIVAL]);
+    world.publish(COESFELD, vec![kuubu("2.1.0")]);
+    let about = world.entry_ref(COESFELD, "kuubu");
+    for ags in [UELZEN, UELZEN_RIVAL] {
+        let entries = vec![
+            asset("hilfe", "Hilfe im Ort", "1"),
+            evaluation("bericht", &[&about], "final"),
+        ];
+        world.publish(ags, entries);
+    }
+    let subject = (world.id(COESFELD), "kuubu".parse().unwrap());
+    assert_eq!(world.view(3).evaluation_count(&subject), 1);
+    let site = Site::new(&world, 3);
+    let id = &world.id(UELZEN).to_string()[..8];
+    for address in [
+        "/entries",
+        "/entries.xlsx",
+        "/entries?publisher=uelzen",
+        &format!("/entries/uelzen-{id}/hilfe"),
+        &format!("/publishers/uelzen-{id}"),
+        &format!("/paper?ref=uelzen-{id}/hilfe"),
+    ] {
+        let mark = format!("[umstritten/disputed {id}]");
+        assert!(body(&site, address).contains(&mark), "{address}");
+    }
+    let map = body(&site, "/map");
+    let is_shown = |ags| map.contains(&world.id(ags).to_string()[..8]);
+    assert_ne!(is_shown(UELZEN), is_shown(UELZEN_RIVAL));
+}

@@ -1,0 +1,254 @@
+//! Crawls every route with the demo content, and checks that pages are consistent with each other.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_entries::county;
+
+use super::german;
+use super::html::Element;
+use super::office::sheets;
+use super::site::{LANGUAGES, Site, local_links};
+use kreisnetz_testworld::demo;
+use kreisnetz_testworld::entries::{adoption, kuubu};
+use kreisnetz_testworld::world::{LUECHOW, UELZEN, World};
+
+/// URL of a comparison page. No other page links to it.
+pub(super) const COMPARISON: &str =
+    "/compare?ref=uelzen/kuubu&ref=coesfeld/huhu-plattform&ref=coesfeld/landraeume-software";
+
+#[test]
+fn crawls_all_routes_in_german() {
+    crawl_all_routes("de", "en");
+}
+
+#[test]
+fn crawls_all_routes_in_english() {
+    crawl_all_routes("en", "de");
+}
+
+/// Crawls all routes with `language` in the URL and `other` in `Accept-Language`.
+fn crawl_all_routes(language: &str, other: &str) {
+    let world = demo::world();
+    let starts = [
+        "/?",
+        &format!("{COMPARISON}&"),
+        "/entries.json?",
+        "/entries?q=wohngeldantrag&",
+        "/entries?q=Uelzen&",
+        "/entries?q=Bayern&",
+    ]
+    .map(|start| format!("{start}lang={language}"));
+    let pages = Site::new(&world, demo::DAYS).crawl(&starts, other, |_| true);
+    let paths: BTreeSet<_> = pages
+        .keys()
+        .filter_map(|address| address.split('?').next())
+        .collect();
+    let routes = "/entries.xlsx /entries/uelzen/kuubu /entries/uelzen/kuubu.json \
+        /compare.xlsx /paper /paper.docx /publishers/uelzen /map \
+        /map.xlsx /new /new.atom /ours /ours.xlsx /ours.docx /status /about /accessibility /easy /contribute \
+        /licences.txt";
+    for route in routes.split(' ') {
+        assert!(paths.contains(route), "no link leads to {route}");
+    }
+    let mut titles = BTreeMap::new();
+    for (address, page) in pages
+        .iter()
+        .filter(|(_, page)| !page.all("header nav").is_empty())
+    {
+        assert_eq!(
+            page.one("html").attribute("lang"),
+            Some(language),
+            "{address}"
+        );
+        let path = address.split('?').next().unwrap();
+        if language == "de" {
+            german::assert_no_codes_in_page(address, page);
+        }
+        assert_eq!(
+            *titles.entry(&page.one("title").text).or_insert(path),
+            path,
+            "duplicate page title"
+        );
+    }
+}
+
+#[test]
+fn facet_counts_equal_the_number_of_hits() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    let mut wrong = Vec::new();
+    for address in [
+        "/",
+        "/entries",
+        "/entries?q=ehrenamt+pflege",
+        "/entries?kind=service&topic=community",
+        "/entries?proven=1",
+        "/entries?q=ehrenamt&kind=solution",
+    ] {
+        let page = site.page(address, "de");
+        assert!(page.all(".count").len() > 1, "{address}");
+        for link in page.all("main a") {
+            let Some(count) = link.all(".count").pop() else {
+                continue;
+            };
+            let href = link.attribute("href").unwrap();
+            let hits = hits(&site, href).len();
+            if count.text != format!("{hits} Treffer") {
+                wrong.push(format!("{address}: {} leads to {hits}: {href}", link.text));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn total_equals_the_sum_of_the_tab_counts() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    for words in ["", "ehrenamt", "kuubu", "digital"] {
+        let counts = |kind: &str| -> Vec<usize> {
+            let page = site.page(&format!("/entries?q={words}&kind={kind}"), "de");
+            let number = |text: &str| text.trim_end_matches(" Treffer").parse().unwrap();
+            texts(&page, ".tabs .count")
+                .into_iter()
+                .map(number)
+                .collect()
+        };
+        let all = counts("");
+        assert_eq!(all[0], all[1..].iter().sum::<usize>(), "{words}");
+        for kind in ["solution", "service", "pilot"] {
+            assert_eq!(counts(kind), all, "{words} {kind}");
+        }
+    }
+}
+
+#[test]
+fn pagination_lists_each_hit_once() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    let rows = sheets(&site.respond("/entries.xlsx?page=2", "de").body)
+        .remove(0)
+        .len()
+        - 1;
+    assert!(rows > 40);
+    for order in ["relevance", "adopters", "similar", "fresh"] {
+        let hits = hits(&site, &format!("/entries?sort={order}"));
+        assert_eq!(
+            (hits.len(), BTreeSet::from_iter(&hits).len()),
+            (rows, rows),
+            "{order}"
+        );
+    }
+    assert_ne!(
+        site.page("/entries", "de").one("title"),
+        site.page("/entries?page=2", "de").one("title")
+    );
+}
+
+/// Collects the hit links from all pages of a list.
+fn hits(site: &Site, address: &str) -> Vec<String> {
+    let (mut hits, mut address) = (Vec::new(), address.to_owned());
+    for number in 2.. {
+        let page = site.page(&address, "de");
+        hits.extend(
+            page.all(".hits h3")
+                .into_iter()
+                .flat_map(local_links)
+                .map(str::to_owned),
+        );
+        let Some(next) = local_links(&page).find(|link| link.ends_with(&format!("page={number}")))
+        else {
+            break;
+        };
+        address = next.to_owned();
+    }
+    hits
+}
+
+#[test]
+fn map_page_matches_its_spreadsheet_export() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    let mut outlines = BTreeMap::new();
+    for (query, count) in [
+        ("", 8),
+        ("ref=uelzen/kuubu", 3),
+        ("land=03", 2),
+        ("ref=uelzen/kuubu&land=13", 1),
+        ("show=topic&ref=community&land=05", 1),
+        ("land=02", 0),
+    ] {
+        for language in LANGUAGES {
+            let page = site.page(&format!("/map?{query}"), language);
+            let rows =
+                sheets(&site.respond(&format!("/map.xlsx?{query}"), language).body).remove(0);
+            let numbered: Vec<_> = (1..)
+                .zip(&rows[1..])
+                .map(|(number, row)| format!("{number}. {}", &row[0]))
+                .collect();
+            assert_eq!(texts(&page, "tbody th a"), numbered, "{query}");
+            let areas = page.all("figure .area");
+            assert_eq!(
+                [numbered.len(), areas.len(), page.all(".marker").len()],
+                [count; 3],
+                "{query}"
+            );
+            // The map draws the table's rows in reverse order. A county must have the same outline
+            // on every map of Germany.
+            for (row, area) in rows[1..]
+                .iter()
+                .zip(areas.iter().rev())
+                .filter(|_| !query.contains("land"))
+            {
+                let outline = area.attribute("d").unwrap();
+                assert_eq!(
+                    outlines
+                        .entry(row[0].to_string())
+                        .or_insert(outline.to_owned()),
+                    outline
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn pages_stay_small_in_a_nationwide_network() {
+    let counties: Vec<&str> = county::all()
+        .iter()
+        .map(|county| &*county.ags().to_string().leak())
+        .collect();
+    let mut world = World::new(LUECHOW, &counties);
+    world.publish(UELZEN, vec![kuubu("2.1.0")]);
+    let about = world.entry_ref(UELZEN, "kuubu");
+    for (ags, stage) in counties
+        .iter()
+        .filter(|ags| **ags != UELZEN)
+        .zip(["operation", "rollout", "ended"].iter().cycle())
+    {
+        world.publish(ags, vec![adoption("nachnutzung-kuubu", &about, stage)]);
+    }
+    let site = Site::new(&world, 0);
+    let maps = ["/map", "/map?lang=en", "/map?ref=uelzen/kuubu"];
+    let others = [
+        "/",
+        "/entries",
+        "/entries/uelzen/kuubu",
+        "/paper?ref=uelzen/kuubu",
+        "/map?land=09",
+    ];
+    let pages = site.crawl(&[&maps[..], &others].concat(), "de", |_| false);
+    for map in maps {
+        assert_eq!(
+            ["tbody tr", "figure .area", ".marker"].map(|selector| pages[map].all(selector).len()),
+            [counties.len(), counties.len(), 1]
+        );
+    }
+}
+
+fn texts<'a>(page: &'a Element, selector: &str) -> Vec<&'a str> {
+    page.all(selector)
+        .iter()
+        .map(|element| element.text.as_str())
+        .collect()
+}

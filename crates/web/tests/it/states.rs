@@ -1,0 +1,255 @@
+//! Pages for missing, stale, recalled or conflicting data.
+
+use kreisnetz_identity::Timestamp;
+use serde_json::json;
+
+use super::site::{LANGUAGES, Site, local_links};
+use kreisnetz_testworld::entries::{adoption, asset, kuubu, tree, with_field};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
+
+const KUUBU: &str = "/entries/uelzen/kuubu";
+
+/// Asserts that the German and the English page each contain their expected text.
+#[track_caller]
+fn assert_page_contains(site: &Site, address: &str, texts: [&str; 2]) {
+    for (language, expected) in LANGUAGES.into_iter().zip(texts) {
+        let page = site.page(address, language);
+        let text = page
+            .one("main")
+            .text
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ");
+        assert!(
+            text.contains(expected),
+            "{address} lacks {expected:?}: {text}"
+        );
+    }
+}
+
+fn assert_no_dead_link(site: &Site, start: &str) {
+    site.crawl(&[start], "de", |link| !link.contains('&'));
+}
+
+fn adopted() -> World {
+    let mut world = World::with_kuubu();
+    let about = world.entry_ref(UELZEN, "kuubu");
+    world.publish(
+        COESFELD,
+        vec![adoption("nachnutzung-kuubu", &about, "operation")],
+    );
+    world
+}
+
+#[test]
+fn home_page_shows_initial_sync_progress() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
+    assert_no_dead_link(&Site::new(&world, 0), "/");
+    world.publish(COESFELD, vec![kuubu("1")]);
+    assert_page_contains(
+        &Site::new(&world, 0),
+        "/",
+        [
+            "gerade abgerufen. Bisher liegt 1 von 3 vor",
+            "getting to know the network. 1 of 3",
+        ],
+    );
+}
+
+#[test]
+fn warns_of_stale_data() {
+    let world = World::with_kuubu();
+    assert!(
+        Site::new(&world, 0)
+            .page("/", "de")
+            .all(".notice")
+            .is_empty()
+    );
+    let site = Site::new(&world, 3);
+    assert_page_contains(
+        &site,
+        "/",
+        ["Seit 3 Tagen kein Abgleich", "other counties for 3 days"],
+    );
+    assert_page_contains(&site, KUUBU, ["Stand vom 20.11.2026", "20 Nov 2026"]);
+}
+
+#[test]
+fn entries_of_inactive_publishers_are_labelled() {
+    let world = adopted();
+    let site = Site::new(&world, 800);
+    for address in ["/entries?q=kuubu", KUUBU] {
+        assert_page_contains(&site, address, ["inaktiv seit", "silent since"]);
+    }
+    assert!(local_links(&site.page("/entries?q=kuubu", "de")).any(|link| link == KUUBU));
+    assert_no_dead_link(&site, KUUBU);
+}
+
+#[test]
+fn search_without_results_suggests_asking_for_help() {
+    let world = World::with_kuubu();
+    let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
+    assert_page_contains(
+        &site,
+        address,
+        [
+            "Die Suche nach „wohngeldantrag“ ergab keinen Treffer",
+            "The search for “wohngeldantrag” found nothing",
+        ],
+    );
+    let form = "/edit/new/support-request?title=wohngeldantrag";
+    assert!(local_links(&site.with_forms().page(address, "de")).any(|link| link == form));
+}
+
+#[test]
+fn pages_warn_about_a_recalled_entry() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    Site::new(&world, 1)
+        .page("/entries/uelzen/hilfe", "de")
+        .one(".steps");
+    world.withdraw(UELZEN, "kuubu", "recall");
+    let site = Site::new(&world, 2);
+    for address in [KUUBU, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe"] {
+        assert_page_contains(
+            &site,
+            address,
+            ["Vom Anbieter zurückgerufen", "Recalled by its publisher"],
+        );
+    }
+    for address in ["/", "/new"] {
+        assert_page_contains(&site, address, ["RÜCKRUF: ", "RECALL of"]);
+    }
+    assert_page_contains(&site, "/entries?q=kuubu", ["zurückgerufen", "recalled"]);
+    assert!(site.page(KUUBU, "de").all(".steps").is_empty());
+    assert_no_dead_link(&site, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe");
+}
+
+#[test]
+fn notifies_users_of_a_newer_version() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![kuubu("2.2.0")]);
+    let site = Site::new(&world, 1);
+    assert_eq!(
+        site.page(KUUBU, "de").one(".notice a").attribute("href"),
+        Some("/new")
+    );
+    assert_page_contains(&site, "/new", ["2.2.0"; 2]);
+    assert_eq!(
+        site.page("/new.atom", "en")
+            .one("entry link")
+            .attribute("href"),
+        Some(KUUBU)
+    );
+}
+
+#[test]
+fn publisher_page_shows_conflicting_catalogs() {
+    let mut world = World::with_kuubu();
+    let conflict = world.fork(UELZEN);
+    let site = Site::new(&world, 1);
+    let page = "/publishers/uelzen";
+    assert_page_contains(
+        &site,
+        page,
+        ["Uelzen hat zwei Kataloge", "Uelzen signed two catalogs"],
+    );
+    for head in conflict.heads() {
+        assert_page_contains(&site, page, [head.digest().to_string().as_str(); 2]);
+    }
+    assert!(
+        !site
+            .page(KUUBU, "en")
+            .one("main")
+            .text
+            .contains("two catalogs")
+    );
+}
+
+#[test]
+fn status_page_warns_if_our_key_was_used_elsewhere() {
+    let mut world = adopted();
+    world.receive_foreign_head(vec![asset("falle", "Falle", "1")], START);
+    let site = Site::new(&world, 1);
+    assert_page_contains(
+        &site,
+        "/status",
+        ["jetzt veröffentlicht: falle", "now published: falle"],
+    );
+    assert_page_contains(&site, "/status", ["kreisnetz recover"; 2]);
+}
+
+#[test]
+fn extreme_timestamps_do_not_break_pages() {
+    for seconds in [0, u64::MAX] {
+        let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
+        world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
+        world.receive_foreign_head(vec![asset("falle", "Falle", "1")], issued);
+        assert_no_dead_link(&Site::new(&world, 1), "/");
+    }
+}
+
+#[test]
+fn missing_costs_are_not_shown_as_zero() {
+    let mut world = World::with_kuubu();
+    let site = Site::new(&world, 0);
+    assert!(site.page(KUUBU, "de").all(".figures").is_empty());
+    assert_page_contains(
+        &site,
+        KUUBU,
+        [
+            "keine Angaben zur Nutzung in anderen Kreisen, zu den Kosten",
+            "no information on use in other counties, on costs",
+        ],
+    );
+    let yearly = json!([{ "what": { "de": "Betrieb" }, "basis": "per-year", "eur": 510_000, "year": 2026, "confidence": "actual" }]);
+    world.publish(
+        UELZEN,
+        vec![with_field(kuubu("2.1.0"), "costs", tree(&yearly))],
+    );
+    assert_page_contains(
+        &Site::new(&world, 1),
+        KUUBU,
+        ["mindestens 25.500 €", "at least €25,500"],
+    );
+}
+
+#[test]
+fn error_pages_offer_search_and_suggestions() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![asset("hilfe", "Hilfe im Ort", "1")]);
+    world.withdraw(UELZEN, "hilfe", "replaced");
+    let site = Site::new(&world, 2);
+    for language in LANGUAGES {
+        site.expect(410, "/entries/uelzen/hilfe", language)
+            .one("#q");
+        for address in ["/entries/uelzen/kubu", "/entries/coesfeld/kuubu"] {
+            let page = site.expect(404, address, language);
+            page.one("#q");
+            assert!(local_links(&page).any(|link| link == KUUBU), "{address}");
+        }
+    }
+}
+
+#[test]
+fn limits_reference_lookups_per_page() {
+    let links_to_twin = |standards: usize| {
+        let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
+        let standards: Vec<_> = (0..standards)
+            .map(|n| format!("a/{n} ").repeat(8).trim().to_owned())
+            .collect();
+        world.publish(
+            UELZEN,
+            vec![with_field(kuubu("1"), "standards", tree(&json!(standards)))],
+        );
+        let repository = tree(&json!("https://code.example/kuubu"));
+        let twin = with_field(asset("twin", "Zwilling", "1"), "repository", repository);
+        world.publish(COESFELD, vec![twin]);
+        let page = Site::new(&world, 0).page(KUUBU, "de");
+        local_links(&page)
+            .filter(|link| link.starts_with("/entries/coesfeld/twin"))
+            .count()
+    };
+    // Eight standards of eight words in the side column use up all lookups.
+    assert_eq!(links_to_twin(8) + 1, links_to_twin(7));
+}

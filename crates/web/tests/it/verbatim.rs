@@ -1,0 +1,210 @@
+//! Rendering never drops letters, digits or punctuation within a word.
+
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{PaperRequest, ShowRequest};
+use kreisnetz_catalog::Change;
+use kreisnetz_cli::commands::show;
+use kreisnetz_cli::render::screen::Screen;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::tree::Tree;
+use kreisnetz_present::paper::Paper;
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use pulldown_cmark::{Event, Options, Parser};
+use serde_json::json;
+
+use super::site::Site;
+use kreisnetz_testworld::entries::{asset, put, tree};
+use kreisnetz_testworld::world::{UELZEN, World, at, search};
+
+const PIECES: [&str; 40] = [
+    "Euro",
+    "Schüler",
+    "innen",
+    "x",
+    "3",
+    "400",
+    "15. ",
+    "1) ",
+    " ",
+    " ",
+    " ",
+    "\n",
+    "\n\n",
+    "\n- ",
+    "\n* ",
+    "\n+ ",
+    "\n# ",
+    "\n> ",
+    "\n    ",
+    "\n```",
+    "\n---",
+    "*",
+    "**",
+    " **",
+    "** ",
+    "_",
+    "__",
+    "`",
+    "\\",
+    "&amp;",
+    "&#65;",
+    " [",
+    "]",
+    "]: ",
+    "](y)",
+    "](https://a.example/b_c) ",
+    " <https://a.example/d> ",
+    "#",
+    "~~",
+    "|",
+];
+
+fn text(pieces: usize) -> impl Strategy<Value = String> {
+    vec(select(&PIECES[..]), 1..pieces).prop_map(|pieces| pieces.concat())
+}
+
+/// Splits a text into words, trimming surrounding punctuation.
+fn words(text: &str) -> Vec<String> {
+    text.replace("](https:", " (https:")
+        .split_whitespace()
+        .map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()).to_owned())
+        .filter(|word| !word.is_empty())
+        .collect()
+}
+
+#[track_caller]
+fn assert_shows(view: &str, shown: &str, signed: &str) {
+    let joined = |text| format!(" {} ", words(text).join(" "));
+    assert!(
+        words(signed).is_empty() || joined(shown).contains(&joined(signed)),
+        "{view} shows {shown:?} for {signed:?}"
+    );
+}
+
+/// Creates a test world with one entry for each description.
+fn world(descriptions: &[String]) -> World {
+    let mut world = World::with_kuubu();
+    let entry = |(number, text)| {
+        let root =
+            json!({ "kind": "service", "title": { "de": "Probe" }, "description": { "de": text } });
+        put(&format!("text-{number}"), &root)
+    };
+    world.publish(UELZEN, descriptions.iter().enumerate().map(entry).collect());
+    world
+}
+
+fn description(site: &Site, number: usize) -> Vec<String> {
+    let page = site.page(&format!("/entries/uelzen/text-{number}"), "de");
+    let elements = page.all(".prose .prose")[0].all("*");
+    let lines = elements
+        .iter()
+        .filter(|element| ["p", "li"].contains(&element.name.as_str()));
+    lines.map(|line| line.text.clone()).collect()
+}
+
+/// Returns the text that a Markdown viewer shows, without list markers.
+fn rendered_text(markdown: &str) -> String {
+    let options =
+        Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TASKLISTS;
+    let text = |event| match event {
+        Event::Text(text) | Event::Code(text) => text.into_string(),
+        _ => " ".to_owned(),
+    };
+    Parser::new_ext(markdown, options).map(text).collect()
+}
+
+proptest! {
+    // Each case builds a store and an index, so it checks many texts.
+    #![proptest_config(ProptestConfig { cases: 3, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn descriptions_are_rendered_without_losing_words(texts in vec(text(30), 100)) {
+        let texts: Vec<_> = texts.iter().map(|text| format!("{text} Ende").trim().to_owned()).collect();
+        let world = world(&texts);
+        let (site, catalogs) = (Site::new(&world, 3), world.view(3));
+        let screen = Screen { language: Language::German, width: 40, height: None, is_terminal: true, color: false, accessible: false, now: at(3) };
+        for (number, text) in texts.iter().enumerate() {
+            prop_assert_eq!(words(&description(&site, number).join(" ")), words(text), "{:?}", text);
+            let request = ShowRequest { reference: format!("uelzen/text-{number}"), ..ShowRequest::default() };
+            assert_shows("the terminal", &show::render_full(&catalogs.show(&request).unwrap(), &screen), text);
+        }
+    }
+
+    #[test]
+    fn exported_documents_preserve_arbitrary_text(texts in vec(text(12), 100)) {
+        let request = PaperRequest { references: vec!["uelzen/kuubu".to_owned()], lang: None };
+        let mut data = World::with_kuubu().view(3).paper(&request).unwrap().data;
+        for text in texts {
+            data.items[0].shown.entry.summary = Some(text.as_str().into());
+            let mut paper = Paper::new(&data, Language::German);
+            assert_shows("the document", &super::office::docx_text(&paper.docx().unwrap()), &text);
+            assert_shows("the Markdown paper", &rendered_text(&paper.markdown()), &text);
+            // Also test the text at the start of a line, where Markdown could parse it as a list
+            // item.
+            paper.letterhead = kreisnetz_api::terminal::line(&text);
+            paper.sections.clear();
+            assert_shows("a Markdown paragraph", &rendered_text(&paper.markdown()), &text);
+        }
+    }
+}
+
+#[test]
+fn stars_and_dates_are_not_treated_as_markup() {
+    let lines = [
+        "Bewerben können sich Schüler*innen und Lehrer*innen.",
+        "15. März 2027: Bewerbungsschluss",
+        "1. April 2027: Start",
+        "Die Lizenz kostet 3*400 Euro, die Schulung 2*150 Euro.",
+        "+ 20 % Zuschlag",
+        "* zuzüglich Steuer",
+    ];
+    let site = Site::new(&world(&[lines.join("\n\n"), lines[1..3].join("\n")]), 3);
+    assert_eq!(description(&site, 0), lines);
+    assert_eq!(description(&site, 1), lines[1..3]);
+}
+
+#[test]
+fn basic_markdown_is_rendered_as_html() {
+    let text = "## Ablauf\n- **Antrag** stellen,\n  dann warten\n- [Hilfe](https://a.example/b)";
+    let page = Site::new(&world(&[text.to_owned()]), 3).page("/entries/uelzen/text-0", "de");
+    let texts = |selector| -> Vec<_> {
+        let elements = page.all(".prose .prose")[0].all(selector);
+        elements
+            .iter()
+            .map(|element| element.text.as_str())
+            .collect()
+    };
+    assert_eq!(
+        texts("li"),
+        ["Antrag stellen, dann warten", "Hilfe (https://a.example/b)"]
+    );
+    assert_eq!(texts("b"), ["Ablauf", "Antrag"]);
+    assert_eq!(texts("a"), ["https://a.example/b"]);
+}
+
+#[test]
+fn snippet_keeps_punctuation() {
+    let text = "Für Schüler*innen ab > 5 Jahren: 3*400 Euro - 10 % in C#.";
+    let mut world = World::with_kuubu();
+    let description = json!({ "de": format!("{text} {}", "Mehr dazu folgt. ".repeat(9).trim()) });
+    let entry = with_description(asset("kurs", "Kurs", "1"), &description);
+    world.publish(UELZEN, vec![entry]);
+    let hits = search(&world.view(3), "Jahren").data.items;
+    let snippet = hits[0].snippet.as_ref().unwrap().as_untrusted();
+    assert!(snippet.starts_with(text), "{snippet}");
+}
+
+fn with_description(change: Change, description: &serde_json::Value) -> Change {
+    let Change::Put { slug, kind, entry } = change else {
+        unreachable!()
+    };
+    let mut root = Entry::parse(&entry).unwrap().root().clone();
+    root.insert("description", tree(description));
+    Change::Put {
+        slug,
+        kind,
+        entry: Tree::Map(root).encode(),
+    }
+}
