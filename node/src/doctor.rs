@@ -21,6 +21,7 @@ use kreisnetz_api::{Check, ReachData};
 use kreisnetz_identity::{KeyRole, Timestamp};
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::peer_address::Contact;
+use kreisnetz_replica::outbound;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
@@ -134,10 +135,7 @@ pub async fn diagnose(
     now: Timestamp,
     language: Language,
 ) -> Result<Vec<Check>, Failure> {
-    let ranges = loaded.config.network.private_ranges.iter();
-    // Already validated when the settings were loaded.
-    let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
-    let rules = DialRules::new(&ranges, &[]).with_proxy(loaded.proxy()?);
+    let rules = outbound::dial_rules(loaded)?;
     let mut distinct: Vec<&Target> = Vec::new();
     for target in targets {
         if !distinct.contains(&target) {
@@ -150,7 +148,7 @@ pub async fn diagnose(
         .collect();
     let (findings, own) = tokio::join!(
         trials::run(&distinct, rules),
-        trials::probe_own_servers(&external, loaded.proxy()?)
+        trials::probe_own_servers(&external, outbound::proxy(loaded)?)
     );
     let findings = trials::ProbeResults {
         own: own.map_err(Failure::internal)?,

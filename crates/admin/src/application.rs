@@ -15,6 +15,7 @@ use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_protocol::{Request, Response};
 use kreisnetz_query::{StoppedNode, Voucher};
+use kreisnetz_replica::outbound;
 
 const MAIL_FILE: &str = "buergschaft.txt";
 /// Prefix that marks an argument of `vouch` as an encoded identity.
@@ -101,9 +102,7 @@ fn submit(
     identity: &Identity,
     vouchers: Vec<Voucher>,
 ) -> Result<Vec<AskedMember>, Failure> {
-    let ranges = loaded.config.network.private_ranges.iter();
-    let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
-    let rules = DialRules::new(&ranges, &[]).with_proxy(loaded.proxy()?);
+    let rules = outbound::dial_rules(loaded)?;
     let request = Request::Introduce(identity.bytes().to_vec()).encode();
     let ask = async |Voucher { member, nodes }| {
         let attempts = nodes.iter().take(NODES_MAX);

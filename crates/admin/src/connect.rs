@@ -15,6 +15,7 @@ use kreisnetz_net::https::download;
 use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::outbound;
 
 /// URL path at which a county's website serves the invitation.
 const PAGE_PATH: &str = "/invitation";
@@ -70,14 +71,13 @@ impl Network {
         let mut invitation = Invitation::parse(text).ok_or_else(damaged)?;
         let mut shown: Vec<String> = invitation.addresses().iter().map(display_address).collect();
         shown.dedup();
-        let ranges = loaded.config.network.private_ranges.iter();
-        let mut ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
+        let mut ranges = outbound::private_ranges(loaded);
         let configured = DialRules::new(&ranges, &[]);
         match origin {
             Origin::Typed => ranges.extend(refused_ranges(&configured, invitation.addresses())),
             Origin::Page => invitation.drop_local_names(),
         }
-        let rules = DialRules::new(&ranges, &[]).with_proxy(loaded.proxy()?);
+        let rules = DialRules::new(&ranges, &[]).with_proxy(outbound::proxy(loaded)?);
         let fetched = invitation
             .fetch(&rules)
             .await
@@ -113,7 +113,9 @@ impl Network {
         );
         let failure = Failure::new(ErrorCode::ImportInvalid).with("url", &url);
         let mut body = Vec::new();
-        if let Err(error) = download(loaded.proxy()?, &url, PAGE_BYTES_MAX, &mut body).await {
+        if let Err(error) =
+            download(outbound::proxy(loaded)?, &url, PAGE_BYTES_MAX, &mut body).await
+        {
             return Err(failure.detail("invitation_download").with("why", error));
         }
         let text = String::from_utf8_lossy(&body);

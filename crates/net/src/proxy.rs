@@ -7,7 +7,7 @@ use std::sync::Arc;
 use http_body_util::Empty;
 use hyper::body::Bytes;
 use hyper::header::{HOST, PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, USER_AGENT};
-use hyper::http::uri::{Authority, Scheme};
+use hyper::http::uri::Authority;
 use hyper::{Method, Request, StatusCode, Uri, client, upgrade};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
@@ -26,11 +26,6 @@ pub struct Proxy {
     matcher: Arc<Matcher>,
     address: Option<Arc<str>>,
 }
-
-/// The proxy URL is invalid or unsupported.
-#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
-#[error("expected a URL such as http://proxy.intern:3128")]
-pub struct InvalidProxyUrl;
 
 /// Error opening a tunnel. Dials return it wrapped in an [`io::Error`].
 #[derive(Debug, thiserror::Error)]
@@ -69,18 +64,11 @@ impl Proxy {
         }
     }
 
-    /// Creates a configuration for the proxy at `url`.
+    /// Creates a configuration for the proxy at `authority`.
     ///
     /// `except` lists the hosts that bypass the proxy, in the syntax of `NO_PROXY`. `password` has
-    /// the form `name:password` and overrides any credentials in the URL.
-    ///
-    /// # Errors
-    ///
-    /// [`InvalidProxyUrl`] if the URL is invalid or its scheme is not `http:`.
-    pub fn new(url: &str, except: &str, password: Option<&str>) -> Result<Self, InvalidProxyUrl> {
-        let uri: Uri = url.parse().map_err(|_| InvalidProxyUrl)?;
-        let is_http = uri.scheme().is_none_or(|scheme| *scheme == Scheme::HTTP);
-        let authority = uri.authority().filter(|_| is_http).ok_or(InvalidProxyUrl)?;
+    /// the form `name:password` and overrides any credentials in `authority`.
+    pub fn new(authority: &Authority, except: &str, password: Option<&str>) -> Self {
         let host = authority
             .as_str()
             .rsplit_once('@')
@@ -90,10 +78,10 @@ impl Proxy {
             None => format!("http://{authority}"),
         };
         let matcher = Matcher::builder().https(url).no(except).build();
-        Ok(Self {
+        Self {
             matcher: Arc::new(matcher),
             address: Some(host.into()),
-        })
+        }
     }
 
     /// Returns the configured host and port, without credentials.
@@ -190,16 +178,15 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use super::{InvalidProxyUrl, Proxy, userinfo};
+    use super::{Proxy, userinfo};
 
     #[test]
     fn excluded_hosts_bypass_the_proxy() {
         let proxy = Proxy::new(
-            "http://proxy.intern:3128",
+            &"proxy.intern:3128".parse().unwrap(),
             "intern.landkreis-uelzen.de, 10.0.0.0/8",
             None,
-        )
-        .unwrap();
+        );
         assert!(proxy.is_for("kreisnetz.landkreis-coesfeld.de", 443));
         assert!(proxy.is_for("84.200.69.80", 4480));
         assert!(proxy.is_for("2003:e5::1", 443));
@@ -209,25 +196,12 @@ mod tests {
     }
 
     #[test]
-    fn proxy_url_with_non_http_scheme_is_rejected() {
-        assert!(Proxy::new("proxy.intern:3128", "", None).is_ok());
-        for wrong in [
-            "",
-            "socks5://proxy.intern",
-            "https://proxy.intern",
-            "http://",
-        ] {
-            assert_eq!(
-                Proxy::new(wrong, "", None).err(),
-                Some(InvalidProxyUrl),
-                "{wrong}"
-            );
-        }
-    }
-
-    #[test]
     fn password_may_contain_any_character() {
-        let proxy = Proxy::new("http://other:one@proxy:80", "", Some("uelzen:a@b:c/d é")).unwrap();
+        let proxy = Proxy::new(
+            &"other:one@proxy:80".parse().unwrap(),
+            "",
+            Some("uelzen:a@b:c/d é"),
+        );
         let header = proxy.before("kreisnetz.de", 443).unwrap();
         // printf 'uelzen:a@b:c/d é' | base64
         assert_eq!(

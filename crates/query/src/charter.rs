@@ -205,7 +205,7 @@ impl QueryView {
         }
     }
 
-    pub(super) fn charter_status(&self) -> CharterStatus {
+    pub fn charter_status(&self) -> CharterStatus {
         let chain = &self.membership.charter;
         let members = self.derived.publishers.iter();
         let members =

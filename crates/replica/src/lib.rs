@@ -12,6 +12,7 @@ pub mod bundle;
 pub mod derived;
 pub mod files;
 pub mod index;
+pub mod outbound;
 pub mod storage;
 #[cfg(test)]
 mod test_home;

@@ -16,8 +16,7 @@ use crate::tables::{
 };
 use crate::{
     ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WriteBatch,
-    alarm, conflicts, database, erasure, identities, losers,  pins,
-    record,
+    alarm, conflicts, database, erasure, identities, losers, pins, record,
 };
 
 /// Write handle to the store. Only one can exist per file.

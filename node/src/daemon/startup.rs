@@ -17,6 +17,7 @@ use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::storing::StoreJob;
 use kreisnetz_net::swarm::dial_rules;
 use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::outbound;
 use kreisnetz_replica::storage::{self, Storage, StoreView};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
@@ -66,7 +67,7 @@ pub(super) struct Tasks {
 
 impl Startup {
     pub(super) fn new(loaded: LoadedConfig, home: Home) -> Result<Self, Failure> {
-        let proxy = loaded.proxy()?;
+        let proxy = outbound::proxy(&loaded)?;
         home.require_initialised()?;
         Ok(Self {
             home,

@@ -6,15 +6,14 @@ use kreisnetz_api::endpoint::{Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment, OpenApiRequest,
-    PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest, Source,
-    VersionData, VersionRequest, openapi,
+    PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest, Source, VersionData,
+    VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::READ_IDS_KEY;
 
 use super::{Handler, Node, dial_back, stopping};
 use crate::network_memory;
-
 
 impl Handler for VersionRequest {
     async fn handle(self, _node: &Node) -> ApiResult<VersionData> {

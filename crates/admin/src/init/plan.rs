@@ -5,8 +5,8 @@ use kreisnetz_api::{Admission, Publisher};
 use kreisnetz_catalog::Chain;
 use kreisnetz_entries::naming::Claim;
 use kreisnetz_entries::person;
+use kreisnetz_home::config::proxy_authority;
 use kreisnetz_identity::{NetworkId, PublisherId};
-use kreisnetz_net::proxy::Proxy;
 
 use crate::init::InitRequest;
 use kreisnetz_authoring::owner::IdentityOwner;
@@ -33,7 +33,7 @@ impl Plan {
         let holder = super::holder::from_request(request)?;
         check_contact(&request.contact)?;
         let proxy = request.proxy.as_str();
-        if !matches!(proxy, "env" | "none" | "") && Proxy::new(proxy, "", None).is_err() {
+        if !matches!(proxy, "env" | "none" | "") && proxy_authority(proxy).is_none() {
             return Err(Failure::new(ErrorCode::Usage)
                 .detail("wrong_proxy")
                 .with("value", proxy));

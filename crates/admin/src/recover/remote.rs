@@ -19,6 +19,7 @@ use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::SyncStream;
 use kreisnetz_protocol::limits::{PUBLISHERS_MAX, REQUEST_MS_MAX};
 use kreisnetz_protocol::{Progress, Pull, Request, Response};
+use kreisnetz_replica::outbound;
 use tokio::runtime::{Builder, Runtime};
 use tokio::time::timeout;
 
@@ -116,7 +117,7 @@ impl Peers {
             rules: if offline {
                 rules
             } else {
-                rules.with_proxy(loaded.proxy()?)
+                rules.with_proxy(outbound::proxy(loaded)?)
             },
             runtime: runtime.map_err(Failure::internal)?,
         })

@@ -14,6 +14,7 @@ use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_home::Scratch;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_node::download;
+use kreisnetz_replica::outbound;
 use tempfile::NamedTempFile;
 
 use crate::bundle_file;
@@ -77,7 +78,7 @@ async fn download_if_url(
     let _scratch = Scratch::mark(file.path());
     let target = file.reopen().map_err(|error| to_failure(&error))?;
     let target = tokio::fs::File::from_std(target);
-    match download(loaded.proxy()?, url, BUNDLE_BYTES_MAX, target).await {
+    match download(outbound::proxy(loaded)?, url, BUNDLE_BYTES_MAX, target).await {
         Ok(bytes) if bytes > BUNDLE_BYTES_MAX => {
             Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX))
         }

@@ -4,13 +4,11 @@ use std::net::SocketAddr;
 
 use ipnet::IpNet;
 use kreisnetz_entries::person::{Owner, is_email, owner};
-use kreisnetz_net::dial_rules::socket_of;
-use kreisnetz_net::peer_address::Contact;
-use kreisnetz_net::proxy::Proxy;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use toml::Value;
 
+use super::proxy::proxy_authority;
 use super::units::{Rate, Size};
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
@@ -141,7 +139,7 @@ pub(super) const RELAY: Format = Format::new("config_wrong_relay", |text| {
 });
 
 pub(super) const PROXY: Format = Format::new("config_wrong_proxy", |text| {
-    matches!(text, "env" | "none") || Proxy::new(text, "", None).is_ok()
+    matches!(text, "env" | "none") || proxy_authority(text).is_some()
 });
 
 /// Any multiaddress, including DNS names.
@@ -149,16 +147,22 @@ pub(super) const ADDRESS: Format = Format::new("config_wrong_address", |text| {
     text.parse::<Multiaddr>().is_ok()
 });
 
-/// A multiaddress with an IP address and a supported transport, and without a peer id.
+/// A multiaddress of an IP address and a TCP port.
 pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |text| {
     text.parse().is_ok_and(|address: Multiaddr| {
-        socket_of(&address).is_ok() && !address.iter().any(|part| matches!(part, Protocol::P2p(_)))
+        let parts: Vec<_> = address.iter().collect();
+        matches!(
+            parts[..],
+            [Protocol::Ip4(_) | Protocol::Ip6(_), Protocol::Tcp(_)]
+        )
     })
 });
 
 /// A multiaddress that ends in a peer id.
-pub(super) const PEER: Format =
-    Format::new("config_wrong_peer", |text| Contact::parse(text).is_ok());
+pub(super) const PEER: Format = Format::new("config_wrong_peer", |text| {
+    text.parse()
+        .is_ok_and(|mut address: Multiaddr| matches!(address.pop(), Some(Protocol::P2p(_))))
+});
 
 /// Accepts a CIDR range whose host bits are zero. Other ranges, such as `10.1.0.0/8`, are rejected
 /// as likely typos.

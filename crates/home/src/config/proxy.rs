@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use http::uri::{Authority, Scheme, Uri};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_net::proxy::Proxy;
+use zeroize::Zeroizing;
 
 use super::load::LoadedConfig;
 use crate::{Home, io_failure, read_text};
@@ -17,6 +18,22 @@ const PROXY_VARIABLES: [&str; 4] = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "
 /// Variables listing the hosts that bypass the proxy.
 const NO_PROXY_VARIABLES: [&str; 2] = ["NO_PROXY", "no_proxy"];
 
+/// An HTTP proxy, as the settings and the environment name it.
+pub struct ProxySettings {
+    pub authority: Authority,
+    /// The hosts that bypass the proxy, in the syntax of `NO_PROXY`.
+    pub except: String,
+    /// `name:password`, from the password file.
+    pub password: Option<Zeroizing<String>>,
+}
+
+/// Parses a proxy URL. The scheme must be `http:` or absent.
+pub fn proxy_authority(url: &str) -> Option<Authority> {
+    let uri = url.parse::<Uri>().ok()?.into_parts();
+    let is_http = uri.scheme.is_none_or(|scheme| scheme == Scheme::HTTP);
+    uri.authority.filter(|_| is_http)
+}
+
 impl LoadedConfig {
     /// Returns the configured proxy, taken from the environment if `proxy.url` is `env`.
     ///
@@ -24,13 +41,13 @@ impl LoadedConfig {
     ///
     /// `config_invalid` if the proxy URL or the credentials are malformed, or an error reading the
     /// password file.
-    pub fn proxy(&self) -> Result<Proxy, Failure> {
+    pub fn proxy(&self) -> Result<Option<ProxySettings>, Failure> {
         let settings = &self.config.proxy;
         let (key, url) = match settings.url.as_str() {
-            "none" => return Ok(Proxy::none()),
+            "none" => return Ok(None),
             "env" => match first_set(self.variables(), &PROXY_VARIABLES) {
                 Some(named) => named,
-                None => return Ok(Proxy::none()),
+                None => return Ok(None),
             },
             url => ("proxy.url", url),
         };
@@ -53,14 +70,18 @@ impl LoadedConfig {
                     .detail("proxy_password")
                     .with("path", path.display()));
             }
-            Some(line)
+            Some(Zeroizing::new(line))
         };
-        Proxy::new(url, &except, password.as_deref()).map_err(|error| {
+        let authority = proxy_authority(url).ok_or_else(|| {
             Failure::new(ErrorCode::ConfigInvalid)
                 .detail("proxy")
                 .with("key", key)
-                .with("why", error)
-        })
+        })?;
+        Ok(Some(ProxySettings {
+            authority,
+            except,
+            password,
+        }))
     }
 }
 
@@ -83,7 +104,6 @@ mod tests {
     use crate::config::{HomeLocation, LoadedConfig, Sources, load};
 
     const PROXY: (&str, &str) = ("HTTPS_PROXY", "http://proxy.intern:3128");
-    const EXTERNAL_HOST: &str = "kreisnetz.landkreis-uelzen.de";
 
     fn loaded(text: &str, variables: &[(&str, &str)]) -> (tempfile::TempDir, LoadedConfig) {
         let home = tempfile::tempdir().unwrap();
@@ -108,23 +128,24 @@ mod tests {
 
     #[test]
     fn settings_override_proxy_variables() {
-        let is_proxied = |text: &str, variables: &[(&str, &str)]| {
-            let (_home, loaded) = loaded(text, variables);
-            loaded.proxy().unwrap().is_for(EXTERNAL_HOST, 443)
+        let proxy = |text: &str, variables: &[(&str, &str)]| {
+            let proxy = loaded(text, variables).1.proxy().unwrap()?;
+            Some(format!("{} except {}", proxy.authority, proxy.except))
         };
-        assert!(is_proxied("", &[PROXY]));
-        assert!(is_proxied("", &[("all_proxy", PROXY.1)]));
-        assert!(!is_proxied("", &[]));
-        assert!(!is_proxied(
-            "",
-            &[PROXY, ("NO_PROXY", "landkreis-uelzen.de")]
-        ));
-        assert!(!is_proxied("[proxy]\nurl = \"none\"", &[PROXY]));
-        assert!(is_proxied("[proxy]\nurl = \"http://proxy:3128\"", &[]));
-        assert!(!is_proxied(
-            "[proxy]\nurl = \"http://proxy:3128\"\nexcept = [\"landkreis-uelzen.de\"]",
-            &[]
-        ));
+        let from_variable = Some("proxy.intern:3128 except ".to_owned());
+        assert_eq!(proxy("", &[PROXY]), from_variable);
+        assert_eq!(proxy("", &[("all_proxy", PROXY.1)]), from_variable);
+        assert_eq!(proxy("", &[]), None);
+        assert_eq!(proxy("[proxy]\nurl = \"none\"", &[PROXY]), None);
+        let both = [PROXY, ("NO_PROXY", "b.de")];
+        assert_eq!(
+            proxy("[proxy]\nexcept = [\"a.de\"]", &both).unwrap(),
+            "proxy.intern:3128 except a.de,b.de"
+        );
+        assert_eq!(
+            proxy("[proxy]\nurl = \"proxy:80\"\nexcept = [\"a.de\"]", &both).unwrap(),
+            "proxy:80 except a.de"
+        );
     }
 
     #[test]
@@ -141,7 +162,11 @@ mod tests {
 
     #[test]
     fn unsupported_proxy_is_an_error() {
-        let socks = ("ALL_PROXY", "socks5://proxy.intern:1080");
-        assert!(loaded("", &[socks]).1.proxy().is_err());
+        for url in ["socks5://proxy.intern", "https://proxy.intern", "http://"] {
+            assert!(
+                loaded("", &[("ALL_PROXY", url)]).1.proxy().is_err(),
+                "{url}"
+            );
+        }
     }
 }

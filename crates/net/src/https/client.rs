@@ -467,7 +467,11 @@ mod tests {
     async fn private_hostname_is_not_sent_to_the_proxy() {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
-        let proxy = Proxy::new(&listener.local_addr().unwrap().to_string(), "", None).unwrap();
+        let proxy = Proxy::new(
+            &listener.local_addr().unwrap().to_string().parse().unwrap(),
+            "",
+            None,
+        );
         let address = WebAddress {
             name: "localhost".to_owned(),
             port: 443,

@@ -1,6 +1,5 @@
 //! When `status` recommends more trustees.
 
-use kreisnetz_testworld::status::status;
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 
 #[test]
@@ -11,7 +10,7 @@ fn more_trustees_are_recommended_once_the_network_grows() {
         for county in counties {
             world.publish(county, Vec::new());
         }
-        status(&world, &world.view(0), None).charter.needs_trustees
+        world.view(0).charter_status().needs_trustees
     };
     assert!(!needs_trustees(&["08336"]));
     assert!(!needs_trustees(&["03351", "05554"]));

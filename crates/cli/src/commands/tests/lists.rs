@@ -3,10 +3,8 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, CompareData, FacetValue, FactValue,
-    FileCounts, InboxData, InboxItem, InboxKind, SearchData,
-    SearchHit, ShowData, SigningHead,
-    UntrustedText,
+    ApiResponse, CompareData, FacetValue, FactValue, FileCounts, InboxData, InboxItem, InboxKind,
+    SearchData, SearchHit, ShowData, SigningHead, UntrustedText,
 };
 use kreisnetz_entries::vocabulary::TOPIC;
 
