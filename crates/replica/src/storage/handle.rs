@@ -262,17 +262,6 @@ impl StorageHandle {
             .await
     }
 
-    /// Verifies and stores another member's confirmation that it has seen a catalog.
-    pub async fn put_witness(&self, bytes: Vec<u8>) -> Result<WitnessResult, Failure> {
-        self.write(move |storage| {
-            let derived = storage.derived.borrow().clone();
-            let membership = storage.membership.borrow().clone();
-            super::store_witness(&mut storage.store, &derived, &membership, &bytes)
-                .map_err(|error| storage_failure(&error))
-        })
-        .await
-    }
-
     /// Runs the daily tasks, such as recounting adopters, if the date has changed.
     pub async fn run_daily_tasks(&self) -> Result<(), Failure> {
         self.run(Storage::run_daily_tasks).await
