@@ -14,12 +14,10 @@ pub use report::report;
 use std::net::SocketAddr;
 use std::path::Path;
 
-use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Check, ReachData};
 use kreisnetz_identity::{KeyRole, Timestamp};
-use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::outbound;
 use libp2p::multiaddr::Protocol;

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Application, AskedMember, InitData};

@@ -4,7 +4,6 @@
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;

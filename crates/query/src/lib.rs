@@ -72,7 +72,7 @@ pub use home_view::HomeView;
 pub use inbox::READ_IDS_KEY;
 pub use joining::Voucher;
 pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
-pub use public::{PortalViews, PublicView, PublicViews};
+pub use public::{PublicView, PublicViews};
 pub use resolve::naming_failure;
 pub use running_node::{ChangedSettings, MailError, MailProblem, RunningNode, RuntimeStatus};
 pub use status::{StatusContext, foreign_heads};

@@ -70,10 +70,7 @@ impl PublicViews {
         let state = state_of(&local);
         let ((derived, membership), entries) = match &*latest {
             Some((_, public, entries)) => (public.clone(), Some(*entries)),
-            None => (
-                public_state(&local.derived, &local.membership, NOBODY),
-                None,
-            ),
+            None => (public_state(&local.derived, &local.membership), None),
         };
         let operator = local.membership.own;
         let view = QueryView {
@@ -88,38 +85,6 @@ impl PublicViews {
             operator,
             entries,
         })
-    }
-}
-
-/// Creates and caches the views for data portals.
-#[derive(Debug, Default)]
-pub struct PortalViews {
-    /// Cache of the last call: the local state, and the state derived from it.
-    latest: Mutex<Option<(State, State)>>,
-}
-
-impl PortalViews {
-    /// Returns `local` without the publishers that are members only through the local allowlist.
-    /// Unlike a [`PublicView`], the result keeps the own county. May block.
-    pub fn of(&self, local: &QueryView) -> QueryView {
-        let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
-        latest.take_if(|(state, _)| !is_current(state, local));
-        let policy = local.membership.register.policy();
-        if policy.allowed().next().is_none() {
-            return local.clone();
-        }
-        let (_, (derived, membership)) = latest.get_or_insert_with(|| {
-            let own = local.membership.own;
-            (
-                state_of(local),
-                public_state(&local.derived, &local.membership, own),
-            )
-        });
-        QueryView {
-            derived: Arc::clone(derived),
-            membership: Arc::clone(membership),
-            ..local.clone()
-        }
     }
 }
 
@@ -147,15 +112,15 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
 }
 
 /// Recomputes the membership, ignoring the local allowlist. The local blocklist and quorum setting
-/// still apply. The catalog of `own` is kept even if it is not a member.
-fn public_state(derived: &Derived, local: &MembershipView, own: PublisherId) -> State {
+/// still apply.
+fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let blocked = local.register.referenced_publishers().into_iter();
     let policy = Policy::default()
         .with_quorum(local.register.policy().quorum())
         .blocking(blocked.filter(|id| local.is_blocked(id)));
     let mut register = Register::clone(&local.register);
     register.set_policy(policy);
-    let membership = MembershipView::new(own, Arc::clone(&local.charter), Arc::new(register));
+    let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
     let mut derived = derived.clone();
     derived.versions = Arc::default();
     derived.redirect(&membership);

@@ -55,8 +55,7 @@ fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
     let mut text = String::new();
     let mut names = vec![loaded.home().display().to_string()];
     names.extend(
-        loaded
-            .proxy()
+        kreisnetz_replica::outbound::proxy(loaded)
             .ok()
             .and_then(|proxy| proxy.address().map(names_in))
             .unwrap_or_default(),

@@ -30,7 +30,6 @@ use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_query::{PortalViews, QueryView};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
@@ -49,24 +48,12 @@ const DCAT_PREFIX: &str = "/dcat/";
 /// State shared by all routes.
 struct Shared {
     node: Node,
-    views: Arc<PortalViews>,
     access: Access,
     pages: pages::Pages,
     fetches: Arc<Fetches>,
     staff_downloads: Arc<Semaphore>,
     harvests: Arc<Semaphore>,
     downloads: Arc<Semaphore>,
-}
-
-impl Shared {
-    /// Runs `read` against the catalogs, ignoring the local allowlist.
-    async fn read_for_portals<T: Send + 'static>(
-        &self,
-        read: impl FnOnce(&QueryView) -> Result<T, Failure> + Send + 'static,
-    ) -> Result<T, Failure> {
-        let views = Arc::clone(&self.views);
-        self.node.read(move |local| read(&views.of(local))).await
-    }
 }
 
 type SharedState = State<Arc<Shared>>;
@@ -88,7 +75,6 @@ fn shared(node: Node, fetches: Arc<Fetches>) -> Arc<Shared> {
     Arc::new(Shared {
         access: Access::new(&node.web_config()),
         node,
-        views: Arc::default(),
         pages: pages::Pages::new(),
         fetches,
         staff_downloads: Arc::new(Semaphore::new(files::DOWNLOADS_MAX)),

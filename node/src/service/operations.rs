@@ -1,7 +1,5 @@
 //! Handlers for the inbox, peers and the process itself.
 
-use std::time::Duration;
-
 use kreisnetz_api::endpoint::{Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Admission, Head};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, Output, Reason, Request, Response,
-    StoreOutcome, StreamToken, Verdict,
+    Config, Engine, Input, Knowledge, Moment, Output, Reason, Request, Response, StoreOutcome,
+    StreamToken, Verdict,
 };
 use kreisnetz_testkit::{County, START, network, put};
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 use std::sync::Arc;
 
-use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
+use crate::desk::{Action, EntryChange, FileChange, Preview, Values};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     AdoptRequest, DraftText, MirrorsRequest, Operation, Problem, RecallRequest, TableImportData,

@@ -19,7 +19,7 @@ use super::list::{self, View, county, publisher};
 use super::search::Query;
 use crate::asset_files::fetch;
 use crate::connect::{Backend, node_or_embedded, open};
-use crate::output_file::Format;
+use crate::output_file;
 use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -67,7 +67,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
         return file::run(session, &args, &path).await;
     }
     if let Some(path) = args.output.clone() {
-        if matches!(Format::from_path(Some(&path)), Ok(Format::Workbook)) {
+        if output_file::require_xlsx(&path).is_ok() {
             let (reference, backend) = (session.reference(&args.reference)?, open(session).await?);
             return users::write_workbook(session, &backend, &reference, path).await;
         }

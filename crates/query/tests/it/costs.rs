@@ -92,7 +92,6 @@ fn cost_range_is_shown_in_all_views() {
         Some((400_000, 400_000)),
         "actual costs override estimates"
     );
-    assert_eq!(adopters.data.costs, shown.data.costs);
     assert_eq!(found.data.items[0].usage.costs, shown.data.costs);
 
     let references = vec![reference, "uelzen/hilfe".to_owned()];

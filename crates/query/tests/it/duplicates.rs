@@ -8,7 +8,6 @@ use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_entries::tree::Tree;
 use serde_json::json;
 
-use kreisnetz_query::PageRequest;
 use kreisnetz_testworld::entries::{asset, kuubu, tree, with_field};
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, at, search};
 

@@ -2,7 +2,6 @@
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{InboxItem, InboxKind, InboxRequest, OpenPoint, PaperRequest, ShowRequest};
-use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_present::wording::recalls;

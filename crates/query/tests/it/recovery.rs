@@ -31,7 +31,7 @@ fn inbox(world: &World) -> Vec<InboxItem> {
 fn entries_stay_searchable_when_a_catalog_is_forked() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("neues", "Ehrenamt neu gedacht", "1")]);
-    let conflict = world.fork(UELZEN);
+    world.fork(UELZEN);
     let shown = publisher(&world, "03360");
     let links: Vec<_> = shown
         .heads

@@ -241,7 +241,7 @@ fn oversized_titles_and_urls_are_not_parsed() {
     let url = Tree::from(format!("{REPOSITORY}/{words}").as_str());
     let long_url = with_field(asset("adresse", "Lang", "1"), "repository", url);
     world.publish(UELZEN, vec![software("titel", &words), long_url]);
-    let (view, honest) = (world.view(1), (world.id(CELLE), "bus".parse().unwrap()));
+    let honest = (world.id(CELLE), "bus".parse().unwrap());
     assert_eq!(world.derived().solutions.entries(&honest), [&honest]);
 }
 

@@ -3,10 +3,7 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{
-    Level, NodeState, PeersRequest, SearchRequest, Source, StatusData, StatusRequest,
-};
+use kreisnetz_api::{NodeState, PeersRequest, SearchRequest, Source, StatusRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dialler::Unreached;
@@ -16,9 +13,7 @@ use libp2p::PeerId;
 use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_query::StoppedNode;
-use kreisnetz_query::{
-    ChangedSettings, QueryView, RuntimeStatus, StatusContext, Thresholds, open_stopped,
-};
+use kreisnetz_query::{ChangedSettings, RuntimeStatus, open_stopped};
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
 

@@ -1,6 +1,5 @@
 //! Notices about entries that lose support, and reminders about stale entries.
 
-use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptionsRequest, InboxItem, InboxKind, InboxRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;

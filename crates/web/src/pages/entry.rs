@@ -15,7 +15,7 @@ use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_present::wording::{self, findings, labels};
 
 use crate::exchange::Response;
-use crate::links::{Link, encode_segments, external_host};
+use crate::links::{Link, external_host};
 use crate::pictures::Pictures;
 use crate::rich_text::{self, Block, Span};
 use crate::table::{Detail, Figure, Table};

@@ -14,7 +14,7 @@ use kreisnetz_interop::dcat::Format;
 
 use super::SharedState;
 use crate::http::download;
-use crate::http::reply::{self, IntoReply};
+use crate::http::reply::{self};
 
 /// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";

@@ -104,8 +104,6 @@ impl World {
                 }
                 None => self.respond(node, stream, ResponseFrames::absent()),
             },
-            // The simulation models only the data needed for replication.
-            _ => self.respond(node, stream, ResponseFrames::absent()),
         }
     }
 

@@ -25,7 +25,7 @@ pub(super) async fn write_workbook(
 ) -> Result<u8, Failure> {
     let response = query(session, backend, reference).await?;
     let table = sheet::adopters::sheet(&response.data, session.output.language);
-    output_file::write_table(session, Some(file), response.source, &table)
+    output_file::write_table(session, file, response.source, &table)
 }
 
 /// Lists the users of a withdrawn entry, so that its publisher can still contact them.
