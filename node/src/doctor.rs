@@ -157,7 +157,6 @@ pub async fn diagnose(
 }
 
 /// Reports whether this node is reachable from outside.
-#[must_use]
 pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig, language: Language) -> Check {
     let expects_inbound = !loaded.config.network.external.is_empty();
     verdicts::reachability_check(data, expects_inbound, language)

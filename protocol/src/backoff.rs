@@ -31,7 +31,6 @@ struct Wait {
 impl<P: Ord + Clone> Backoff<P> {
     /// Creates an empty table for up to `peers_max` peers. In a full table, a new peer replaces the
     /// one whose back-off ends first.
-    #[must_use]
     pub const fn new(peers_max: usize) -> Self {
         Self {
             waits: BTreeMap::new(),

@@ -14,7 +14,6 @@ pub struct Buckets([u8; BYTES]);
 
 impl Buckets {
     /// Returns the number of buckets in the set.
-    #[must_use]
     pub fn count(&self) -> u32 {
         self.0.iter().map(|byte| byte.count_ones()).sum()
     }
@@ -24,7 +23,6 @@ impl Buckets {
         (0..=u8::MAX).filter(|bucket| self.contains(*bucket))
     }
 
-    #[must_use]
     pub fn contains(&self, bucket: u8) -> bool {
         self.0[usize::from(bucket / 8)] & (0x80 >> (bucket % 8)) != 0
     }

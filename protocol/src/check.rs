@@ -37,7 +37,6 @@ impl HeadCheck for UncachedHeadCheck {
 
 impl UncachedHeadCheck {
     /// Creates the check and wraps it in an `Arc`.
-    #[must_use]
     pub fn shared() -> Arc<dyn HeadCheck> {
         Arc::new(Self)
     }

@@ -26,7 +26,6 @@ pub struct Config {
 
 impl Config {
     /// Creates a configuration with default settings.
-    #[must_use]
     pub fn new(network: NetworkId, own: Option<Signed<Delegation>>, seed: u64) -> Self {
         Self {
             network,

@@ -112,7 +112,6 @@ pub struct Engine<P> {
 
 impl<P: Clone + Ord> Engine<P> {
     /// Creates an engine from the node's stored state.
-    #[must_use]
     pub fn new(
         config: Config,
         admission: Arc<Admission>,
@@ -216,7 +215,6 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Returns the monotonic time at which to send [`Input::DeadlineReached`].
-    #[must_use]
     pub fn deadline(&self) -> u64 {
         let startup = match self.startup {
             Startup::Pulling(deadline) => deadline,
@@ -237,50 +235,42 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Returns the node's version vector: the newest stored catalog head of each member.
-    #[must_use]
     pub const fn frontier(&self) -> &Frontier {
         &self.knowledge.frontier
     }
 
     /// Returns the known heads and identities. Cheap to clone.
-    #[must_use]
     pub const fn knowledge(&self) -> &Knowledge {
         &self.knowledge
     }
 
     /// Returns the per-peer back-off state, to be persisted across restarts.
-    #[must_use]
     pub fn backoff_states(&self) -> Vec<BackoffState<P>> {
         self.backoff.backoff_states(self.now.millis)
     }
 
     /// Returns the proof that `publisher` has signed two conflicting catalogs, if there is one.
-    #[must_use]
     pub fn conflict(&self, publisher: &PublisherId) -> Option<&Conflict> {
         self.knowledge.frontier.conflict(publisher)
     }
 
     /// Returns the offset of the local clock from the members' clocks, if known.
-    #[must_use]
     pub fn clock_difference(&self) -> Option<ClockDifference> {
         self.clocks
             .difference(&self.owners, |owner| self.is_other_member(owner), self.now)
     }
 
     /// Returns the number of catalog updates that are known but not stored yet.
-    #[must_use]
     pub fn lag(&self) -> usize {
         self.fetches.len()
     }
 
     /// Whether the node is fetching many catalogs for the first time.
-    #[must_use]
     pub const fn is_catching_up(&self) -> bool {
         self.catch_up.is_active()
     }
 
     /// Returns a publisher's identity, if known.
-    #[must_use]
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Arc<Identity>> {
         self.knowledge.identities.get(publisher)
     }

@@ -115,18 +115,15 @@ impl Frontier {
     }
 
     /// Returns the epoch and sequence number of a publisher's head.
-    #[must_use]
     pub fn position(&self, publisher: &PublisherId) -> Option<Position> {
         self.rank(publisher).map(Rank::position)
     }
 
     /// Returns the version of a publisher's newest catalog.
-    #[must_use]
     pub fn rank(&self, publisher: &PublisherId) -> Option<Rank> {
         self.item(publisher).map(|item| item.rank)
     }
 
-    #[must_use]
     pub fn head(&self, publisher: &PublisherId) -> Option<&Arc<Verified<Head>>> {
         self.row(publisher).map(|row| &row.head)
     }
@@ -139,7 +136,6 @@ impl Frontier {
     }
 
     /// Returns the version vector item of a publisher.
-    #[must_use]
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)
     }
@@ -175,12 +171,10 @@ impl Frontier {
     }
 
     /// Returns the number of publishers.
-    #[must_use]
     pub const fn len(&self) -> usize {
         self.count
     }
 
-    #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.count == 0
     }

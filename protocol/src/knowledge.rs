@@ -20,7 +20,6 @@ pub struct Knowledge {
 
 impl Knowledge {
     /// Creates the state of an empty node.
-    #[must_use]
     pub fn empty(network: NetworkId) -> Self {
         Self::new(network, [], [], [])
     }
@@ -29,7 +28,6 @@ impl Knowledge {
     /// member.
     ///
     /// Identities from other networks are skipped. So are heads whose publisher has no identity.
-    #[must_use]
     pub fn new(
         network: NetworkId,
         identities: impl IntoIterator<Item = Arc<Identity>>,

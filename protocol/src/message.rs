@@ -154,7 +154,6 @@ impl Plain for Hello {}
 
 impl Response {
     /// Whether a frame has a type that this version does not know. Readers skip such frames.
-    #[must_use]
     pub fn is_unknown(frame: &[u8]) -> bool {
         peek(frame, FRAME_BYTES_MAX).is_ok_and(|code| !Self::TYPES.contains(&code))
     }
@@ -207,7 +206,6 @@ impl From<Hello> for HelloRow {
 
 impl Hello {
     /// Returns the first eight bytes of a network ID.
-    #[must_use]
     pub fn network_prefix(network: &NetworkId) -> [u8; 8] {
         let mut prefix = [0; 8];
         prefix.copy_from_slice(&network.as_bytes()[..8]);
@@ -257,7 +255,6 @@ pub enum Announcement<'a> {
 }
 
 impl<'a> Announcement<'a> {
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         match self {
             Self::Head(head) => head.to_vec(),
@@ -268,7 +265,6 @@ impl<'a> Announcement<'a> {
     }
 
     /// Whether a gossip message contains only a signed head, judging by its first byte.
-    #[must_use]
     pub fn is_head(bytes: &[u8]) -> bool {
         bytes
             .first()

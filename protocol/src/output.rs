@@ -170,7 +170,6 @@ pub enum Reason {
 
 impl Reason {
     /// Returns the stable code, for counters and logs.
-    #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
             Self::TooLarge => "too_large",
@@ -204,7 +203,6 @@ pub struct Offence {
 
 impl Offence {
     /// Looks up the penalty for a reason. See "Reason codes" in docs/protocol.md.
-    #[must_use]
     pub const fn of(reason: Reason) -> Self {
         let points = match reason {
             Reason::BadSignature | Reason::BadIdentity => 50,

@@ -28,7 +28,6 @@ pub enum Progress {
 
 impl Pull {
     /// Starts receiving the delta for `head`.
-    #[must_use]
     pub const fn begin(head: Verified<Head>, since: Since) -> Self {
         Self {
             head,
@@ -49,7 +48,6 @@ impl Pull {
     }
 
     /// Processes the next frame.
-    #[must_use]
     pub fn take(mut self, frame: Response) -> (Option<Self>, Progress) {
         match frame {
             Response::Leaves(leaves) if self.leaves.len() + leaves.len() <= LEAVES_MAX => {

@@ -21,7 +21,6 @@ pub enum Taken {
 
 impl Bucket {
     /// Returns a full bucket. `refill_ms` must not be 0.
-    #[must_use]
     pub const fn full(capacity: u32, refill_ms: u64, now: u64) -> Self {
         Self {
             capacity,
@@ -52,7 +51,6 @@ impl Bucket {
     }
 
     /// Returns the number of consecutive refusals.
-    #[must_use]
     pub const fn refused(&self) -> u32 {
         self.refused
     }

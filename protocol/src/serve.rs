@@ -13,7 +13,6 @@ pub enum ResponseFrames {}
 
 impl ResponseFrames {
     /// Encodes a version vector as response frames.
-    #[must_use]
     pub fn frontier(items: &[FrontierItem]) -> Vec<Vec<u8>> {
         let parts = items
             .chunks(FRONTIER_ITEMS_PER_FRAME)
@@ -45,13 +44,11 @@ impl ResponseFrames {
     }
 
     /// Encodes a publisher's identity document as a response.
-    #[must_use]
     pub fn identity(inception: &[u8]) -> Vec<Vec<u8>> {
         vec![Response::Inception(inception.to_vec()).encode()]
     }
 
     /// Encodes the bucket hashes of a version vector as response frames.
-    #[must_use]
     pub fn fingerprints(fingerprints: Vec<Fingerprint>) -> Vec<Vec<u8>> {
         vec![
             Response::Fingerprints(fingerprints).encode(),
@@ -60,13 +57,11 @@ impl ResponseFrames {
     }
 
     /// Returns a single `Absent` frame.
-    #[must_use]
     pub fn absent() -> Vec<Vec<u8>> {
         vec![Response::Absent.encode()]
     }
 
     /// Returns a single `Busy` frame.
-    #[must_use]
     pub fn busy(millis: u64) -> Vec<Vec<u8>> {
         vec![Response::Busy(millis).encode()]
     }
@@ -82,7 +77,6 @@ pub struct DeltaFrames {
 impl DeltaFrames {
     /// Returns the first frames of a delta, which carry the signed head and the leaves. `leaves`
     /// must be sorted by slug.
-    #[must_use]
     pub fn opening(head: &[u8], since: Since, leaves: &[Leaf]) -> Vec<Vec<u8>> {
         let since = since.seq();
         let head = Response::Head {
@@ -97,7 +91,6 @@ impl DeltaFrames {
     }
 
     /// Creates an encoder for the entry frames.
-    #[must_use]
     pub const fn entries() -> Self {
         Self {
             pending: Vec::new(),
@@ -113,7 +106,6 @@ impl DeltaFrames {
     }
 
     /// Returns the remaining frames, including `End`.
-    #[must_use]
     pub fn finish(mut self) -> Vec<Vec<u8>> {
         let rest = (!self.pending.is_empty()).then(|| self.flush());
         rest.into_iter().chain([Response::End.encode()]).collect()

@@ -51,7 +51,6 @@ impl SmallDelta {
 
     /// Builds a delta from `update`. Returns `None` if it is too large for gossip. `since` is the
     /// sequence number before the update.
-    #[must_use]
     pub fn for_gossip(update: &VerifiedUpdate, since: u64) -> Option<Self> {
         Self::collect(
             update.head(),
@@ -63,13 +62,11 @@ impl SmallDelta {
     }
 
     /// Returns the signed head.
-    #[must_use]
     pub fn head(&self) -> &[u8] {
         &self.head
     }
 
     /// Returns the sequence number that the delta starts from, or 0 for a full catalog.
-    #[must_use]
     pub const fn since(&self) -> u64 {
         self.since
     }

@@ -13,7 +13,6 @@ use kreisnetz_query::charter::report::NameResolver;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
 /// Describes a charter using only the data in `chain`.
-#[must_use]
 pub fn describe(chain: &Chain) -> CharterData {
     let placeholder = PublisherId::from_bytes([0; 32]);
     let membership = MembershipView::from_charter(placeholder, Arc::new(chain.clone()));

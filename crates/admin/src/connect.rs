@@ -40,14 +40,12 @@ pub struct Network {
 }
 
 /// Whether `text` looks like an invitation. It may still be invalid.
-#[must_use]
 pub fn is_invitation(text: &str) -> bool {
     let text: String = text.split_whitespace().collect();
     text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
 }
 
 /// Builds an invitation from the node addresses in `charter`. Returns `None` if there are none.
-#[must_use]
 pub fn invitation_of(charter: &Chain) -> Option<String> {
     let nodes = AddressBook::charter_contacts(charter).into_iter();
     Invitation::new(charter, nodes.map(|node| vec![node])).map(|it| it.to_string())
@@ -158,7 +156,6 @@ impl Network {
     }
 
     /// Returns a copy of `loaded` that also allows dialling the contacts' private IP addresses.
-    #[must_use]
     pub fn settings(&self, loaded: &LoadedConfig) -> LoadedConfig {
         let mut loaded = loaded.clone();
         let ranges = &mut loaded.config.network.private_ranges;

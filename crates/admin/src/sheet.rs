@@ -43,7 +43,6 @@ pub struct NewSheet<'a> {
 
 impl NewSheet<'_> {
     /// Renders the part of the recovery sheet that the user must copy by hand.
-    #[must_use]
     pub fn for_screen(&self) -> Zeroizing<String> {
         let parts = [self.translate("sheet-title"), self.facts()];
         let note = self.translate("sheet-screen");
@@ -193,7 +192,6 @@ impl Sheet {
 }
 
 /// Converts a recovery key parse error into an API error.
-#[must_use]
 pub fn key_failure(error: RecoveryKeyError) -> Failure {
     let failure = Failure::new(ErrorCode::ImportInvalid).hint("mistyped");
     match error {

@@ -32,7 +32,6 @@ pub fn kind(flag: &str, input: &str) -> Result<Kind, Failure> {
 }
 
 /// Returns the error for a missing required `flag`, listing the allowed values.
-#[must_use]
 pub fn missing(flag: &str, vocabulary: &Vocabulary) -> Failure {
     with_allowed(
         Failure::new(ErrorCode::MissingInput)

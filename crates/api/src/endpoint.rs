@@ -139,7 +139,6 @@ pub struct Route {
 }
 
 impl Route {
-    #[must_use]
     pub const fn get(path: &'static str) -> Self {
         Self {
             method: Method::Get,
@@ -150,7 +149,6 @@ impl Route {
     }
 
     /// Creates a POST route with a JSON body.
-    #[must_use]
     pub const fn post(path: &'static str) -> Self {
         Self {
             method: Method::Post,
@@ -159,12 +157,10 @@ impl Route {
         }
     }
 
-    #[must_use]
     pub const fn body(self, body: Body) -> Self {
         Self { body, ..self }
     }
 
-    #[must_use]
     pub const fn long(mut self) -> Self {
         self.long = true;
         self

@@ -35,14 +35,12 @@ pub struct Publisher {
 impl Publisher {
     /// Returns the five-digit code of the county that the publisher belongs to, or the publisher id
     /// if it belongs to none.
-    #[must_use]
     pub fn voice(&self) -> &str {
         let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
         county.unwrap_or(&self.id)
     }
 
     /// Returns the slug without the suffix that is appended while `disputed` is set.
-    #[must_use]
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
             Some((shared, _)) if self.disputed => shared,
@@ -116,7 +114,6 @@ pub struct AdoptionCounts {
 
 impl AdoptionCounts {
     /// Number of counties that currently operate the entry, whether confirmed or not.
-    #[must_use]
     pub const fn running(self) -> u64 {
         self.confirmed + self.unconfirmed
     }
@@ -198,19 +195,16 @@ pub struct Entry {
 
 impl Entry {
     /// Whether the entry is a solution, such as an asset, a service or a product.
-    #[must_use]
     pub fn is_solution(&self) -> bool {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.solution)
     }
 
     /// Whether a county can adopt this entry.
-    #[must_use]
     pub fn is_adoptable(&self) -> bool {
         self.product.is_some() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
     /// Whether the entry belongs to another publisher and can currently be adopted.
-    #[must_use]
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
             && self.publisher.admission != Admission::Own

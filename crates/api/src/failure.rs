@@ -38,7 +38,6 @@ pub struct Failure {
 
 impl Failure {
     /// Creates a failure with an empty context.
-    #[must_use]
     pub const fn new(code: ErrorCode) -> Self {
         Self {
             code,
@@ -50,13 +49,11 @@ impl Failure {
 
     /// Creates an internal error. `what` says in English what failed, and should not contain
     /// `Debug` output.
-    #[must_use]
     pub fn internal(what: impl fmt::Display) -> Self {
         Self::new(ErrorCode::Internal).with("what", what)
     }
 
     /// Adds a context value, such as `ref` or `socket`, for use in messages.
-    #[must_use]
     pub fn with(mut self, name: &str, value: impl fmt::Display) -> Self {
         self.context.insert(name.to_owned(), value.to_string());
         self
@@ -65,86 +62,72 @@ impl Failure {
     /// Selects the more specific message `error-<error code>-<detail>`.
     ///
     /// By default, the message lookup tries each key of the failure's context as `<detail>`.
-    #[must_use]
     pub fn detail(self, detail: &str) -> Self {
         self.with(DETAIL, detail)
     }
 
     /// Replaces the default hints with the localised message `hint-<error code>-<hint>`.
-    #[must_use]
     pub fn hint(self, hint: &str) -> Self {
         self.with(HINT, hint)
     }
 
     /// Replaces the hints with up to three command lines that the user can run instead.
-    #[must_use]
     pub fn with_commands(self, lines: impl Iterator<Item = String>) -> Self {
         self.with(COMMANDS, lines.take(3).collect::<Vec<_>>().join("\n"))
     }
 
     /// Attaches validation problems.
-    #[must_use]
     pub fn with_problems(mut self, problems: Vec<Problem>) -> Self {
         self.problems = problems;
         self
     }
 
     /// Attaches entry references that the user may have meant, most likely first.
-    #[must_use]
     pub fn with_suggestions(mut self, references: Vec<String>) -> Self {
         self.suggestions = references;
         self
     }
 
     /// Returns entry references that the user may have meant, most likely first.
-    #[must_use]
     pub fn suggestions(&self) -> &[String] {
         &self.suggestions
     }
 
-    #[must_use]
     pub const fn code(&self) -> ErrorCode {
         self.code
     }
 
     /// Returns the exit code of the process.
-    #[must_use]
     pub const fn exit_code(&self) -> u8 {
         self.code.exit()
     }
 
     /// Returns the HTTP status for the control API.
-    #[must_use]
     pub const fn http_status(&self) -> u16 {
         self.code.http_status()
     }
 
     /// Returns the arguments for the localised messages.
-    #[must_use]
     pub const fn context(&self) -> &BTreeMap<String, String> {
         &self.context
     }
 
     /// Returns the attached validation problems, if any.
-    #[must_use]
     pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
     /// Returns the localised message, which may span several lines.
-    #[must_use]
     pub fn message(&self, language: Language) -> String {
         text::message(self, language)
     }
 
     /// Returns one to three suggested commands or actions.
-    #[must_use]
     pub fn hints(&self, language: Language) -> Vec<String> {
         text::hints(self, language)
     }
 
     /// Returns the topic of `kreisnetz help` that explains the failure.
-    #[must_use]
     pub const fn help_topic(&self) -> &'static str {
         self.code.as_str()
     }

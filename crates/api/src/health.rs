@@ -23,13 +23,11 @@ macro_rules! checks {
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
             /// Returns the name that JSON, metrics and translations use.
-            #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$name => $text,)+ }
             }
 
             /// Returns the severity of a failure of this check.
-            #[must_use]
             pub const fn level(self) -> Level {
                 match self { $(Self::$name => Level::$level,)+ }
             }
@@ -111,7 +109,6 @@ checks! {
 
 impl CheckId {
     /// Whether the check applies only to nodes that have a publisher identity.
-    #[must_use]
     pub const fn needs_identity(self) -> bool {
         matches!(
             self,
@@ -181,7 +178,6 @@ impl Component {
     ];
 
     /// Returns the name that the log and translations use.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Storage => "storage",
@@ -210,7 +206,6 @@ pub struct Checks {
 
 impl Checks {
     /// Creates an empty collector whose messages use `language`.
-    #[must_use]
     pub const fn new(language: Language) -> Self {
         Self {
             language,
@@ -219,7 +214,6 @@ impl Checks {
     }
 
     /// Returns the language in which to format arguments such as dates and sizes.
-    #[must_use]
     pub const fn language(&self) -> Language {
         self.language
     }
@@ -237,7 +231,6 @@ impl Checks {
     }
 
     /// Returns the failed checks, plus the passed ones if `is_running` is set.
-    #[must_use]
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
         let ok_message = self.language.say("check-fine");
         let passed = |id: CheckId| Check {
@@ -256,7 +249,6 @@ impl Checks {
 }
 
 /// Derives the overall state from the most severe check.
-#[must_use]
 pub fn overall_state(checks: &[Check]) -> NodeState {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => NodeState::NotReady,

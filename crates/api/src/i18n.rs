@@ -38,7 +38,6 @@ impl Language {
     pub const ALL: [Self; 2] = [Self::English, Self::German];
 
     /// Returns the RFC 5646 tag: `en` or `de`.
-    #[must_use]
     pub const fn tag(self) -> &'static str {
         match self {
             Self::English => "en",
@@ -47,7 +46,6 @@ impl Language {
     }
 
     /// Parses a POSIX locale name such as `de_DE.UTF-8`. Returns `None` for unsupported languages.
-    #[must_use]
     pub fn from_locale(name: &str) -> Option<Self> {
         let language = name.split(['_', '.', '@', '-']).next().unwrap_or_default();
         match language {
@@ -57,13 +55,11 @@ impl Language {
     }
 
     /// Formats the message `key`, falling back to the key itself.
-    #[must_use]
     pub fn text(self, key: &str, args: &Args) -> String {
         bundles::format(self, key, args).map_or_else(|| key.to_owned(), |formatted| formatted.text)
     }
 
     /// Formats the message `key`. Returns `None` if the message or an argument is missing.
-    #[must_use]
     pub fn try_text(self, key: &str, args: &Args) -> Option<String> {
         bundles::format(self, key, args)
             .filter(|formatted| formatted.complete)
@@ -71,7 +67,6 @@ impl Language {
     }
 
     /// Formats a message that has no arguments.
-    #[must_use]
     pub fn say(self, key: &str) -> String {
         self.text(key, &Args::default())
     }

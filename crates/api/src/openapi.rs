@@ -29,7 +29,6 @@ and enumerated values within a version.";
 const OCTET_STREAM: &str = "application/octet-stream";
 
 /// Returns the OpenAPI document for the endpoints with the given HTTP `methods`.
-#[must_use]
 pub fn json(methods: &[Method]) -> Json {
     Json(document(methods).to_string().into_bytes())
 }

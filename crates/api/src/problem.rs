@@ -45,13 +45,11 @@ pub struct Problem {
 
 impl Problem {
     /// Creates an error without a position.
-    #[must_use]
     pub fn error(file: impl Into<String>, slug: &str, args: BTreeMap<String, String>) -> Self {
         Self::new(ProblemLevel::Error, file, slug, args)
     }
 
     /// Creates a problem without a position.
-    #[must_use]
     pub fn new(
         level: ProblemLevel,
         file: impl Into<String>,
@@ -73,7 +71,6 @@ impl Problem {
     }
 
     /// Creates an error for the invalid entry `reference`.
-    #[must_use]
     pub fn from_violation(reference: impl Into<String>, violation: &Issue) -> Self {
         let args = violation
             .args()
@@ -84,7 +81,6 @@ impl Problem {
     }
 
     /// Sets the line and column, both starting at 1.
-    #[must_use]
     pub fn at(mut self, line: Option<u32>, column: Option<u32>) -> Self {
         self.line = line;
         self.column = column;
@@ -92,7 +88,6 @@ impl Problem {
     }
 
     /// Sets the name of the affected field.
-    #[must_use]
     pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
         self.message = self.text(Language::English);
@@ -100,7 +95,6 @@ impl Problem {
     }
 
     /// Returns the localised message, without the position.
-    #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();
         for (name, value) in &self.args {

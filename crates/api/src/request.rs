@@ -282,7 +282,6 @@ pub struct StatusRequest {
 
 impl StatusRequest {
     /// Returns the requested language, defaulting to English.
-    #[must_use]
     pub fn language(&self) -> Language {
         self.lang
             .as_deref()

@@ -105,7 +105,6 @@ pub type ApiResult<T> = Result<ApiResponse<T>, Failure>;
 
 impl Warning {
     /// Creates the warning with the identifier `slug`.
-    #[must_use]
     pub fn new(slug: &str, place: Option<String>) -> Self {
         Self {
             slug: slug.to_owned(),
@@ -117,7 +116,6 @@ impl Warning {
     }
 
     /// Creates a warning about an entry that fails validation.
-    #[must_use]
     pub fn invalid_entry(reference: &str, violation: &Issue) -> Self {
         let place = format!("{reference}: {} ({})", violation.path(), violation.slug());
         Self {
@@ -133,7 +131,6 @@ impl Warning {
     }
 
     /// Returns the localised message.
-    #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut args = Args::default();
         if let Some(place) = &self.place {
@@ -155,7 +152,6 @@ impl Warning {
 }
 
 impl<T: Document> ApiResponse<T> {
-    #[must_use]
     pub fn new(data: T, as_of: Moment, source: Source) -> Self {
         Self {
             schema: T::SCHEMA.to_owned(),
@@ -167,7 +163,6 @@ impl<T: Document> ApiResponse<T> {
     }
 
     /// Adds the warning with the identifier `slug`.
-    #[must_use]
     pub fn warn(mut self, slug: &str, place: Option<String>) -> Self {
         self.warnings.push(Warning::new(slug, place));
         self
@@ -176,7 +171,6 @@ impl<T: Document> ApiResponse<T> {
 
 impl<T> ApiResponse<T> {
     /// Returns the name and version of the schema.
-    #[must_use]
     pub fn schema(&self) -> &str {
         &self.schema
     }

@@ -11,31 +11,26 @@ use unicode_normalization::char::is_combining_mark;
 const COMBINING_MAX: usize = 4;
 
 /// Sanitises `text`, replacing line breaks with spaces.
-#[must_use]
 pub fn line(text: &str) -> String {
     sanitise(text, ' ')
 }
 
 /// Sanitises `text`, preserving line breaks.
-#[must_use]
 pub fn block(text: &str) -> String {
     sanitise(text, '\n')
 }
 
 /// Whether [`block`] would change `text`.
-#[must_use]
 pub fn is_altered(text: &str) -> bool {
     block(text) != text
 }
 
 /// Whether `text` has no visible characters after sanitising.
-#[must_use]
 pub fn is_blank(text: &str) -> bool {
     !text.contains(|character: char| is_safe(character) && !character.is_whitespace())
 }
 
 /// Escapes the characters in `json` that are unsafe for a terminal.
-#[must_use]
 pub fn escape_json(json: &str) -> String {
     let mut escaped = String::with_capacity(json.len());
     for character in json.chars() {

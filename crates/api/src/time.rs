@@ -34,30 +34,25 @@ impl Moment {
     }
 
     /// Returns the current time, truncated to seconds.
-    #[must_use]
     pub fn now() -> Self {
         Self::from_timestamp(Timestamp::now())
     }
 
     /// Converts from a `Timestamp`, truncating to seconds.
-    #[must_use]
     pub fn from_timestamp(timestamp: Timestamp) -> Self {
         Self(Timestamp::from_second(timestamp.as_second()).unwrap_or(timestamp))
     }
 
     /// Returns Unix seconds.
-    #[must_use]
     pub fn unix(self) -> i64 {
         self.0.as_second()
     }
 
     /// Returns the day in UTC.
-    #[must_use]
     pub fn day(self) -> Day {
         Day(self.0.to_zoned(TimeZone::UTC).date())
     }
 
-    #[must_use]
     pub const fn timestamp(self) -> Timestamp {
         self.0
     }
@@ -83,7 +78,6 @@ impl fmt::Display for Moment {
 pub struct Day(Date);
 
 impl Day {
-    #[must_use]
     pub const fn date(self) -> Date {
         self.0
     }

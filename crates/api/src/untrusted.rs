@@ -21,7 +21,6 @@ pub struct UntrustedText(String);
 
 impl UntrustedText {
     /// Returns the raw text, which is not safe to print.
-    #[must_use]
     pub fn as_untrusted(&self) -> &str {
         &self.0
     }

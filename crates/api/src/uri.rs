@@ -21,7 +21,6 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
 type Fields = Map<String, Value>;
 
 /// Percent-encodes a path segment or a query value.
-#[must_use]
 pub fn encode_path(text: &str) -> String {
     utf8_percent_encode(text, ESCAPED).to_string()
 }

@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 pub type Values = BTreeMap<String, String>;
 
 /// Returns the top-level field that an input belongs to, such as `costs` for `costs[0].eur`.
-#[must_use]
 pub fn field_of(name: &str) -> &str {
     name.split(['.', '[']).next().unwrap_or(name)
 }

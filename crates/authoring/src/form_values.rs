@@ -44,7 +44,6 @@ pub fn draft_fields(kind: Kind) -> Vec<Field> {
 
 /// Converts form values to a draft, without `kind`. Unparsable values are kept as text, so that
 /// validation reports them. Fields that the chosen type or state does not allow are dropped.
-#[must_use]
 pub fn to_draft(kind: Kind, values: &Values) -> Table {
     let is_allowed = |field: &Field| match field.presence {
         Presence::OnlyWhen(when) | Presence::ExactlyWhen(when) => values
@@ -146,7 +145,6 @@ fn phone(text: &str) -> String {
 }
 
 /// Converts a draft to form values.
-#[must_use]
 pub fn to_values(kind: Kind, draft: &Table) -> Values {
     let mut values = Values::new();
     for field in draft_fields(kind) {

@@ -117,7 +117,6 @@ impl<N: Announce> Authoring<N> {
     }
 
     /// Sets the store for the files of published assets.
-    #[must_use]
     pub fn with_files(self, files: OwnFiles) -> Self {
         Self {
             files: Some(files),
@@ -127,7 +126,6 @@ impl<N: Announce> Authoring<N> {
 
     /// Sets where the published peer ID and addresses come from. With `None`, they are taken from
     /// the `node` draft.
-    #[must_use]
     pub fn with_node(mut self, node: Option<watch::Receiver<LocalNode>>) -> Self {
         self.sources.node = node;
         self
@@ -147,7 +145,6 @@ impl<N: Announce> Authoring<N> {
     }
 
     /// Returns the number of other nodes known to have our latest catalog version.
-    #[must_use]
     pub fn holder_count(&self) -> usize {
         self.network.holder_count()
     }

@@ -132,7 +132,6 @@ pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
 }
 
 /// Shortens `url` so that it contains no version number, access token or e-mail address.
-#[must_use]
 pub fn public_url(url: &str) -> String {
     let (origin, rest) = split_origin(url);
     let (rest, fragment) = rest.split_once('#').unwrap_or((rest, ""));

@@ -42,7 +42,6 @@ pub enum InvalidManifest {
 
 impl InvalidManifest {
     /// Returns the error code.
-    #[must_use]
     pub const fn code(&self) -> &'static str {
         use ManifestDecodeError as D;
         match self {

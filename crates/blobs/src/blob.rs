@@ -26,18 +26,15 @@ pub struct Blob {
 
 impl Blob {
     /// Creates a blob from its BLAKE3 root and its size in bytes.
-    #[must_use]
     pub const fn new(root: [u8; 32], size: u64) -> Self {
         Self { root, size }
     }
 
-    #[must_use]
     pub const fn root(&self) -> &[u8; 32] {
         &self.root
     }
 
     /// Returns the size in bytes.
-    #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
@@ -53,7 +50,6 @@ impl Blob {
     }
 
     /// Returns the transfer size of the chunk groups in `groups`, including their hashes.
-    #[must_use]
     pub fn slice_bytes(&self, groups: &Range<u64>) -> u64 {
         if groups.is_empty() {
             return 0;
@@ -75,7 +71,6 @@ impl Blob {
     }
 
     /// Whether `slice` is a valid encoding of the given chunk groups of this file.
-    #[must_use]
     pub fn is_valid_slice(&self, groups: &Range<u64>, slice: &[u8]) -> bool {
         let ranges = chunk_ranges(groups);
         !groups.is_empty()
@@ -84,7 +79,6 @@ impl Blob {
     }
 
     /// Decodes the whole file from `slice`. Returns `None` if verification fails.
-    #[must_use]
     pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
         let (ranges, mut content) = (chunk_ranges(&self.groups()), Vec::new());
         for item in DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges) {

@@ -154,7 +154,6 @@ impl<'m> Export<'m> {
     }
 
     /// Returns the folder path as given by the caller.
-    #[must_use]
     pub fn folder(&self) -> &Path {
         &self.folder
     }

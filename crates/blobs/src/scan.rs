@@ -103,25 +103,21 @@ fn scan_file(
 
 impl ScannedFile {
     /// Returns the relative, `/`-separated path. It has not been validated.
-    #[must_use]
     pub fn path(&self) -> &str {
         &self.path
     }
 
     /// Returns the size in bytes.
-    #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
 
     /// Returns the SHA-256 digest (FIPS 180-4).
-    #[must_use]
     pub const fn sha256(&self) -> &[u8; 32] {
         &self.sha256
     }
 
     /// Returns the BLAKE3 digest, used to verify transfers.
-    #[must_use]
     pub const fn blake3(&self) -> &[u8; 32] {
         &self.blake3
     }

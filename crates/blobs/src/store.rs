@@ -111,7 +111,6 @@ impl BlobStore {
     }
 
     /// Whether the file is complete and synced to disk.
-    #[must_use]
     pub fn is_complete(&self, blob: &Blob) -> bool {
         fs::metadata(self.complete_path(blob))
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())

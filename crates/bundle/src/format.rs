@@ -33,7 +33,6 @@ pub const RECORD_BYTES_MAX: usize = FRAME_BYTES_MAX;
 pub const BUNDLE_BYTES_MAX: u64 = 8 * 1024 * 1024 * 1024;
 
 /// Whether `prefix` is the start of a bundle of any version.
-#[must_use]
 pub fn is_bundle(prefix: &[u8]) -> bool {
     prefix.starts_with(MAGIC)
 }

@@ -153,26 +153,22 @@ impl<R: Read> Reader<R> {
 
     /// Returns the bundle's network charter, if any. It is untrusted, so only pass it to
     /// [`Chain::extend`].
-    #[must_use]
     pub fn charter(&self) -> Option<Chain> {
         Chain::parse(&self.charter).ok()
     }
 
     /// Returns the network ID from the bundle's header. The header is not signed.
-    #[must_use]
     pub const fn network(&self) -> NetworkId {
         self.network
     }
 
     /// Returns the number of bytes read.
-    #[must_use]
     pub const fn bytes(&self) -> u64 {
         self.checksum.bytes()
     }
 
     /// Returns the SHA-256 of the bytes read so far. At the end of an intact bundle, this is the
     /// file's digest.
-    #[must_use]
     pub fn sha256(&self) -> Digest {
         self.checksum.digest()
     }

@@ -54,7 +54,6 @@ pub const REFUSAL_CODES: &[&str] = &[
 
 impl Refusal {
     /// Returns the stable code that the API reports.
-    #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
             Self::Malformed => "encoding_invalid",

@@ -65,13 +65,11 @@ pub enum FindError {
 
 impl BundleReport {
     /// Whether the bundle is intact and all of its catalogs are valid.
-    #[must_use]
     pub fn is_valid(&self) -> bool {
         self.integrity == Integrity::Intact && self.refused.is_empty()
     }
 
     /// Returns the total number of entries in the valid catalogs, excluding withdrawn entries.
-    #[must_use]
     pub fn entries(&self) -> u64 {
         self.catalogs.iter().map(|catalog| catalog.entries).sum()
     }

@@ -115,7 +115,6 @@ pub fn fields<'a, const N: usize>(
 }
 
 /// Decodes a text string without copying. Returns `None` for any other item.
-#[must_use]
 pub fn text(bytes: &[u8]) -> Option<&str> {
     form::text(bytes)
 }

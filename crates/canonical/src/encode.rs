@@ -11,7 +11,6 @@ use serde::Serialize;
 /// Panics if the value has no deterministic encoding. The possible causes are fields in the wrong
 /// order, a map of unknown length, a float, or a `None` that is not skipped. Each of these is a bug
 /// in the type's declaration.
-#[must_use]
 pub fn encode<T: Serialize + ?Sized>(value: &T) -> Vec<u8> {
     // Large enough for leaves and frontier items, which are encoded by the thousand.
     let mut bytes = Vec::with_capacity(128);

@@ -34,7 +34,6 @@ pub fn decode_extensible<T: DeserializeOwned>(
 }
 
 /// Returns the unsigned integer at the start of a CBOR array, if there is one.
-#[must_use]
 pub fn leading_number(bytes: &[u8]) -> Option<u64> {
     let (Header::Array(Some(1..)), elements) = form::read_header(bytes).ok()? else {
         return None;
@@ -46,7 +45,6 @@ pub fn leading_number(bytes: &[u8]) -> Option<u64> {
 }
 
 /// Splits a tagged CBOR item into its tag and its content. Returns `None` if the item has no tag.
-#[must_use]
 pub fn split_tag(bytes: &[u8]) -> Option<(u64, &[u8])> {
     match form::read_header(bytes).ok()? {
         (Header::Tag(tag), item) => Some((tag, item)),
@@ -60,7 +58,6 @@ pub struct Opaque(Box<[u8]>);
 
 impl Opaque {
     /// Returns the encoded value.
-    #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }

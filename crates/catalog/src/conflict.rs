@@ -38,7 +38,6 @@ pub enum ConflictError {
 
 impl Conflict {
     /// Returns the conflict between two heads, if there is one.
-    #[must_use]
     pub fn between(a: &Verified<Head>, b: &Verified<Head>) -> Option<Self> {
         // Bytes are compared, because the heads may differ in unknown fields only.
         let payload = |head: &Verified<Head>| cose::sign1_payload(head.bytes(), HEAD_BYTES_MAX);
@@ -71,38 +70,32 @@ impl Conflict {
 
     /// Whether this conflict replaces `other`. The later conflict wins, and the lower id breaks
     /// ties.
-    #[must_use]
     pub fn supersedes(&self, other: &Self) -> bool {
         (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))
     }
 
     /// Returns the encoded conflict.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let [a, b] = &self.heads;
         kreisnetz_canonical::encode(&(Bytes::new(a.bytes()), Bytes::new(b.bytes())))
     }
 
     /// Returns the digest of the encoded conflict.
-    #[must_use]
     pub fn id(&self) -> Digest {
         Digest::of(&self.encode())
     }
 
     /// Returns the publisher of both heads.
-    #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.heads[0].publisher
     }
 
     /// Returns the epoch and sequence number that both heads share.
-    #[must_use]
     pub fn position(&self) -> Position {
         self.heads[0].position()
     }
 
     /// Returns the losing head, then the winning one.
-    #[must_use]
     pub const fn heads(&self) -> &[Verified<Head>; 2] {
         &self.heads
     }

@@ -20,7 +20,6 @@ pub enum Since {
 impl Since {
     /// Returns the sequence number that the delta starts from, or 0 if the delta contains the whole
     /// catalog.
-    #[must_use]
     pub const fn seq(self) -> u64 {
         match self {
             Self::Start => 0,
@@ -144,7 +143,6 @@ impl Delta {
     }
 
     /// Returns the slugs of the entries whose content is missing from the delta.
-    #[must_use]
     pub fn absent_slugs(&self) -> BTreeSet<Slug> {
         let received: BTreeSet<Digest> =
             self.entries.iter().map(|entry| Digest::of(entry)).collect();
@@ -157,7 +155,6 @@ impl Delta {
     }
 
     /// Returns the total size of the entries in the delta.
-    #[must_use]
     pub fn entry_bytes(&self) -> u64 {
         self.entries.iter().map(|entry| entry.len() as u64).sum()
     }
@@ -210,37 +207,31 @@ impl VerifiedUpdate {
         })
     }
 
-    #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
         &self.head
     }
 
     /// Returns all leaves of the catalog, sorted by slug.
-    #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         self.tree.leaves()
     }
 
     /// Returns the catalog's Merkle tree.
-    #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree
     }
 
     /// Returns the leaves that were added or changed.
-    #[must_use]
     pub fn changed(&self) -> &[Leaf] {
         &self.changed
     }
 
     /// Returns the slugs that the update removes from the catalog.
-    #[must_use]
     pub fn removed(&self) -> &[Slug] {
         &self.removed
     }
 
     /// Returns the entries from the delta, by digest.
-    #[must_use]
     pub const fn entries(&self) -> &BTreeMap<Digest, Vec<u8>> {
         &self.entries
     }

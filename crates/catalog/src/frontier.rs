@@ -22,7 +22,6 @@ pub struct FrontierItem {
 
 impl FrontierItem {
     /// Creates the item for `head`.
-    #[must_use]
     pub fn from_head(head: &Verified<Head>) -> Self {
         Self {
             publisher: head.publisher,
@@ -93,7 +92,6 @@ impl fmt::Debug for Fingerprint {
 /// Returns the fingerprint (truncated SHA-256) of a version vector.
 ///
 /// `items` must be sorted by publisher and must include the item for the node's own catalog.
-#[must_use]
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();
     for item in items {
@@ -103,7 +101,6 @@ pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fin
 }
 
 /// Hashes a list of fingerprints into one, using SHA-256 truncated to 16 bytes.
-#[must_use]
 pub fn combine_fingerprints(parts: &[Fingerprint]) -> Fingerprint {
     truncated_hash(&parts.iter().map(|part| part.0).collect::<Vec<_>>().concat())
 }

@@ -82,7 +82,6 @@ impl PartialOrd for Rank {
 }
 
 impl Rank {
-    #[must_use]
     pub const fn position(self) -> Position {
         Position {
             epoch: self.epoch,
@@ -152,7 +151,6 @@ impl Head {
     /// Returns an unsigned head for an empty catalog, with sequence number 1.
     ///
     /// Most callers should use [`Revision::sign`](crate::Revision::sign) instead.
-    #[must_use]
     pub fn first(signer: &Signer, issued: Timestamp) -> Self {
         let empty = crate::merkle_root(Vec::<Vec<u8>>::new());
         Self {
@@ -171,7 +169,6 @@ impl Head {
         }
     }
 
-    #[must_use]
     pub const fn position(&self) -> Position {
         Position {
             epoch: self.epoch,
@@ -181,7 +178,6 @@ impl Head {
 
     /// Whether the head contains `delegation`. Signatures are not compared, because the same
     /// delegation can be validly signed in several ways.
-    #[must_use]
     pub fn has_delegation(&self, delegation: &Signed<Delegation>) -> bool {
         self.delegation.claims() == delegation.claims()
     }

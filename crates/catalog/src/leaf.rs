@@ -67,7 +67,6 @@ pub enum Content {
 
 impl Leaf {
     /// Creates the leaf of a published entry.
-    #[must_use]
     pub fn live(slug: Slug, kind: String, rev: u64, entry: &[u8]) -> Self {
         let content = Content::Live {
             digest: Digest::of(entry),
@@ -77,7 +76,6 @@ impl Leaf {
     }
 
     /// Returns the tombstone of a withdrawn entry.
-    #[must_use]
     pub fn withdrawn(slug: Slug, kind: String, rev: u64, reason: String) -> Self {
         Self::new(
             slug,
@@ -99,30 +97,25 @@ impl Leaf {
         }))
     }
 
-    #[must_use]
     pub fn slug(&self) -> &Slug {
         &self.0.slug
     }
 
     /// Returns the entry's kind. It may be a kind that this software does not know.
-    #[must_use]
     pub fn kind(&self) -> &str {
         &self.0.kind
     }
 
     /// Returns the catalog version in which the entry last changed.
-    #[must_use]
     pub fn rev(&self) -> u64 {
         self.0.rev
     }
 
-    #[must_use]
     pub fn content(&self) -> &Content {
         &self.0.content
     }
 
     /// Returns the entry's digest and length, or `None` for a tombstone.
-    #[must_use]
     pub fn entry(&self) -> Option<(Digest, u64)> {
         match &self.0.content {
             Content::Live { digest, length } => Some((*digest, *length)),
@@ -131,13 +124,11 @@ impl Leaf {
     }
 
     /// Whether the leaf is a tombstone that never expires.
-    #[must_use]
     pub fn is_permanent(&self) -> bool {
         matches!(self.content(), Content::Withdrawn { reason } if PERMANENT_REASONS.contains(&reason.as_str()))
     }
 
     /// Whether the leaf is a tombstone that requires erasing all versions of the entry.
-    #[must_use]
     pub fn is_erased(&self) -> bool {
         matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
     }
@@ -146,13 +137,11 @@ impl Leaf {
     ///
     /// A tombstone counts as purged if its revision is at most `purge_floor`, unless it is
     /// permanent.
-    #[must_use]
     pub fn is_purged(&self, purge_floor: u64) -> bool {
         self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()
     }
 
     /// Returns a copy with a different `rev`.
-    #[must_use]
     pub fn with_rev(&self, rev: u64) -> Self {
         let Inner {
             slug,
@@ -171,7 +160,6 @@ impl Leaf {
     }
 
     /// Returns the encoded leaf, as it is hashed into the Merkle tree.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         kreisnetz_canonical::encode(self)
     }

@@ -33,7 +33,6 @@ struct Block {
 
 impl LeafTree {
     /// Builds a tree from sorted leaves. Hashes are computed lazily.
-    #[must_use]
     pub fn new(leaves: &[Leaf]) -> Self {
         Self::from_blocks(Block::split(leaves).collect())
     }
@@ -46,7 +45,6 @@ impl LeafTree {
     }
 
     /// Returns the leaves as a slice. The first call copies one pointer per leaf.
-    #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         self.leaves.get_or_init(|| self.iter().cloned().collect())
     }
@@ -56,13 +54,11 @@ impl LeafTree {
     }
 
     /// Returns the number of leaves, tombstones included.
-    #[must_use]
     pub fn count(&self) -> usize {
         self.blocks.iter().map(|block| block.leaves.len()).sum()
     }
 
     /// Returns the revision of the oldest tombstone, ignoring permanent tombstones.
-    #[must_use]
     pub fn oldest_tombstone(&self) -> Option<u64> {
         self.blocks
             .iter()

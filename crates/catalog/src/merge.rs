@@ -19,7 +19,6 @@ pub struct Merge {
 
 impl Merge {
     /// Merges two catalogs, each given as its head and all its leaves.
-    #[must_use]
     pub fn new(a: (&Head, &[Leaf]), b: (&Head, &[Leaf])) -> Self {
         let purge_floor = a.0.purge_floor.max(b.0.purge_floor);
         let mut pairs: BTreeMap<&Slug, [Option<&Leaf>; 2]> = BTreeMap::new();
@@ -58,7 +57,6 @@ fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
 ///
 /// Both lists of leaves must be sorted by slug. False positives are possible. They are harmless,
 /// because a node recognises the catalogs that it has signed itself.
-#[must_use]
 pub fn is_fork(
     (loser, loser_leaves): (&Verified<Head>, &[Leaf]),
     (winner, winner_leaves): (&Head, &[Leaf]),

@@ -8,7 +8,6 @@ const LEAF_PREFIX: &[u8] = &[0x00];
 const NODE_PREFIX: &[u8] = &[0x01];
 
 /// Returns the Merkle root over the encoded leaves.
-#[must_use]
 pub fn merkle_root<L: AsRef<[u8]>>(leaves: impl IntoIterator<Item = L>) -> Digest {
     root_of_hashes(leaves.into_iter().map(|leaf| leaf_hash(leaf.as_ref())))
 }

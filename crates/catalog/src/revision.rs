@@ -29,7 +29,6 @@ pub enum Change {
 }
 
 impl Change {
-    #[must_use]
     pub const fn slug(&self) -> &Slug {
         match self {
             Self::Put { slug, .. } | Self::Withdraw { slug, .. } => slug,
@@ -186,19 +185,16 @@ impl Revision {
     }
 
     /// Marks entries as blocked, so that their content is left out.
-    #[must_use]
     pub fn with_blocked(self, blocked: BTreeSet<Slug>) -> Self {
         Self { blocked, ..self }
     }
 
     /// Returns the Merkle root over the leaves.
-    #[must_use]
     pub fn root(&self) -> Digest {
         self.tree.root()
     }
 
     /// Returns the number of leaves, including tombstones.
-    #[must_use]
     pub fn count(&self) -> usize {
         self.tree.count()
     }

@@ -33,7 +33,6 @@ pub struct Client {
 
 impl Client {
     /// Creates a client for the given sockets. `timeout` applies per request; `None` disables it.
-    #[must_use]
     pub const fn new(read: PathBuf, control: PathBuf, timeout: Option<Duration>) -> Self {
         Self {
             read,
@@ -42,7 +41,6 @@ impl Client {
         }
     }
 
-    #[must_use]
     pub fn with_timeout(self, timeout: Duration) -> Self {
         Self {
             timeout: Some(timeout),
@@ -50,7 +48,6 @@ impl Client {
         }
     }
 
-    #[must_use]
     pub fn without_timeout(self) -> Self {
         Self {
             timeout: None,

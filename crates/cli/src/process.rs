@@ -43,7 +43,6 @@ pub struct Terminals {
 
 impl Terminals {
     /// Inspects the streams of the current process.
-    #[must_use]
     pub fn detect() -> Self {
         Self {
             stdin: std::io::stdin().is_terminal(),

@@ -35,7 +35,6 @@ static BY_SKELETON: LazyLock<HashMap<String, &'static County>> = LazyLock::new(|
 /// Returns the county whose name looks like `name`, if any (UTS 39).
 ///
 /// Case, accents, spaces and punctuation are ignored.
-#[must_use]
 pub fn confusable_county(name: &str) -> Option<&'static County> {
     [folded_skeleton(name), folded_skeleton(&transliterate(name))]
         .iter()
@@ -43,7 +42,6 @@ pub fn confusable_county(name: &str) -> Option<&'static County> {
 }
 
 /// Replaces every non-Latin character with its code point: `Mün⟨U+0441⟩hen`.
-#[must_use]
 pub fn escape_non_latin(name: &str) -> String {
     if is_latin(name) {
         return name.to_owned();

@@ -107,36 +107,30 @@ pub enum CountyError {
 
 impl County {
     /// Returns the county's official five-digit code (AGS).
-    #[must_use]
     pub const fn ags(&self) -> Ags {
         self.ags
     }
 
     /// Returns the unique slug, such as `uelzen`, `muenchen-land` or `muenchen-stadt`.
-    #[must_use]
     pub fn slug(&self) -> &str {
         &self.slug
     }
 
     /// Returns the official name without its prefix: `Uelzen` rather than `Landkreis Uelzen`.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.row.name
     }
 
     /// Returns the official designation: `Landkreis`, `Kreis`, `Kreisfreie Stadt`, `Stadtkreis`.
-    #[must_use]
     pub fn designation(&self) -> &str {
         &self.row.designation
     }
 
     /// Returns the name with its official prefix, such as `Landkreis Uelzen`.
-    #[must_use]
     pub fn full_name(&self) -> String {
         format!("{} {}", self.row.designation, self.row.name)
     }
 
-    #[must_use]
     pub fn county_type(&self) -> CountyType {
         if self.row.kind == "kreisfreie_stadt" {
             CountyType::City
@@ -146,49 +140,41 @@ impl County {
     }
 
     /// Returns the name of the federal state, such as `Niedersachsen`.
-    #[must_use]
     pub fn land(&self) -> &str {
         &self.row.state
     }
 
     /// Returns the abbreviation of the federal state, such as `NI`.
-    #[must_use]
     pub fn land_code(&self) -> &str {
         &self.row.state_code
     }
 
     /// Returns the number of inhabitants on [`County::population_date`].
-    #[must_use]
     pub const fn population(&self) -> u64 {
         self.row.population
     }
 
     /// Returns the date on which the population was recorded, such as `2018-12-31`.
-    #[must_use]
     pub fn population_date(&self) -> &str {
         &self.row.population_date
     }
 
     /// Returns the area in km², as a decimal string with up to two fractional digits.
-    #[must_use]
     pub fn area_km2(&self) -> &str {
         &self.row.area_km2
     }
 
     /// Returns the NUTS 3 code (2024 version).
-    #[must_use]
     pub fn nuts3(&self) -> &str {
         &self.row.nuts3
     }
 
     /// Returns the latitude and longitude of a point inside the county, in decimal degrees.
-    #[must_use]
     pub fn position(&self) -> (&str, &str) {
         (&self.row.lat, &self.row.lon)
     }
 
     /// Returns the distance between the positions of two counties in whole kilometres.
-    #[must_use]
     pub fn distance_km(&self, other: &Self) -> Option<u64> {
         const KILOMETRES_PER_DEGREE: f64 = 111.2;
         let degrees = |county: &Self| {
@@ -204,7 +190,6 @@ impl County {
     }
 
     /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string.
-    #[must_use]
     pub fn programme(&self) -> &str {
         &self.row.smarte_land_regionen
     }
@@ -243,19 +228,16 @@ fn list() -> &'static List {
 }
 
 /// Returns all counties, sorted by their official code (AGS).
-#[must_use]
 pub fn all() -> &'static [County] {
     &list().counties
 }
 
 /// Returns the date of the active county list.
-#[must_use]
 pub fn list_date() -> &'static str {
     &list().date
 }
 
 /// Returns the county for an official county or municipality code.
-#[must_use]
 pub fn by_ags(ags: Ags) -> Option<&'static County> {
     let wanted = ags.county();
     all()
@@ -264,7 +246,6 @@ pub fn by_ags(ags: Ags) -> Option<&'static County> {
         .map(|index| &all()[index])
 }
 
-#[must_use]
 pub fn by_slug(slug: &str) -> Option<&'static County> {
     all().iter().find(|county| county.slug == slug)
 }
@@ -272,7 +253,6 @@ pub fn by_slug(slug: &str) -> Option<&'static County> {
 /// Parses an official county or municipality code (AGS) leniently.
 ///
 /// For example, `03360`, `03360000` and `3360` all mean the same county.
-#[must_use]
 pub fn parse_ags(text: &str) -> Option<Ags> {
     let text = text.trim();
     if !text.bytes().all(|byte| byte.is_ascii_digit()) {

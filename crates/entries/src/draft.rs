@@ -73,25 +73,21 @@ pub struct Resolved {
 
 impl Resolved {
     /// Returns the resulting entry.
-    #[must_use]
     pub const fn entry(&self) -> &Entry {
         &self.entry
     }
 
     /// Returns the manifest, if the entry is an asset with files.
-    #[must_use]
     pub const fn manifest(&self) -> Option<&Manifest> {
         self.manifest.as_ref()
     }
 
     /// Returns whether the entry is new or differs from its previous version.
-    #[must_use]
     pub const fn is_changed(&self) -> bool {
         self.changed
     }
 
     /// Returns the problems that do not prevent publishing.
-    #[must_use]
     pub fn warnings(&self) -> &[Problem] {
         &self.warnings
     }
@@ -132,25 +128,21 @@ impl Draft {
         }
     }
 
-    #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
     /// Returns the file name, as passed by the caller.
-    #[must_use]
     pub fn file(&self) -> &str {
         self.source.file()
     }
 
     /// Returns the kind, or `None` if it is missing or unknown.
-    #[must_use]
     pub fn kind(&self) -> Option<Kind> {
         Kind::by_label(self.source.text("kind")?).ok()
     }
 
     /// Returns the German title without validating the draft.
-    #[must_use]
     pub fn title(&self) -> Option<&str> {
         self.source
             .german("title")
@@ -158,7 +150,6 @@ impl Draft {
     }
 
     /// Returns the references to other entries, each with its key path.
-    #[must_use]
     pub fn references(&self) -> Vec<(Path, Reference)> {
         let mut found = Vec::new();
         if let Some(kind) = self.kind() {
@@ -172,7 +163,6 @@ impl Draft {
     }
 
     /// Returns all problems in the draft, sorted by line.
-    #[must_use]
     pub fn lint(&self, context: &dyn Context) -> Vec<Problem> {
         self.check(context, false).problems
     }

@@ -112,19 +112,16 @@ impl Entry {
     }
 
     /// Returns the original encoding.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
 
     /// Returns the digest of the encoded entry.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
 
     /// Checks the entry against its schema, skipping the rules that need a `ValidationContext`.
-    #[must_use]
     pub fn conformance(&self) -> Conformance {
         self.conformance_with(ValidationContext::default())
     }
@@ -133,7 +130,6 @@ impl Entry {
     /// the author.
     ///
     /// The result does not depend on the current date.
-    #[must_use]
     pub fn conformance_with(&self, context: ValidationContext<'_>) -> Conformance {
         if self.version > schema::VERSION {
             return Conformance::NewerVersion;
@@ -151,13 +147,11 @@ impl Entry {
     }
 
     /// Returns the format version, starting at 1.
-    #[must_use]
     pub const fn version(&self) -> u64 {
         self.version
     }
 
     /// Returns the kind, or `None` if it is unknown to this version.
-    #[must_use]
     pub fn kind(&self) -> Option<Kind> {
         Kind::ALL
             .iter()
@@ -166,25 +160,21 @@ impl Entry {
     }
 
     /// Returns the schema of the kind, or `None` if it is unknown to this version.
-    #[must_use]
     pub fn schema(&self) -> Option<&'static Schema> {
         self.kind().map(schema::of)
     }
 
     /// Returns the name of the kind, even if it is unknown to this version.
-    #[must_use]
     pub fn kind_name(&self) -> &str {
         &self.kind
     }
 
     /// Returns the slug, which identifies the entry within its catalog.
-    #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
     /// Returns the title, or `None` for kinds that have no title, such as adoptions.
-    #[must_use]
     pub fn title(&self) -> Option<LangMap<'_>> {
         if self.schema().is_some_and(|schema| !schema.has_title) {
             return None;
@@ -193,13 +183,11 @@ impl Entry {
     }
 
     /// Returns the one-sentence summary.
-    #[must_use]
     pub fn summary(&self) -> Option<LangMap<'_>> {
         self.root.get("summary").and_then(LangMap::from_tree)
     }
 
     /// Returns the description, in Markdown limited to paragraphs and lists.
-    #[must_use]
     pub fn description(&self) -> Option<LangMap<'_>> {
         self.root.get("description").and_then(LangMap::from_tree)
     }
@@ -214,7 +202,6 @@ impl Entry {
     }
 
     /// Returns the lifecycle state, or the stage of an adoption.
-    #[must_use]
     pub fn state(&self) -> Option<&str> {
         let key = self
             .schema()
@@ -228,7 +215,6 @@ impl Entry {
     }
 
     /// Returns the version of an asset, such as `2.1.0`, or `None` for other kinds.
-    #[must_use]
     pub fn content_version(&self) -> Option<&str> {
         if self.kind() == Some(Kind::Asset) {
             self.body()?.text("version")
@@ -242,19 +228,16 @@ impl Entry {
     }
 
     /// Returns the public directory that the entry was copied from, if any.
-    #[must_use]
     pub fn mirror(&self) -> Option<MirrorView<'_>> {
         self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
     /// Returns the digest, total size and number of the entry's files. This works even if the
     /// entry's kind or format version is unknown.
-    #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::from_body(self.body()?)
     }
 
-    #[must_use]
     pub fn contact(&self) -> Option<Contact<'_>> {
         self.root.get("contact").and_then(Contact::from_tree)
     }
@@ -268,31 +251,26 @@ impl Entry {
     }
 
     /// Returns the predecessor county's entry that this entry continues.
-    #[must_use]
     pub fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)
     }
 
     /// Whether the publisher has discontinued this asset or service.
-    #[must_use]
     pub fn is_discontinued(&self) -> bool {
         self.state() == Some("discontinued")
     }
 
     /// Returns the date on which the slug was first published.
-    #[must_use]
     pub fn issued(&self) -> Option<Date> {
         self.root.text("issued").and_then(scalar::date)
     }
 
     /// Returns the date of the last change.
-    #[must_use]
     pub fn modified(&self) -> Option<Date> {
         self.root.text("modified").and_then(scalar::date)
     }
 
     /// Returns the last day on which the entry appears in search results, if it expires.
-    #[must_use]
     pub fn expiry_date(&self) -> Option<Date> {
         let expiry = self.schema()?.expiry?;
         if expiry.only_if_open && self.state() != Some("open") {
@@ -315,7 +293,6 @@ impl Entry {
     }
 
     /// Returns references to the entry's documents.
-    #[must_use]
     pub fn documents(&self) -> Vec<EntryRef> {
         let field = self.schema().and_then(|schema| schema.documents);
         let values = self
@@ -332,7 +309,6 @@ impl Entry {
     /// Whether the entry has the given `part`, which is the text after `#` in a reference.
     ///
     /// A part is the `id` of a list item, a listed file, or a path inside a listed folder.
-    #[must_use]
     pub fn has_part(&self, part: &str) -> bool {
         let values = self.body().into_iter().flat_map(TreeMap::iter);
         let mut items = values
@@ -346,67 +322,56 @@ impl Entry {
     }
 
     /// Returns the top-level map, including `body`.
-    #[must_use]
     pub const fn root(&self) -> &TreeMap {
         &self.root
     }
 
     /// Returns the kind-specific fields.
-    #[must_use]
     pub fn body(&self) -> Option<&TreeMap> {
         self.root.map("body")
     }
 
     /// Returns a typed view if this is an adoption with a valid target and a stage.
-    #[must_use]
     pub fn adoption(&self) -> Option<AdoptionView<'_>> {
         AdoptionView::from_body(self.body_of(Kind::Adoption)?)
     }
 
     /// Returns a typed view if this is an asset.
-    #[must_use]
     pub fn asset(&self) -> Option<AssetView<'_>> {
         AssetView::from_body(self.body_of(Kind::Asset)?)
     }
 
     /// Returns a typed view if this is a county profile.
-    #[must_use]
     pub fn county(&self) -> Option<CountyView<'_>> {
         CountyView::from_body(self.body_of(Kind::County)?)
     }
 
     /// Returns a typed view if this is a `node` entry.
-    #[must_use]
     pub fn node(&self) -> Option<NodeView<'_>> {
         NodeView::from_body(self.body_of(Kind::Node)?)
     }
 
     /// Returns a typed view if this is an evaluation.
-    #[must_use]
     pub fn evaluation(&self) -> Option<EvaluationView<'_>> {
         EvaluationView::from_body(self.body_of(Kind::Evaluation)?)
     }
 
     /// Returns a typed view if this is a feedback entry.
-    #[must_use]
     pub fn feedback(&self) -> Option<FeedbackView<'_>> {
         FeedbackView::from_body(self.body_of(Kind::Feedback)?)
     }
 
     /// Returns a typed view if this is a recall.
-    #[must_use]
     pub fn recall(&self) -> Option<RecallView<'_>> {
         self.body_of(Kind::Recall).map(RecallView)
     }
 
     /// Returns a typed view if this is a pilot.
-    #[must_use]
     pub fn pilot(&self) -> Option<PilotView<'_>> {
         PilotView::from_body(self.body_of(Kind::Pilot)?)
     }
 
     /// Returns a typed view if this is a service.
-    #[must_use]
     pub fn service(&self) -> Option<ServiceView<'_>> {
         ServiceView::from_body(self.body_of(Kind::Service)?)
     }

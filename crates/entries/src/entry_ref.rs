@@ -23,7 +23,6 @@ pub struct EntryRef {
 
 impl EntryRef {
     /// Creates a reference to the entry version with the given `seq` and `digest`.
-    #[must_use]
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
             publisher,
@@ -35,7 +34,6 @@ impl EntryRef {
     }
 
     /// Creates a reference that does not select a particular version.
-    #[must_use]
     pub const fn any_version(publisher: PublisherId, slug: Slug) -> Self {
         Self {
             publisher,
@@ -46,53 +44,44 @@ impl EntryRef {
         }
     }
 
-    #[must_use]
     pub fn with_pin(self, pin: Option<(u64, Digest)>) -> Self {
         Self { pin, ..self }
     }
 
     /// Narrows the reference to a part of the entry, such as a file, goal or measure.
-    #[must_use]
     pub fn with_part(self, part: Option<String>) -> Self {
         Self { part, ..self }
     }
 
     /// Sets the municipality code of the referenced publisher.
-    #[must_use]
     pub fn with_ags(self, ags: Option<Ags>) -> Self {
         Self { ags, ..self }
     }
 
     /// Returns the unverified municipality code of the referenced publisher.
-    #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }
 
-    #[must_use]
     pub const fn publisher(&self) -> PublisherId {
         self.publisher
     }
 
-    #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
     /// Returns the sequence number and digest of the selected version, if any.
-    #[must_use]
     pub const fn pin(&self) -> Option<(u64, Digest)> {
         self.pin
     }
 
     /// Returns the referenced part of the entry, if any.
-    #[must_use]
     pub fn part(&self) -> Option<&str> {
         self.part.as_deref()
     }
 
     /// Parses a reference, returning `None` if the map is malformed.
-    #[must_use]
     pub fn from_map(map: &TreeMap) -> Option<Self> {
         let is_part = |part: &str| {
             part.len() <= PART_BYTES_MAX && !part.chars().any(crate::text::is_forbidden)
@@ -118,7 +107,6 @@ impl EntryRef {
     }
 
     /// Encodes the reference as a map.
-    #[must_use]
     pub fn to_tree(&self) -> Tree {
         let mut map: TreeMap = [
             ("publisher", Tree::Bytes(self.publisher.as_bytes().to_vec())),

@@ -20,7 +20,6 @@ use crate::vocabulary::{Term, Vocabulary};
 pub const FOLDER: &str = ".schemas";
 
 /// Returns the name of the schema file for `kind` in [`FOLDER`].
-#[must_use]
 pub fn file_name(kind: Kind) -> String {
     format!("{kind}.json")
 }
@@ -28,13 +27,11 @@ pub fn file_name(kind: Kind) -> String {
 /// Returns the `#:schema` line that points editors to the schema for `kind`.
 ///
 /// The line ends with a newline. It must be placed before the draft's first key.
-#[must_use]
 pub fn directive(kind: Kind) -> String {
     format!("#:schema ./{FOLDER}/{}\n", file_name(kind))
 }
 
 /// Returns the schema for drafts of `kind`.
-#[must_use]
 pub fn document(kind: Kind) -> Value {
     let fields = schema::draft_fields(schema::of(kind));
     let draft = |mirrored| {

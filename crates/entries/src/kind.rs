@@ -24,13 +24,11 @@ pub enum KindError {
 
 impl Kind {
     /// Returns the identifier used in drafts and encoded entries.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         schema::of(self).name
     }
 
     /// Returns the display name, in German if `language` is `de` and in English otherwise.
-    #[must_use]
     pub fn label(self, language: &str) -> &'static str {
         schema::of(self).label(language).singular
     }
@@ -54,7 +52,6 @@ impl Kind {
 
     /// Returns the slug that every entry of this kind must use, or `None` if a catalog can have
     /// several such entries.
-    #[must_use]
     pub const fn fixed_slug(self) -> Option<&'static str> {
         if schema::of(self).singleton {
             Some(self.name())

@@ -48,20 +48,17 @@ pub struct LangMap<'a>(&'a TreeMap);
 
 impl<'a> LangMap<'a> {
     /// Wraps `tree`, or returns `None` if it is not a map.
-    #[must_use]
     pub fn from_tree(tree: &'a Tree) -> Option<Self> {
         tree.as_map().map(Self)
     }
 
     /// Returns the text in `language`, without fallback.
-    #[must_use]
     pub fn get(&self, language: &str) -> Option<&'a str> {
         self.0.text(language)
     }
 
     /// Returns the best available `(language, text)` pair. Prefers `language`, then German, then
     /// English, then any other.
-    #[must_use]
     pub fn best(&self, language: &str) -> Option<(&'a str, &'a str)> {
         let lookup = |wanted: &str| self.iter().find(|(language, _)| *language == wanted);
         lookup(language)

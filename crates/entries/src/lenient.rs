@@ -27,7 +27,6 @@ const SPACES: [char; 3] = [' ', '\u{a0}', '\u{202f}'];
 /// Parses `2026-03-01`, `01.03.2026`, `1. März 2026` or `1 Mar 2026`.
 ///
 /// Rejects two-digit years and dates with slashes as ambiguous.
-#[must_use]
 pub fn date(text: &str) -> Option<Date> {
     let text = text.trim();
     if let Some(date) = scalar::date(text) {
@@ -55,7 +54,6 @@ fn month_from_name(name: &str) -> Option<i8> {
 
 /// Parses an unsigned integer with optional digit grouping: `92566`, `92.566`, `92 566` or
 /// `92,566`.
-#[must_use]
 pub fn integer(text: &str) -> Option<u64> {
     let text = text.trim();
     let Some(separator) = text.chars().find(|c| !c.is_ascii_digit()) else {
@@ -74,7 +72,6 @@ pub fn integer(text: &str) -> Option<u64> {
 /// Parses a euro amount such as `3500.5` or `3.500,00 €` and returns it in cents.
 ///
 /// A separator before three digits is a thousands separator. The maximum is ten billion euros.
-#[must_use]
 pub fn cents(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase();
     let number = ["euro", "eur", "€"]
@@ -115,7 +112,6 @@ fn normalise_number(text: &str) -> Option<String> {
 }
 
 /// Parses a boolean in German or English.
-#[must_use]
 pub fn boolean(text: &str) -> Option<bool> {
     match text.trim().to_lowercase().as_str() {
         "ja" | "yes" | "true" => Some(true),
@@ -125,7 +121,6 @@ pub fn boolean(text: &str) -> Option<bool> {
 }
 
 /// Parses a federal state given as `03`, `NI` or `Niedersachsen`, and returns its two-digit code.
-#[must_use]
 pub fn land(text: &str) -> Option<String> {
     let wanted = text::slugify(text);
     county::all()

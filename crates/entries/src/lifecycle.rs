@@ -30,13 +30,11 @@ impl Lifecycle {
     }
 
     /// Returns whether `state` belongs to this lifecycle.
-    #[must_use]
     pub fn has(&self, state: &str) -> bool {
         self.states().any(|known| known == state)
     }
 
     /// Returns whether the transition is allowed. Staying in the same state is always allowed.
-    #[must_use]
     pub fn permits(&self, from: &str, to: &str) -> bool {
         let position = |state: &str| self.forward.iter().position(|known| *known == state);
         let is_forward = position(from)
@@ -51,7 +49,6 @@ impl Lifecycle {
     }
 
     /// Returns the states reachable from `from` in one transition, excluding `from` itself.
-    #[must_use]
     pub fn next(&self, from: &str) -> Vec<&'static str> {
         self.states()
             .filter(|to| *to != from && self.permits(from, to))

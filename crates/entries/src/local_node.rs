@@ -26,13 +26,11 @@ impl LocalNode {
     pub const ADDRESSES_MAX: usize = schema::node::ADDRESSES_MAX;
 
     /// Returns the message that a node signs to prove that it belongs to `publisher`.
-    #[must_use]
     pub fn statement(publisher: &PublisherId) -> Vec<u8> {
         kreisnetz_canonical::encode(&("kreisnetz/node/1", publisher))
     }
 
     /// Returns the first node listed in a `node` entry.
-    #[must_use]
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let view = entry.node()?;
         let first = view.nodes().next()?;
@@ -47,7 +45,6 @@ impl LocalNode {
     /// Returns `entry` updated with this node's peer id and addresses.
     ///
     /// Returns `None` if there is nothing to update.
-    #[must_use]
     pub fn update_entry(&self, entry: &Entry, today: Date) -> Option<Entry> {
         if entry.kind() != Some(Kind::Node) {
             return None;

@@ -46,7 +46,6 @@ pub struct ManifestFile {
 
 impl ManifestFile {
     /// Creates the description of one file.
-    #[must_use]
     pub const fn new(path: SafePath, size: u64, sha256: [u8; 32], blake3: [u8; 32]) -> Self {
         Self {
             path,
@@ -57,24 +56,20 @@ impl ManifestFile {
     }
 
     /// Returns the path relative to the asset's folder.
-    #[must_use]
     pub const fn path(&self) -> &SafePath {
         &self.path
     }
 
     /// Returns the size in bytes.
-    #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
 
     /// Returns the SHA-256 digest (FIPS 180-4).
-    #[must_use]
     pub const fn sha256(&self) -> &[u8; 32] {
         &self.sha256
     }
 
-    #[must_use]
     pub const fn blake3(&self) -> &[u8; 32] {
         &self.blake3
     }
@@ -207,7 +202,6 @@ impl Manifest {
     }
 
     /// Encodes the manifest as deterministic CBOR.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         if let Some(document) = &self.extended {
             return document.clone();
@@ -227,25 +221,21 @@ impl Manifest {
     }
 
     /// Returns the digest of the encoding, which peers use to request the manifest.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.encode())
     }
 
     /// Returns the files, sorted by path.
-    #[must_use]
     pub fn files(&self) -> &[ManifestFile] {
         &self.files
     }
 
     /// Returns the total size of all files in bytes.
-    #[must_use]
     pub const fn bytes(&self) -> u64 {
         self.bytes
     }
 
     /// Returns the summary stored in the entry: `{digest, bytes, files}`.
-    #[must_use]
     pub fn summary(&self) -> Tree {
         let map: TreeMap = [
             ("digest", Tree::Bytes(self.digest().as_bytes().to_vec())),

@@ -31,7 +31,6 @@ pub struct Claim<'a> {
 }
 
 impl<'a> Claim<'a> {
-    #[must_use]
     pub fn from_identity(identity: &'a Identity) -> Self {
         Self {
             class: identity.class(),
@@ -44,7 +43,6 @@ impl<'a> Claim<'a> {
     ///
     /// The prefix `Gemeinde` or `Partner` comes first, so that a truncated name cannot be mistaken
     /// for a county's name.
-    #[must_use]
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
             (Class::County, Some(ags)) => {
@@ -59,7 +57,6 @@ impl<'a> Claim<'a> {
     }
 
     /// Returns the display name with its official prefix, such as `Landkreis Uelzen`.
-    #[must_use]
     pub fn full_name(&self) -> String {
         match (self.class, self.ags) {
             (Class::County, Some(ags)) => county_name(ags),
@@ -69,7 +66,6 @@ impl<'a> Claim<'a> {
 
     /// Returns the slug: `uelzen`, `gemeinde-bad-bevensen-03360002` or
     /// `partner-tu-ilmenau-3e579776`.
-    #[must_use]
     pub fn slug(&self, id: &PublisherId) -> String {
         let (class, suffix) = match (self.class, self.ags) {
             (Class::County, Some(ags)) => {
@@ -87,7 +83,6 @@ impl<'a> Claim<'a> {
     /// Whether `input` is an accepted short name for this municipality or partner.
     ///
     /// Names that resemble a county's name are rejected.
-    #[must_use]
     pub fn is_short_name(&self, input: &str) -> bool {
         let slug = text::slugify(input);
         let is_own = |name| text::slugify(name) == slug;
@@ -106,7 +101,6 @@ impl<'a> Claim<'a> {
 }
 
 /// Returns a short prefix of `id` to distinguish publishers with the same name.
-#[must_use]
 pub fn short_id(id: &PublisherId) -> String {
     id.to_string().chars().take(ID_DIGITS).collect()
 }

@@ -56,7 +56,6 @@ impl SafePath {
         path.strip_prefix("./").unwrap_or(&path).parse()
     }
 
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -67,7 +66,6 @@ impl SafePath {
     }
 
     /// Returns whether this path equals `folder` or is inside it.
-    #[must_use]
     pub fn is_within(&self, folder: &Self) -> bool {
         self.0
             .strip_prefix(&folder.0)
@@ -75,7 +73,6 @@ impl SafePath {
     }
 
     /// Returns the case-folded path, for detecting collisions on case-insensitive file systems.
-    #[must_use]
     pub fn folded(&self) -> String {
         // Uppercasing first approximates full case folding: it unifies ß and ẞ, ſ and s, and both
         // forms of sigma.

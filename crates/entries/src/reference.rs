@@ -30,14 +30,12 @@ pub struct Pin(Version);
 
 impl Pin {
     /// Returns the pin as a version name.
-    #[must_use]
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
 
     /// Parses the pin as a sequence number, which must be a positive integer. Try `version` first,
     /// because version names can be numeric too.
-    #[must_use]
     pub fn seq(&self) -> Option<u64> {
         let digits = self.0.as_str();
         if digits.bytes().all(|b| b.is_ascii_digit()) {
@@ -67,7 +65,6 @@ pub enum ReferenceError {
 
 impl Reference {
     /// Creates a reference without a version. A `publisher` of `None` means the local catalog.
-    #[must_use]
     pub const fn new(publisher: Option<String>, slug: Slug) -> Self {
         Self {
             publisher,
@@ -78,31 +75,26 @@ impl Reference {
     }
 
     /// Returns the publisher as the user typed it, or `None` for the local catalog.
-    #[must_use]
     pub fn publisher(&self) -> Option<&str> {
         self.publisher.as_deref()
     }
 
-    #[must_use]
     pub const fn slug(&self) -> &Slug {
         &self.slug
     }
 
     /// Returns the version name or sequence number that follows the `@`, if any.
-    #[must_use]
     pub const fn pin(&self) -> Option<&Pin> {
         self.pin.as_ref()
     }
 
     /// Returns the requested part: a file path, or the id of a goal or measure.
-    #[must_use]
     pub fn part(&self) -> Option<&str> {
         self.part.as_deref()
     }
 }
 
 /// Extracts `county/slug` from the URL of an entry's web page, files or API resource.
-#[must_use]
 pub fn from_page_url(url: &str) -> Option<String> {
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
     let segments: Vec<&str> = path.split('/').collect();

@@ -10,7 +10,6 @@ pub(crate) const URL_BYTES_MAX: usize = 300;
 pub(crate) const CENTS_MAX: u64 = 1_000_000_000_000;
 
 /// Parses a date of the form `2026-03-01`. The year must be between 1990 and 2099.
-#[must_use]
 pub fn date(text: &str) -> Option<Date> {
     let well_formed = text.len() == 10
         && text.bytes().enumerate().all(|(index, b)| {
@@ -69,7 +68,6 @@ pub(crate) fn cents(text: &str) -> Option<u64> {
 }
 
 /// Returns whether `text` is an ASCII HTTP or HTTPS URL of up to 300 bytes, without userinfo.
-#[must_use]
 pub fn is_url(text: &str) -> bool {
     let rest = text
         .strip_prefix("https://")

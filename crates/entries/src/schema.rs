@@ -67,7 +67,6 @@ macro_rules! kinds {
         }
 
         /// Returns the schema of a kind.
-        #[must_use]
         pub const fn of(kind: Kind) -> &'static Schema {
             match kind {
                 $(Kind::$kind => &$schema,)*
@@ -119,7 +118,6 @@ pub fn all() -> impl Iterator<Item = &'static Schema> + Clone {
 }
 
 /// Looks up a schema by the exact name of its kind.
-#[must_use]
 pub fn by_name(name: &str) -> Option<&'static Schema> {
     all().find(|schema| schema.name == name)
 }
@@ -222,13 +220,11 @@ impl Schema {
     };
 
     /// Returns the display name, in German if `language` is `de` and in English otherwise.
-    #[must_use]
     pub fn label(&self, language: &str) -> Label {
         if language == "de" { self.de } else { self.en }
     }
 
     /// Whether entries of this kind can have files.
-    #[must_use]
     pub fn has_files(&self) -> bool {
         self.body.iter().any(|field| field.name == "manifest")
     }
@@ -236,7 +232,6 @@ impl Schema {
     /// Returns the type of the body field at a dotted path, such as `course.level`.
     ///
     /// For a list, this is the item type.
-    #[must_use]
     pub fn shape_at(&self, path: &str) -> Option<Shape> {
         path.split('.')
             .try_fold(Shape::Table(self.body), |shape, key| {
@@ -317,7 +312,6 @@ pub struct ValidationContext<'a> {
 
 impl<'a> ValidationContext<'a> {
     /// Sets the publisher of the entry.
-    #[must_use]
     pub const fn with_author(self, author: &'a Writer) -> Self {
         Self {
             author: Some(author),
@@ -326,7 +320,6 @@ impl<'a> ValidationContext<'a> {
     }
 
     /// Sets the five-digit codes of former counties that are still accepted as valid.
-    #[must_use]
     pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
         Self {
             predecessors: Some(predecessors),

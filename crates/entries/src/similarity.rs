@@ -39,7 +39,6 @@ pub struct Distance {
 impl Profile {
     /// Builds a profile from a county's own entry. Returns `None` if population or area is missing
     /// or not positive.
-    #[must_use]
     pub fn from_entry(view: &CountyView<'_>) -> Option<Self> {
         let population = view.population()?.0;
         let area = view.area_km2()?.parse().ok()?;
@@ -51,7 +50,6 @@ impl Profile {
     }
 
     /// Builds a profile from the official county list.
-    #[must_use]
     pub fn from_county(county: &County) -> Option<Self> {
         let level = match county.county_type() {
             CountyType::County => "county",
@@ -90,18 +88,15 @@ impl Profile {
     }
 
     /// Returns the population per km².
-    #[must_use]
     pub const fn density(&self) -> f64 {
         self.density
     }
 
-    #[must_use]
     pub const fn population(&self) -> f64 {
         self.population
     }
 
     /// Returns the distance to `other`, or `None` for different administrative levels.
-    #[must_use]
     pub fn distance(&self, other: &Self) -> Option<Distance> {
         if self.level != other.level {
             return None;
@@ -131,19 +126,16 @@ impl Profile {
 
 impl Distance {
     /// Whether the populations are within a factor of 2 and the densities within a factor of 3.
-    #[must_use]
     pub fn is_similar(&self) -> bool {
         self.population <= 2_f64.ln() && self.density <= 3_f64.ln()
     }
 
     /// Returns the total distance.
-    #[must_use]
     pub fn sum(&self) -> f64 {
         self.population + self.density + self.land + self.rural_type.unwrap_or_default()
     }
 
     /// Returns a similarity weight between 0 and 1, where 1 means identical.
-    #[must_use]
     pub fn weight(&self) -> f64 {
         (-self.sum()).exp()
     }

@@ -29,14 +29,12 @@ pub enum SlugError {
 impl Slug {
     /// Derives a slug from `name`, truncated to the maximum length. Returns `None` if `name` has no
     /// Latin letter or digit.
-    #[must_use]
     pub fn from_name(name: &str) -> Option<Self> {
         let mut slug = crate::text::slugify(name);
         slug.truncate(SLUG_LENGTH_MAX);
         slug.trim_end_matches('-').parse().ok()
     }
 
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -24,7 +24,6 @@ pub struct Template {
 
 impl Template {
     /// Creates a template with no values set.
-    #[must_use]
     pub const fn new(kind: Kind) -> Self {
         Self {
             kind,
@@ -33,21 +32,18 @@ impl Template {
     }
 
     /// Sets a field to a TOML literal, such as `"03360"` or `{ value = 1 }`.
-    #[must_use]
     pub fn with(mut self, key: &str, toml: &str) -> Self {
         self.values.insert(key.to_owned(), toml.to_owned());
         self
     }
 
     /// Sets a field to a string.
-    #[must_use]
     pub fn with_text(self, key: &str, text: &str) -> Self {
         let toml = toml::Value::String(text.to_owned()).to_string();
         self.with(key, &toml)
     }
 
     /// Renders the draft for the entry `slug`.
-    #[must_use]
     pub fn render(&self, slug: &Slug) -> String {
         let mut text = json_schema::directive(self.kind);
         let (de, en) = (self.kind.label("de"), self.kind.label("en"));

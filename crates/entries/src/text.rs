@@ -43,7 +43,6 @@ pub enum TextError {
 }
 
 /// Normalises draft text: converts it to NFC, trims it, and replaces CRLF with LF.
-#[must_use]
 pub fn normalise(text: &str) -> String {
     let text = text.replace("\r\n", "\n");
     text.nfc().collect::<String>().trim().to_owned()
@@ -59,7 +58,6 @@ pub struct Cleaned {
 }
 
 /// Cleans imported text and collapses each run of whitespace into one space.
-#[must_use]
 pub fn clean_line(text: &str) -> Cleaned {
     let mut cleaned = clean(text);
     cleaned.text = cleaned
@@ -71,7 +69,6 @@ pub fn clean_line(text: &str) -> Cleaned {
 }
 
 /// Cleans imported multi-line text and normalises its whitespace.
-#[must_use]
 pub fn clean_paragraphs(text: &str) -> Cleaned {
     let mut cleaned = clean(text);
     let mut lines: Vec<&str> = Vec::new();
@@ -103,7 +100,6 @@ fn clean(text: &str) -> Cleaned {
 }
 
 /// Shortens `text` to at most `n` grapheme clusters and `4 * n` bytes, marking a cut with `…`.
-#[must_use]
 pub fn shorten(text: &str, n: usize) -> String {
     if fits(text, n) {
         return text.to_owned();
@@ -180,7 +176,6 @@ fn is_autolink(after: &str) -> bool {
 /// Returns whether `c` is a control, invisible, private-use or non-character code point.
 ///
 /// Newlines count as forbidden here, although [`check`] allows them in Markdown.
-#[must_use]
 pub fn is_forbidden(c: char) -> bool {
     if c.is_ascii() {
         return c.is_ascii_control();
@@ -205,7 +200,6 @@ const fn is_noncharacter(c: char) -> bool {
 }
 
 /// Counts extended grapheme clusters (Unicode Standard Annex 29).
-#[must_use]
 pub fn grapheme_count(text: &str) -> usize {
     if is_below_marks(text) && !text.contains('\r') {
         text.chars().count()
@@ -221,14 +215,12 @@ fn is_below_marks(text: &str) -> bool {
 }
 
 /// Returns whether `text` fits in `n` grapheme clusters and 4·`n` bytes.
-#[must_use]
 pub fn fits(text: &str, n: usize) -> bool {
     // Check the byte length first to bound the cost of counting clusters.
     text.len() <= n.saturating_mul(BYTES_PER_CLUSTER) && grapheme_count(text) <= n
 }
 
 /// Returns whether `text` uses only the Latin script (Unicode Technical Standard 39).
-#[must_use]
 pub fn is_latin(text: &str) -> bool {
     let mut scripts = AugmentedScriptSet::for_str(text);
     scripts.intersect_with(AugmentedScriptSet::for_char('a'));
@@ -238,7 +230,6 @@ pub fn is_latin(text: &str) -> bool {
 /// Converts a name to slug form, without limiting its length.
 ///
 /// The result is empty if `name` has no Latin letter or digit.
-#[must_use]
 pub fn slugify(name: &str) -> String {
     let mut slug = String::with_capacity(name.len());
     for c in name.nfc().flat_map(char::to_lowercase) {

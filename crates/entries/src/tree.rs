@@ -46,12 +46,10 @@ impl Tree {
     }
 
     /// Encodes the tree as deterministic CBOR (RFC 8949 §4.2.1).
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         kreisnetz_canonical::encode(self)
     }
 
-    #[must_use]
     pub fn as_text(&self) -> Option<&str> {
         if let Self::Text(text) = self {
             Some(text)
@@ -60,7 +58,6 @@ impl Tree {
         }
     }
 
-    #[must_use]
     pub const fn as_uint(&self) -> Option<u64> {
         if let Self::Uint(number) = self {
             Some(*number)
@@ -70,7 +67,6 @@ impl Tree {
     }
 
     /// Returns the value if it is a byte string of length 32, such as an id or a digest.
-    #[must_use]
     pub fn as_bytes32(&self) -> Option<[u8; 32]> {
         if let Self::Bytes(bytes) = self {
             bytes.as_slice().try_into().ok()
@@ -79,7 +75,6 @@ impl Tree {
         }
     }
 
-    #[must_use]
     pub const fn as_bool(&self) -> Option<bool> {
         if let Self::Bool(value) = self {
             Some(*value)
@@ -89,7 +84,6 @@ impl Tree {
     }
 
     /// Returns the list items, or an empty slice if this is not a list.
-    #[must_use]
     pub fn items(&self) -> &[Self] {
         if let Self::List(items) = self {
             items
@@ -98,7 +92,6 @@ impl Tree {
         }
     }
 
-    #[must_use]
     pub const fn as_map(&self) -> Option<&TreeMap> {
         if let Self::Map(map) = self {
             Some(map)
@@ -127,36 +120,30 @@ pub struct TreeMap(Vec<(String, Tree)>);
 impl TreeMap {
     pub(crate) const EMPTY: Self = Self(Vec::new());
 
-    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Tree> {
         self.search(key).ok().map(|index| &self.0[index].1)
     }
 
-    #[must_use]
     pub fn get_mut(&mut self, key: &str) -> Option<&mut Tree> {
         self.search(key).ok().map(|index| &mut self.0[index].1)
     }
 
     /// Returns the value of `key` if it is a string.
-    #[must_use]
     pub fn text(&self, key: &str) -> Option<&str> {
         self.get(key)?.as_text()
     }
 
     /// Returns the value of `key` if it is a non-negative integer.
-    #[must_use]
     pub fn uint(&self, key: &str) -> Option<u64> {
         self.get(key)?.as_uint()
     }
 
     /// Returns the value of `key` if it is a map.
-    #[must_use]
     pub fn map(&self, key: &str) -> Option<&Self> {
         self.get(key)?.as_map()
     }
 
     /// Returns the list under `key`, or an empty slice if there is none.
-    #[must_use]
     pub fn items(&self, key: &str) -> &[Tree] {
         self.get(key).map_or(&[], Tree::items)
     }
@@ -184,7 +171,6 @@ impl TreeMap {
     }
 
     /// Returns all values at a dotted path, such as `dates.on`, descending into lists.
-    #[must_use]
     pub fn select(&self, path: &str) -> Vec<&Tree> {
         let (key, rest) = path.split_once('.').unwrap_or((path, ""));
         let values = match self.get(key) {
@@ -208,13 +194,11 @@ impl TreeMap {
         self.0.iter().map(|(key, value)| (key.as_str(), value))
     }
 
-    #[must_use]
     pub const fn len(&self) -> usize {
         self.0.len()
     }
 
     /// Returns whether the map is empty. Entries never contain empty maps.
-    #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

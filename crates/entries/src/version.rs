@@ -15,7 +15,6 @@ pub struct Version(String);
 pub struct VersionError;
 
 impl Version {
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }

@@ -31,7 +31,6 @@ impl Term {
     }
 
     /// Returns the German label if `language` is `de`, and the English one otherwise.
-    #[must_use]
     pub fn label(&self, language: &str) -> &'static str {
         if language == "de" { self.de } else { self.en }
     }
@@ -48,7 +47,6 @@ pub struct Vocabulary {
 
 impl Vocabulary {
     /// Looks up a term by its exact value.
-    #[must_use]
     pub fn term(&self, value: &str) -> Option<&'static Term> {
         self.terms.iter().find(|term| term.value == value)
     }
@@ -61,7 +59,6 @@ impl Vocabulary {
     /// Looks up a term by its value, label or synonym.
     ///
     /// Ignores case and treats `ae` as `ä`. An unambiguous part of a label is accepted too.
-    #[must_use]
     pub fn by_label(&self, label: &str) -> Option<&'static Term> {
         let wanted = slugify(label);
         let is_wanted = |word: &str| slugify(word) == wanted;
@@ -102,14 +99,12 @@ impl Vocabulary {
     }
 
     /// Returns the value or label most similar to `text`, if it is close enough to suggest.
-    #[must_use]
     pub fn nearest(&self, text: &str) -> Option<&'static str> {
         nearest(text, self.terms.iter().flat_map(Term::words))
     }
 }
 
 /// Returns the word with the smallest edit distance to `text`, if it is close enough to suggest.
-#[must_use]
 pub fn nearest<'a>(text: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     // Edit distance has quadratic cost, and long input is unlikely to be a typo.
     if text.len() > 100 {

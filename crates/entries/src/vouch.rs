@@ -15,7 +15,6 @@ pub struct Vouch {
 
 impl Vouch {
     /// Creates a vouch. `ags` is the municipality code, and is `None` for a partner organisation.
-    #[must_use]
     pub const fn new(publisher: PublisherId, class: Class, ags: Option<Ags>) -> Self {
         Self {
             publisher,
@@ -28,7 +27,6 @@ impl Vouch {
     ///
     /// Only the publisher, class and municipality code are read. This way, all versions of the
     /// program agree on who is a member.
-    #[must_use]
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;
         let publisher = PublisherId::from_bytes(body.get("publisher")?.as_bytes32()?);
@@ -46,19 +44,16 @@ impl Vouch {
     }
 
     /// Returns the publisher that is vouched for.
-    #[must_use]
     pub const fn publisher(&self) -> PublisherId {
         self.publisher
     }
 
     /// Returns the class of the publisher that is vouched for.
-    #[must_use]
     pub const fn class(&self) -> Class {
         self.class
     }
 
     /// Returns the municipality code that the vouch confirms.
-    #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }

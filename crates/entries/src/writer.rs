@@ -12,23 +12,19 @@ pub struct Writer {
 
 impl Writer {
     /// Creates a writer from the values in a publisher's identity document.
-    #[must_use]
     pub const fn new(id: PublisherId, class: Class, ags: Option<Ags>) -> Self {
         Self { id, class, ags }
     }
 
-    #[must_use]
     pub const fn id(&self) -> PublisherId {
         self.id
     }
 
-    #[must_use]
     pub const fn class(&self) -> Class {
         self.class
     }
 
     /// Returns the official municipality code, or `None` for a partner organisation.
-    #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }

@@ -9,7 +9,6 @@ use kreisnetz_testkit::County;
 static FOUNDERS: LazyLock<[County; 3]> = LazyLock::new(|| std::array::from_fn(County::new));
 
 /// Returns the founding county with the given index. It has not published anything yet.
-#[must_use]
 pub fn founder(number: usize) -> County {
     FOUNDERS[number].clone()
 }

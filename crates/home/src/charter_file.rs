@@ -63,7 +63,6 @@ pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
 }
 
 /// Whether the network has been founded, that is, its charter has trustees.
-#[must_use]
 pub fn is_founded(chain: &Chain) -> bool {
     !chain.trustees.is_empty()
 }

@@ -21,7 +21,6 @@ const FORBIDDEN_MODE: u32 = 0o037;
 
 impl Home {
     /// Uses the signing key from a systemd credential, if `variables` provide one.
-    #[must_use]
     pub fn with_credential(mut self, variables: &BTreeMap<String, String>) -> Self {
         self.credential = variables
             .get("CREDENTIALS_DIRECTORY")
@@ -31,7 +30,6 @@ impl Home {
     }
 
     /// Whether the signing key was supplied as a systemd credential when the node last started.
-    #[must_use]
     pub fn uses_credential(&self) -> bool {
         self.credential_marker().exists()
     }

@@ -46,7 +46,6 @@ pub struct DiskSpace {
 
 impl DiskSpace {
     /// Creates a handle without accessing the file system.
-    #[must_use]
     pub fn new(home: &Home) -> Self {
         Self {
             reserve: home.reserve(),
@@ -60,7 +59,6 @@ impl DiskSpace {
     }
 
     /// Classifies the current free space. Returns `Plenty` if it cannot be determined.
-    #[must_use]
     pub fn level(&self) -> SpaceLevel {
         match self.disk() {
             Some(disk) if disk.free + self.reserved() < FREE_MIN => SpaceLevel::Full,

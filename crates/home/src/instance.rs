@@ -20,7 +20,6 @@ pub struct Instance(String);
 impl Instance {
     /// Parses the instance name from `home`, which is either the path of an instance's home or
     /// `@NAME`.
-    #[must_use]
     pub fn of_home(home: &Path) -> Option<Self> {
         let text = home.to_str()?.trim_end_matches('/');
         let name = text.strip_prefix(HOME_PREFIX).or(text.strip_prefix('@'))?;
@@ -49,13 +48,11 @@ impl Instance {
         Ok(instances)
     }
 
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.0
     }
 
     /// Returns this instance's settings folder, which is inside `system`.
-    #[must_use]
     pub fn settings_folder(&self, system: &Path) -> PathBuf {
         system.join(SETTINGS_FOLDER).join(&self.0)
     }

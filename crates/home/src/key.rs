@@ -79,7 +79,6 @@ pub fn write_key(path: &Path, role: KeyRole, key: &SecretKey) -> Result<(), Fail
 }
 
 /// Returns the PeerId of a transport key, in base58 as `12D3KooW…`.
-#[must_use]
 pub fn peer_id(key: &SecretKey) -> String {
     let mut seed = key.seed();
     // libp2p zeroizes its input. This cannot fail: any 32 bytes are a valid Ed25519 seed (RFC 8032

@@ -70,7 +70,6 @@ pub struct Home {
 
 impl Home {
     /// Creates a handle without accessing the file system.
-    #[must_use]
     pub fn new(root: impl Into<PathBuf>) -> Self {
         Self {
             root: root.into(),
@@ -78,19 +77,16 @@ impl Home {
         }
     }
 
-    #[must_use]
     pub fn root(&self) -> &Path {
         &self.root
     }
 
     /// Resolves a configured path. Relative paths are relative to the home.
-    #[must_use]
     pub fn resolve(&self, path: impl AsRef<Path>) -> PathBuf {
         self.root.join(path)
     }
 
     /// Formats a path for display, relative to the home if it is inside it.
-    #[must_use]
     pub fn display_path(&self, path: &Path) -> String {
         path.strip_prefix(&self.root)
             .unwrap_or(path)
@@ -99,61 +95,51 @@ impl Home {
     }
 
     /// Path of the config file.
-    #[must_use]
     pub fn config(&self) -> PathBuf {
         self.root.join("config.toml")
     }
 
     /// Path of an optional county list that overrides the built-in one.
-    #[must_use]
     pub fn counties(&self) -> PathBuf {
         self.root.join("counties.csv")
     }
 
     /// Path of the private file that lists the software versions in use.
-    #[must_use]
     pub fn versions_in_use(&self) -> PathBuf {
         self.root.join(VERSIONS_FILE)
     }
 
     /// Path of the mail state file, which holds the unsent emails and the events already reported.
-    #[must_use]
     pub fn mail(&self) -> PathBuf {
         self.root.join("mail.json")
     }
 
     /// Path of the current charter.
-    #[must_use]
     pub fn charter(&self) -> PathBuf {
         self.root.join(charter_file::FILE_NAME)
     }
 
     /// Directory containing the node's keys.
-    #[must_use]
     pub fn keys(&self) -> PathBuf {
         self.root.join("keys")
     }
 
     /// Path of the key that signs the county's catalog.
-    #[must_use]
     pub fn signing_key(&self) -> PathBuf {
         self.keys().join("signing.key")
     }
 
     /// Path of the certificate that authorises the signing key.
-    #[must_use]
     pub fn delegation(&self) -> PathBuf {
         self.keys().join("delegation.cbor")
     }
 
     /// Path of the key that authenticates connections.
-    #[must_use]
     pub fn transport_key(&self) -> PathBuf {
         self.keys().join("transport.key")
     }
 
     /// Default drafts directory.
-    #[must_use]
     pub fn drafts(&self) -> PathBuf {
         self.root.join("drafts")
     }
@@ -164,37 +150,31 @@ impl Home {
     }
 
     /// Path of the database.
-    #[must_use]
     pub fn store(&self) -> PathBuf {
         self.root.join("store.redb")
     }
 
     /// Path of the county's signed identity document, which is public.
-    #[must_use]
     pub fn identity(&self) -> PathBuf {
         self.root.join("identity.cbor")
     }
 
     /// Directory containing asset files.
-    #[must_use]
     pub fn blobs(&self) -> PathBuf {
         self.root.join("blobs")
     }
 
     /// Directory of the search index.
-    #[must_use]
     pub fn index(&self) -> PathBuf {
         self.root.join("index")
     }
 
     /// Path of the file that reserves disk space for emergencies.
-    #[must_use]
     pub fn reserve(&self) -> PathBuf {
         self.root.join("reserve")
     }
 
     /// Directory for sockets and locks.
-    #[must_use]
     pub fn run_dir(&self) -> PathBuf {
         self.root.join("run")
     }
@@ -210,19 +190,16 @@ impl Home {
     }
 
     /// Path of the empty file that marks the home as read-only.
-    #[must_use]
     pub fn reader_marker(&self) -> PathBuf {
         self.root.join("reader")
     }
 
     /// Path of the empty file that marks the home as used by a service.
-    #[must_use]
     pub fn service_marker(&self) -> PathBuf {
         self.run_dir().join("service")
     }
 
     /// Whether this home's node normally runs as a service.
-    #[must_use]
     pub fn expects_service(&self) -> bool {
         self.root == Path::new(owner::SYSTEM_HOME)
             || Instance::of_home(&self.root).is_some()
@@ -230,13 +207,11 @@ impl Home {
     }
 
     /// Path of the file with the time of the last successful sync.
-    #[must_use]
     pub fn sync_record(&self) -> PathBuf {
         self.root.join("synced")
     }
 
     /// Whether this home is read-only and cannot publish.
-    #[must_use]
     pub fn is_reader(&self) -> bool {
         self.reader_marker().exists() && self.store().exists()
     }
@@ -254,7 +229,6 @@ impl Home {
     }
 
     /// Whether the home has been set up. Its keys may still be missing.
-    #[must_use]
     pub fn is_initialised(&self) -> bool {
         (self.signing_key().exists() || self.store().exists()) && !self.init_journal().exists()
     }

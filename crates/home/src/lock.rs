@@ -122,7 +122,6 @@ impl EmbeddedMark {
         })
     }
 
-    #[must_use]
     pub fn is_set(home: &Home) -> bool {
         open_file(&Self::path(home))
             .map(LockFile)

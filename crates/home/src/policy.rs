@@ -65,7 +65,6 @@ pub enum Decision {
 pub const FILE_NAME: &str = "policy.toml";
 
 /// Returns the path of the policy file.
-#[must_use]
 pub fn path(home: &Home) -> PathBuf {
     home.resolve(FILE_NAME)
 }
@@ -122,7 +121,6 @@ pub fn parse_decision(word: Option<&str>) -> Result<Decision, Failure> {
 }
 
 /// Returns the command that restores the rule in `before`, or `None` if no single command can.
-#[must_use]
 pub fn undo_command(before: &TrustData) -> Option<String> {
     let rule = match before.local {
         _ if before.ignored => return None,

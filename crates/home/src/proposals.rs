@@ -36,7 +36,6 @@ pub fn path(home: &Path, id: &str) -> Result<PathBuf, Failure> {
     Ok(home.join(FOLDER).join(format!("{id}.json")))
 }
 
-#[must_use]
 pub fn not_found() -> Failure {
     Failure::new(ErrorCode::NotFound).detail("proposal")
 }
@@ -78,7 +77,6 @@ pub struct Listing {
 }
 
 /// Reads all proposals.
-#[must_use]
 pub fn list(home: &Path) -> Listing {
     #[derive(Deserialize)]
     struct Stored {

@@ -24,7 +24,6 @@ pub(crate) enum FileRejection {
 
 /// Whether `error` means that nothing exists at `path`. A dangling symlink counts as existing,
 /// because its target may be on an unmounted disk.
-#[must_use]
 pub fn is_absent(path: &Path, error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::NotFound && !path.is_symlink()
 }

@@ -57,7 +57,6 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
 
 /// Returns the paths that a read-only home needs but that do not exist yet. They are listed in the
 /// order in which they can be deleted.
-#[must_use]
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![
         home.store(),
@@ -117,7 +116,6 @@ pub fn promote(home: &Home) -> Result<(), Failure> {
 }
 
 /// Returns the time of the last successful sync, or `None` if none is on record.
-#[must_use]
 pub fn last_sync(home: &Home) -> Option<Timestamp> {
     let text = read_text(&home.sync_record(), SYNC_RECORD_BYTES_MAX).ok()?;
     text.trim().parse().ok().map(Timestamp::from_seconds)

@@ -66,7 +66,6 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
 }
 
 /// Returns the error for trying to publish from a read-only node.
-#[must_use]
 pub fn needs_identity() -> Failure {
     Failure::new(ErrorCode::NotInitialised)
         .detail("reader")
@@ -107,7 +106,6 @@ pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
 }
 
 /// Converts an error opening the store into an API error.
-#[must_use]
 pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
     let failure = match error {
         // An initialised home always has a store, so the file was lost.
@@ -126,7 +124,6 @@ pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
 }
 
 /// Converts a storage error into an API error.
-#[must_use]
 pub fn storage_failure(fault: &StorageError) -> Failure {
     match fault {
         StorageError::DiskFull => Failure::new(ErrorCode::DiskFull),
@@ -141,7 +138,6 @@ pub fn storage_failure(fault: &StorageError) -> Failure {
 }
 
 /// Converts a read error into an API error.
-#[must_use]
 pub fn read_failure(error: ReadError) -> Failure {
     match error {
         ReadError::Corrupt(reason) => Failure::new(ErrorCode::StoreDamaged).with("reason", reason),

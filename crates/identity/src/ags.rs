@@ -29,19 +29,16 @@ pub enum AgsError {
 }
 
 impl Ags {
-    #[must_use]
     pub fn as_str(&self) -> &str {
         std::str::from_utf8(&self.digits[..self.length]).unwrap_or_default()
     }
 
     /// Returns the two-digit code of the federal state.
-    #[must_use]
     pub fn land(&self) -> &str {
         &self.as_str()[..2]
     }
 
     /// Returns the five-digit county prefix.
-    #[must_use]
     pub fn county(&self) -> Self {
         let mut digits = [0; 8];
         digits[..5].copy_from_slice(&self.digits[..5]);
@@ -49,7 +46,6 @@ impl Ags {
     }
 
     /// Whether this is an eight-digit municipality code.
-    #[must_use]
     pub const fn is_municipality(&self) -> bool {
         self.length == 8
     }

@@ -77,12 +77,10 @@ macro_rules! byte_newtype {
         }
 
         impl $name {
-            #[must_use]
             pub const fn from_bytes(bytes: [u8; $length]) -> Self {
                 Self(bytes)
             }
 
-            #[must_use]
             pub const fn as_bytes(&self) -> &[u8; $length] {
                 &self.0
             }

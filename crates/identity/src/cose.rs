@@ -138,7 +138,6 @@ pub fn check_supported<T: Payload>(bytes: &[u8], version: u64) -> Result<(), Uns
 }
 
 /// Whether a signer's protected header specifies Ed25519, i.e. has the form `{1: -19, 4: …}`.
-#[must_use]
 pub fn is_ed25519(protected: &[u8]) -> bool {
     protected.starts_with(&[0xa2, 0x01, 0x32, 0x04])
 }
@@ -152,7 +151,6 @@ pub trait Payload: Serialize + DeserializeOwned {
 }
 
 /// Signs a payload with one key.
-#[must_use]
 pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
     let payload = kreisnetz_canonical::encode(payload);
     let signature = key.sign(&sign1_structure(T::DOMAIN, &payload));
@@ -216,7 +214,6 @@ struct Cosigner {
 }
 
 /// Signs a payload with several keys. The signatures are sorted by public key.
-#[must_use]
 pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
     let payload = kreisnetz_canonical::encode(payload);
     let keys: BTreeMap<PublicKey, &SecretKey> =
@@ -373,7 +370,6 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
 
 /// Returns the `keys` that have validly signed a `COSE_Sign`. Only the first signature of each key
 /// is checked.
-#[must_use]
 pub fn valid_signers(
     bytes: &[u8],
     domain: &str,

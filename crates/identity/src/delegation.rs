@@ -107,7 +107,6 @@ impl<'de> Deserialize<'de> for Signed<Delegation> {
 /// Returns the epoch for a new signing key: the Unix time, but at least `highest_known + 1`.
 ///
 /// Using the time lets a machine supersede older keys without knowing their epochs.
-#[must_use]
 pub fn next_epoch(now: Timestamp, highest_known: Option<u64>) -> u64 {
     let highest = highest_known.unwrap_or(FIRST_EPOCH);
     now.as_seconds().max(highest.saturating_add(1))
@@ -172,29 +171,24 @@ impl Signer {
     }
 
     /// Returns the identity that the key signs for.
-    #[must_use]
     pub const fn identity(&self) -> &Arc<Identity> {
         &self.identity
     }
 
     /// Returns the publisher that the key signs for.
-    #[must_use]
     pub const fn publisher(&self) -> PublisherId {
         self.delegation.claims().publisher
     }
 
     /// Returns the generation number of the signing key.
-    #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.delegation.claims().epoch
     }
 
-    #[must_use]
     pub const fn delegation(&self) -> &Signed<Delegation> {
         &self.delegation
     }
 
-    #[must_use]
     pub const fn key(&self) -> &SecretKey {
         &self.key
     }

@@ -34,13 +34,11 @@ impl PartialOrd for Digest {
 byte_newtype!(Digest, 32);
 
 impl Digest {
-    #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
         Self(Sha256::digest(bytes).into())
     }
 
     /// Returns the digest of the concatenated parts.
-    #[must_use]
     pub fn of_parts(parts: &[&[u8]]) -> Self {
         let mut hasher = Sha256::new();
         for part in parts {

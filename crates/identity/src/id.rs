@@ -36,7 +36,6 @@ impl From<Digest> for PublisherId {
 
 impl PublisherId {
     /// Returns check digits for out-of-band verification, e.g. by telephone.
-    #[must_use]
     pub fn check_digits(&self) -> CheckDigits {
         check_digits(&self.0)
     }
@@ -55,7 +54,6 @@ impl NetworkId {
     /// Derives a network id as the SHA-256 of CBOR `["kreisnetz/network/1", name, salt]`.
     ///
     /// Test networks use a random salt.
-    #[must_use]
     pub fn derive(name: &str, salt: &[u8; 16]) -> Self {
         let bytes =
             kreisnetz_canonical::encode(&(NETWORK_DOMAIN, name, serde_bytes::Bytes::new(salt)));
@@ -64,7 +62,6 @@ impl NetworkId {
 
     /// Returns the fixed id of the production network. A fixed id lets independently founded
     /// networks merge.
-    #[must_use]
     pub fn production() -> Self {
         Self::derive("kreisnetz", &[0; 16])
     }
@@ -76,7 +73,6 @@ impl NetworkId {
 pub struct CheckDigits(u128);
 
 /// Returns the check digits of an id: its first 16 bytes as a big-endian number, modulo 10³².
-#[must_use]
 pub fn check_digits(id: &[u8; 32]) -> CheckDigits {
     let mut first = [0; 16];
     first.copy_from_slice(&id[..16]);

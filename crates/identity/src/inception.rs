@@ -171,50 +171,42 @@ impl Identity {
     }
 
     /// Returns the signed identity document in its encoded form.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         self.0.bytes()
     }
 
     /// Returns the publisher's id, which is the digest of the signed identity document.
-    #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.0.digest().into()
     }
 
     /// Returns the network that the publisher belongs to.
-    #[must_use]
     pub fn network(&self) -> NetworkId {
         self.0.network
     }
 
     /// Returns the class that the publisher claims.
-    #[must_use]
     pub fn class(&self) -> Class {
         self.0.class
     }
 
     /// Returns the municipality code that the publisher claims, or `None` for a partner
     /// organisation.
-    #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.0.ags
     }
 
     /// Returns the name that the publisher claims. This is untrusted text.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.0.name
     }
 
     /// Returns the root keys, sorted.
-    #[must_use]
     pub fn root_keys(&self) -> &[PublicKey] {
         &self.0.keys
     }
 
     /// Returns the number of root keys that are needed to authorise a signing key.
-    #[must_use]
     pub fn threshold(&self) -> usize {
         self.0.threshold
     }

@@ -45,7 +45,6 @@ impl PublicKey {
         }
     }
 
-    #[must_use]
     pub fn as_bytes(&self) -> &[u8; 32] {
         self.0.as_bytes()
     }
@@ -111,25 +110,21 @@ pub struct SecretKey(Box<SigningKey>);
 
 impl SecretKey {
     /// Derives a key from a seed, which must be cryptographically random.
-    #[must_use]
     pub fn from_seed(seed: &[u8; 32]) -> Self {
         Self(Box::new(SigningKey::from_bytes(seed)))
     }
 
     /// Returns the seed, for writing a key file.
-    #[must_use]
     pub fn seed(&self) -> zeroize::Zeroizing<[u8; 32]> {
         zeroize::Zeroizing::new(self.0.to_bytes())
     }
 
     /// Returns the public key.
-    #[must_use]
     pub fn public(&self) -> PublicKey {
         PublicKey(self.0.verifying_key())
     }
 
     /// Signs a message (RFC 8032, deterministic).
-    #[must_use]
     pub fn sign(&self, message: &[u8]) -> Signature {
         Signature(self.0.sign(message).to_bytes())
     }

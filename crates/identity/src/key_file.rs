@@ -58,7 +58,6 @@ pub enum KeyFileError {
 }
 
 /// Returns the text of a key file.
-#[must_use]
 pub fn encode_key_file(role: KeyRole, key: &SecretKey) -> Zeroizing<String> {
     let public = hex::encode(key.public().as_bytes());
     let seed = Zeroizing::new(hex::encode(key.seed().as_slice()));

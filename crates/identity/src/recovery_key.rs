@@ -36,7 +36,6 @@ impl RecoveryKey {
     pub const GROUPS: usize = 8;
 
     /// Generates a random key.
-    #[must_use]
     pub fn generate(entropy: &mut impl CryptoRng) -> Self {
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
         let symbols = groups.as_flattened_mut();
@@ -46,14 +45,12 @@ impl RecoveryKey {
     }
 
     /// Derives the root key from this recovery key, using SHA-256.
-    #[must_use]
     pub fn root_key(&self) -> SecretKey {
         let hasher = Sha256::new_with_prefix(DOMAIN).chain_update(self.0.as_flattened());
         SecretKey::from_seed(&Zeroizing::new(hasher.finalize().into()))
     }
 
     /// Formats the key as space-separated groups of characters, such as `7K2MA 0QWXE …`.
-    #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
         let mut text = Zeroizing::new(String::with_capacity(Self::GROUPS * (DATA_PER_GROUP + 2)));
         for (number, data) in (1..).zip(self.0.iter()) {
@@ -67,7 +64,6 @@ impl RecoveryKey {
     }
 
     /// Whether `typed` matches the character group with this one-based `number`.
-    #[must_use]
     pub fn matches_group(&self, number: usize, typed: &str) -> bool {
         let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
         let typed = Zeroizing::new(symbols(typed).collect::<Vec<_>>());

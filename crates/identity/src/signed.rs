@@ -24,19 +24,16 @@ impl<T> Signed<T> {
     }
 
     /// Returns the unverified payload. Use it only for routing and early rejection.
-    #[must_use]
     pub const fn claims(&self) -> &T {
         &self.claims
     }
 
     /// Returns the original bytes.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
 
     /// Returns the digest of the bytes, which is the document's id.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
@@ -66,13 +63,11 @@ pub struct Verified<T> {
 
 impl<T> Verified<T> {
     /// Returns the original signed bytes.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         self.signed.bytes()
     }
 
     /// Returns the digest of the bytes.
-    #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }

@@ -12,12 +12,10 @@ use serde::{Deserialize, Serialize};
 pub struct Timestamp(u64);
 
 impl Timestamp {
-    #[must_use]
     pub const fn from_seconds(seconds: u64) -> Self {
         Self(seconds)
     }
 
-    #[must_use]
     pub const fn as_seconds(self) -> u64 {
         self.0
     }
@@ -29,7 +27,6 @@ impl Timestamp {
     }
 
     /// Returns the seconds elapsed since `earlier`, saturating at zero.
-    #[must_use]
     pub const fn since(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
     }

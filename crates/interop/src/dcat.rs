@@ -97,7 +97,6 @@ impl Format {
     pub const ALL: [Self; 2] = [Self::Turtle, Self::RdfXml];
 
     /// Returns the name used to select this format.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Turtle => "ttl",
@@ -106,7 +105,6 @@ impl Format {
     }
 
     /// Returns the file extension.
-    #[must_use]
     pub const fn extension(self) -> &'static str {
         match self {
             Self::Turtle => "ttl",
@@ -115,7 +113,6 @@ impl Format {
     }
 
     /// Returns the media type. Data portals need it to select a parser, as they default to RDF/XML.
-    #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {
             Self::Turtle => "text/turtle",
@@ -141,7 +138,6 @@ pub fn export(catalogs: &[Catalog<'_>], format: Format) -> Result<Vec<u8>, Expor
 }
 
 /// Counts the files that the export omits for lack of a public URL.
-#[must_use]
 pub fn count_omitted_files(catalogs: &[Catalog<'_>]) -> usize {
     let count_for = |catalog: &Catalog<'_>| {
         catalog

@@ -98,14 +98,12 @@ impl DialRules {
     }
 
     /// Sets the proxy for connections to the internet.
-    #[must_use]
     pub fn with_proxy(self, proxy: Proxy) -> Self {
         Self { proxy, ..self }
     }
 
     /// Returns a copy of the rules that forbids all private addresses except `ip`. The copy allows
     /// `ip` only if the original rules do.
-    #[must_use]
     pub(super) fn narrowed_to(&self, ip: Option<IpAddr>) -> Self {
         let allowed = ip.filter(|ip| self.is_private_range(*ip));
         Self {

@@ -245,7 +245,6 @@ fn is_web(address: &Multiaddr) -> bool {
 }
 
 /// Whether `address` has a host name that may refer to the intranet.
-#[must_use]
 pub fn is_local(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some_and(|web| !web.is_public())
 }

@@ -134,7 +134,6 @@ pub const GUESTS_MAX: usize = 32;
 
 /// Returns how many of the `inbound_max` connection slots are reserved for non-members. These slots
 /// let a new county join even if members fill all others.
-#[must_use]
 pub fn reserved_for_guests(inbound_max: usize) -> usize {
     (inbound_max / 8).min(8)
 }
@@ -150,7 +149,6 @@ pub struct Rate {
 
 impl Rate {
     /// Returns a full bucket.
-    #[must_use]
     pub const fn bucket(self, now_millis: u64) -> Bucket {
         Bucket::full(self.burst, 1_000 / self.per_second as u64, now_millis)
     }

@@ -20,7 +20,6 @@ pub(super) fn is_public(ip: IpAddr) -> bool {
 /// Returns whether `ip` belongs to this machine or its local network.
 ///
 /// Some addresses, such as those of carrier-grade NAT, are neither private nor public.
-#[must_use]
 pub const fn is_private(ip: IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => ip.is_loopback() || ip.is_private() || ip.is_link_local(),

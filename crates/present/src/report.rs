@@ -25,7 +25,6 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// Returns the key figures with their labels.
-    #[must_use]
     pub fn figures(&self) -> [(String, u64); 6] {
         let OwnEntries {
             offers,
@@ -63,7 +62,6 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the title of an entry, marked if the entry or its current version is recalled.
-    #[must_use]
     pub fn title(&self, entry: &Entry) -> String {
         let name = line(&entry.title);
         match &entry.version {
@@ -76,7 +74,6 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the kind, version and state of an entry.
-    #[must_use]
     pub fn description(&self, entry: &Entry) -> String {
         let language = self.language;
         let parts = [
@@ -89,7 +86,6 @@ impl<'a> Report<'a> {
     }
 
     /// Formats an adopter's experience, cutting quotations to `max` characters.
-    #[must_use]
     pub fn experience(&self, item: &AdopterItem, max: usize) -> String {
         let texts = item.experience.lessons.iter().chain(&item.experience.note);
         let quotes = join_nonempty(texts.map(|text| quoted(self.language, text, max)), " ");
@@ -98,7 +94,6 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the caveats about an adopter, such as a recall.
-    #[must_use]
     pub fn caveats(&self, item: &AdopterItem) -> String {
         let language = self.language;
         let confirmed = item.confirmed.filter(|_| item.stage == "operation");
@@ -108,7 +103,6 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the sheets of the workbook, beginning with the summary.
-    #[must_use]
     pub fn sheets(&self) -> Vec<Sheet> {
         vec![
             self.summary_sheet(),
@@ -270,7 +264,6 @@ impl<'a> Report<'a> {
     }
 
     /// Converts the report to a document that can be opened in a word processor.
-    #[must_use]
     pub fn paper(&self) -> Paper {
         let language = self.language;
         let cell = |text, note| TableCell { text, note };
@@ -389,7 +382,6 @@ impl<'a> Report<'a> {
     }
 
     /// Returns a sentence with the number of mirrored entries, or `None` if there are none.
-    #[must_use]
     pub fn mirrors(&self) -> Option<String> {
         let count = self.entries.mirrors;
         (count > 0).then(|| self.language.text("ours-mirrors", &args!["count" => count]))
@@ -397,7 +389,6 @@ impl<'a> Report<'a> {
 }
 
 /// Returns the name of the publisher or vendor of a solution that we use.
-#[must_use]
 pub fn provider(own: &OwnUse) -> String {
     match own.adoption.product {
         Some(_) => own.vendor.as_ref().map(line).unwrap_or_default(),

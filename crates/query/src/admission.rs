@@ -37,7 +37,6 @@ impl QueryView {
     }
 
     /// Lists the known publishers that are not members yet.
-    #[must_use]
     pub fn pending(&self) -> ApiResponse<PendingData> {
         let admission = &self.membership.admission;
         let mut slug_counts: BTreeMap<String, usize> = BTreeMap::new();

@@ -22,7 +22,6 @@ pub struct HomeView {
 
 impl HomeView {
     /// Resolves the paths configured in `config` against `home`.
-    #[must_use]
     pub fn new(home: &Home, config: &Config) -> Self {
         Self {
             store: home.store(),

@@ -142,7 +142,6 @@ impl QueryView {
     }
 
     /// Returns all known publishers, members first, then sorted by slug.
-    #[must_use]
     pub fn publishers(&self) -> Vec<Publisher> {
         let mut publishers: Vec<_> = self
             .derived
@@ -156,13 +155,11 @@ impl QueryView {
     }
 
     /// Whether this is a read-only node.
-    #[must_use]
     pub fn is_reader(&self) -> bool {
         self.membership.is_reader()
     }
 
     /// Returns the time at which the data was current.
-    #[must_use]
     pub const fn as_of(&self) -> Moment {
         self.as_of
     }

@@ -58,7 +58,6 @@ pub struct PictureSource {
 }
 
 impl QueryView {
-    #[must_use]
     pub fn pictures_folder(&self) -> PathBuf {
         self.blobs.join("pictures")
     }
@@ -122,7 +121,6 @@ impl QueryView {
 
     /// Returns the path of an entry's picture, if the picture may be shown. `publisher` is a
     /// publisher id.
-    #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<PathBuf> {
         let (folder, gallery) = self.stored_gallery(publisher, slug)?;
         let mut pictures = gallery.logo.iter().chain(&gallery.screenshots);

@@ -136,7 +136,6 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
 impl PublicView {
     /// Returns the name of the publisher that operates the page, or `None` if that publisher is
     /// unknown.
-    #[must_use]
     pub fn operator(&self) -> Option<String> {
         Some(self.view.derived.publisher(&self.operator)?.full_name())
     }
@@ -162,7 +161,6 @@ impl PublicView {
     ///
     /// The node downloads the pictures of all members, so the presence of a picture does not reveal
     /// what the staff have viewed.
-    #[must_use]
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<std::path::PathBuf> {
         self.view.picture(publisher, slug, name)
     }

@@ -72,7 +72,6 @@ pub struct MailError {
 
 impl MailError {
     /// Creates an error, truncating `detail` to 300 characters.
-    #[must_use]
     pub fn new(cause: &'static str, detail: impl fmt::Display) -> Self {
         let detail = kreisnetz_entries::text::shorten(&detail.to_string(), 300);
         Self { cause, detail }
@@ -89,7 +88,6 @@ pub struct MailProblem {
 
 impl MailProblem {
     /// Returns the values to insert into the localised messages of the `mail` health check.
-    #[must_use]
     pub fn args(&self) -> Args {
         let MailError { cause, detail } = &self.error;
         args!["cause" => *cause, "detail" => detail, "waiting" => self.waiting]

@@ -9,7 +9,6 @@ use kreisnetz_entries::text::slugify;
 use kreisnetz_replica::derived::product_key;
 
 /// Returns the third-party product that `entry` adopts, if any.
-#[must_use]
 pub fn of_entry(entry: &Entry) -> Option<KnownRequest> {
     let view = entry.adoption()?.product()?;
     Some(KnownRequest {
@@ -20,7 +19,6 @@ pub fn of_entry(entry: &Entry) -> Option<KnownRequest> {
 }
 
 /// Normalises a product name for comparison.
-#[must_use]
 pub fn name_key(name: &str) -> String {
     let name = name.to_lowercase();
     let kept = name.matches(|c: char| c.is_alphanumeric() || matches!(c, '+' | '#'));
@@ -33,7 +31,6 @@ pub fn name_key(name: &str) -> String {
 
 /// Returns a product's lookup keys: one hash based on its URL and one based on its vendor, where
 /// present.
-#[must_use]
 pub fn keys(product: &KnownRequest) -> Vec<u64> {
     keys_as(&product.name, product)
 }
@@ -52,7 +49,6 @@ fn shared_keys(a: &KnownRequest, b: &KnownRequest) -> Vec<u64> {
 }
 
 /// Whether `a` and `b` have the same maker, judging by URL or vendor.
-#[must_use]
 pub fn has_same_source(a: &KnownRequest, b: &KnownRequest) -> bool {
     let other = keys(b);
     a.url.is_some() && a.url == b.url
@@ -62,7 +58,6 @@ pub fn has_same_source(a: &KnownRequest, b: &KnownRequest) -> bool {
 
 /// Whether `a` and `b` describe the same product. Products with equal names match, unless their
 /// URLs or vendors indicate different makers.
-#[must_use]
 pub fn is_same(a: &KnownRequest, b: &KnownRequest) -> bool {
     let (one, other) = (name_key(&a.name), name_key(&b.name));
     if one == other {
@@ -78,7 +73,6 @@ pub fn is_same(a: &KnownRequest, b: &KnownRequest) -> bool {
 }
 
 /// Whether `a` and `b` might be the same product, such as "Jitsi" and "Jitsi Meet".
-#[must_use]
 pub fn is_similar(a: &KnownRequest, b: &KnownRequest) -> bool {
     let (one, other) = (name_key(&a.name), name_key(&b.name));
     is_same(a, b)

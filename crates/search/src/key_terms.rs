@@ -77,7 +77,6 @@ pub enum Fit {
 
 impl KeyTerms {
     /// Extracts the terms of a German title.
-    #[must_use]
     pub fn new(title: &str) -> Self {
         let mut tokens = analysis::tokenize_query(title);
         tokens.retain(|token| !words::is_filler(&token.text));
@@ -92,7 +91,6 @@ impl KeyTerms {
     }
 
     /// Rates how well the entry `other` matches these terms. Returns `None` if it does not match.
-    #[must_use]
     pub fn fit(&self, other: &Headline<'_>) -> Option<Fit> {
         let first = self.0.first()?;
         if self.0.len() == 1 && !first.is_specific() {

@@ -56,7 +56,6 @@ impl Searcher {
     }
 
     /// Replaces the synonym list, which defaults to the built-in one.
-    #[must_use]
     pub fn with_synonyms(self, synonyms: Synonyms) -> Self {
         Self {
             synonyms: Arc::new(synonyms),

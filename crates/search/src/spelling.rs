@@ -5,7 +5,6 @@ use crate::analysis::{Language, fold, groups, stem};
 /// Finds the normalized `word` in `text` and returns it as written there.
 ///
 /// For example, *burgerbus* finds *Bürgerbusse*.
-#[must_use]
 pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
     let is_same = |written: &str| {
         [Language::German, Language::English]
@@ -25,7 +24,6 @@ pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
 }
 
 /// Restores the spelling of a compound's part: *borse* in *Ehrenamtsbörse* becomes *Börse*.
-#[must_use]
 pub fn part_spelling(part: &str, compound: &str) -> String {
     let folded = |text| fold::fold(text, Language::German);
     let mut suffixes = compound.char_indices().map(|(at, _)| &compound[at..]);

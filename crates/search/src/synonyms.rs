@@ -40,7 +40,6 @@ pub struct SynonymsError {
 
 impl Synonyms {
     /// Returns the built-in synonyms.
-    #[must_use]
     pub fn built_in() -> Self {
         Self::parse(BUILT_IN).0
     }
@@ -49,7 +48,6 @@ impl Synonyms {
     ///
     /// A valid line has 2 to 12 single words. A file larger than [`SYNONYMS_BYTES_MAX`] is ignored
     /// entirely.
-    #[must_use]
     pub fn parse(text: &str) -> (Self, Vec<SynonymsError>) {
         let (mut synonyms, mut errors) = (Self::default(), Vec::new());
         if text.len() > SYNONYMS_BYTES_MAX {
@@ -90,7 +88,6 @@ impl Synonyms {
     }
 
     /// Merges `other` into this list.
-    #[must_use]
     pub fn merge(mut self, other: Self) -> Self {
         for (stem, words) in other.groups {
             self.groups.entry(stem).or_default().extend(words);

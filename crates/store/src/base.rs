@@ -42,19 +42,16 @@ impl StoredCatalog {
         Self { base, tree }
     }
 
-    #[must_use]
     pub const fn base(&self) -> Base {
         self.base
     }
 
     /// Returns the leaves, sorted by slug. Empty if no catalog is stored.
-    #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         self.tree.leaves()
     }
 
     /// Returns the leaves along with any cached hashes.
-    #[must_use]
     pub const fn tree(&self) -> &LeafTree {
         &self.tree
     }

@@ -95,7 +95,6 @@ impl Reader {
     }
 
     /// Returns the network this store belongs to.
-    #[must_use]
     pub const fn network(&self) -> NetworkId {
         self.network
     }

@@ -324,7 +324,6 @@ impl Store {
     }
 
     /// Returns a cloneable reader. The file stays locked until the last clone is dropped.
-    #[must_use]
     pub const fn reader(&self) -> &Reader {
         &self.reader
     }

@@ -91,19 +91,16 @@ impl DeltaStream {
     }
 
     /// Returns whether the stream contains all requested entries.
-    #[must_use]
     pub fn is_complete(&self) -> bool {
         let mut live = self.leaves.iter().filter(|leaf| leaf.entry().is_some());
         !live.any(|leaf| self.omitted.contains(leaf.slug()))
     }
 
-    #[must_use]
     pub const fn head(&self) -> &Verified<Head> {
         &self.head
     }
 
     /// Returns the requested leaves, sorted by slug.
-    #[must_use]
     pub fn leaves(&self) -> &[Leaf] {
         &self.leaves
     }

@@ -6,7 +6,6 @@ use kreisnetz_catalog::{Chain, Terms, Trustee};
 use kreisnetz_identity::Identity;
 
 /// Returns a trustee without addresses.
-#[must_use]
 pub fn trustee(identity: &Arc<Identity>) -> Trustee {
     Trustee {
         identity: Arc::clone(identity),
@@ -15,7 +14,6 @@ pub fn trustee(identity: &Arc<Identity>) -> Trustee {
 }
 
 /// Returns the first charter of a network. The first `trustees` founders become its trustees.
-#[must_use]
 pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain {
     let (trustees, others) = founders.split_at(trustees);
     let terms = Terms {
@@ -28,7 +26,6 @@ pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain
 }
 
 /// Creates an unsigned charter with no history. It has the terms of `chain`, modified by `edit`.
-#[must_use]
 pub fn refounded(chain: &Chain, edit: impl FnOnce(&mut Terms)) -> Chain {
     let mut terms = chain.terms().clone();
     edit(&mut terms);

@@ -28,18 +28,15 @@ pub struct County {
 }
 
 /// Returns Uelzen, the example county of the golden files and the documentation.
-#[must_use]
 pub fn uelzen() -> County {
     County::with_keys(network(), "03360", "Landkreis Uelzen", key(1), key(7))
 }
 
-#[must_use]
 pub fn coesfeld() -> County {
     County::with_keys(network(), "05558", "Kreis Coesfeld", key(20), key(21))
 }
 
 /// Signs `head` without checking it against any catalog.
-#[must_use]
 pub fn sign_head(head: &Head, signer: &Signer) -> Verified<Head> {
     verified(&cose::sign1(head, signer.key()), signer)
 }
@@ -51,12 +48,10 @@ fn verified(head: &[u8], signer: &Signer) -> Verified<Head> {
 
 impl County {
     /// Returns county `number` of the default network. `number` must be below 1,000.
-    #[must_use]
     pub fn new(number: usize) -> Self {
         Self::in_network(number, network())
     }
 
-    #[must_use]
     pub fn in_network(number: usize, network: NetworkId) -> Self {
         let (ags, name) = (format!("03{number:03}"), format!("County {number}"));
         let [root, key] = [0, FIRST_EPOCH].map(|epoch| numbered_key(number, epoch));
@@ -66,7 +61,6 @@ impl County {
     /// Creates a publisher with the given root key and signing key.
     ///
     /// `ags` is a municipality code, or empty for a partner organisation.
-    #[must_use]
     pub fn with_keys(
         network: NetworkId,
         ags: &str,
@@ -85,7 +79,6 @@ impl County {
     }
 
     /// Returns a copy of this publisher with a new signing key and an empty catalog.
-    #[must_use]
     pub fn in_epoch(&self, epoch: u64) -> Self {
         if epoch == self.signer.epoch() {
             return self.without_catalog(Arc::clone(&self.signer));
@@ -105,23 +98,19 @@ impl County {
         }
     }
 
-    #[must_use]
     pub fn identity(&self) -> &Arc<Identity> {
         self.signer.identity()
     }
 
-    #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.signer.publisher()
     }
 
     /// Returns the most recent catalog update.
-    #[must_use]
     pub fn update(&self) -> &VerifiedUpdate {
         self.update.as_ref().expect("published catalog")
     }
 
-    #[must_use]
     pub fn head(&self) -> &Verified<Head> {
         self.update().head()
     }
@@ -151,7 +140,6 @@ impl County {
     }
 
     /// Applies `changes` without signing them. Pass the result to [`Self::sign`].
-    #[must_use]
     pub fn revise(&self, changes: Vec<Change>, purge_floor: u64) -> Revision {
         let (prev, empty) = (self.update.as_ref(), LeafTree::default());
         let stored = prev.map_or(&empty, VerifiedUpdate::tree);
@@ -189,13 +177,11 @@ impl County {
     }
 
     /// Verifies an encoded head of this publisher.
-    #[must_use]
     pub fn verify(&self, head: &[u8]) -> Verified<Head> {
         verified(head, &self.signer)
     }
 
     /// Returns a valid head with the sequence number `seq`. Its catalog is empty.
-    #[must_use]
     pub fn head_at(&self, seq: u64) -> Verified<Head> {
         let mut head = Head::first(&self.signer, START);
         (head.seq, head.prev) = (seq, (seq > 1).then(Digest::default));
@@ -203,7 +189,6 @@ impl County {
     }
 
     /// Returns the delta that an honest peer would send.
-    #[must_use]
     pub fn delta(&self, since: Since) -> Delta {
         let mut leaves = self.leaves.clone();
         leaves.retain(|leaf| leaf.rev() > since.seq());

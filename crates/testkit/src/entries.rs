@@ -5,14 +5,12 @@ use kreisnetz_entries::Slug;
 
 const KIND: &str = "asset";
 
-#[must_use]
 pub fn slug(text: &str) -> Slug {
     text.parse().expect("valid slug")
 }
 
 /// Encodes a minimal asset entry that has only a title. It is valid in a catalog, but fails schema
 /// validation.
-#[must_use]
 pub fn entry(slug: &str, title: &str) -> Vec<u8> {
     #[derive(serde::Serialize)]
     struct Entry<'a> {
@@ -30,12 +28,10 @@ pub fn entry(slug: &str, title: &str) -> Vec<u8> {
 }
 
 /// Returns a change that publishes a minimal [`entry`].
-#[must_use]
 pub fn put(slug: &str, title: &str) -> Change {
     put_encoded(slug, KIND, entry(slug, title))
 }
 
-#[must_use]
 pub fn put_encoded(slug: &str, kind: &str, entry: Vec<u8>) -> Change {
     Change::Put {
         slug: self::slug(slug),
@@ -44,7 +40,6 @@ pub fn put_encoded(slug: &str, kind: &str, entry: Vec<u8>) -> Change {
     }
 }
 
-#[must_use]
 pub fn withdraw(slug: &str, reason: &str) -> Change {
     Change::Withdraw {
         slug: self::slug(slug),

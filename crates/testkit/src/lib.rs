@@ -24,7 +24,6 @@ pub const START: Timestamp = Timestamp::from_seconds(1_795_000_000);
 pub const DAY: u64 = 24 * 60 * 60;
 
 /// Returns the default network, which the examples in docs/protocol.md also use.
-#[must_use]
 pub fn network() -> NetworkId {
     NetworkId::derive("kreisnetz", &[0x42; 16])
 }

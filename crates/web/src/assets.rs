@@ -43,7 +43,6 @@ pub(crate) static FOLDER: LazyLock<String> = LazyLock::new(|| {
 });
 
 /// Looks up a static file by URL path.
-#[must_use]
 pub fn asset(path: &str) -> Option<&'static Asset> {
     let name = path.strip_prefix(FOLDER.as_str())?;
     ASSETS.iter().find(|asset| asset.name == name)

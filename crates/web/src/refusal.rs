@@ -35,7 +35,6 @@ impl Refusal {
     pub const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
 
     /// Returns the most likely reason for an error status.
-    #[must_use]
     pub const fn of_status(status: u16) -> Self {
         match status {
             405 => Self::Method,
@@ -45,7 +44,6 @@ impl Refusal {
         }
     }
 
-    #[must_use]
     pub fn html(self) -> String {
         let key = match self {
             Self::Host => "web-refused-host",

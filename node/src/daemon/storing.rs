@@ -200,7 +200,6 @@ pub struct CatalogServer {
 }
 
 impl CatalogServer {
-    #[must_use]
     pub const fn new(store_view: StoreView) -> Self {
         Self { store_view }
     }

@@ -15,7 +15,6 @@ use kreisnetz_home::config::{LoadedConfig, find};
 const NAME_CHARACTERS: &str = "-._";
 
 /// Renders the report.
-#[must_use]
 pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> String {
     let version = VersionData::current();
     let system = format!("{} {}", std::env::consts::OS, std::env::consts::ARCH);

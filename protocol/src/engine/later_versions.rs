@@ -56,7 +56,6 @@ impl<T: Copy + Ord> Recent<T> {
 impl<P: Clone + Ord> Engine<P> {
     /// Returns the number of catalogs and charters skipped because they need a newer software
     /// version.
-    #[must_use]
     pub fn left_out(&self) -> usize {
         let (catalogs, identities) = (&self.unreadable.catalogs, &self.unreadable.inceptions.items);
         let catalogs = catalogs.iter().filter(|(publisher, held)| {

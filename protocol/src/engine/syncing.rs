@@ -113,7 +113,6 @@ impl<P: Ord> Syncing<P> {
 
 impl<P: Clone + Ord> Engine<P> {
     /// Returns the state of the sync that [`SyncCommand::Start`] began.
-    #[must_use]
     pub fn sync_status(&self) -> SyncStatus {
         let compared = (self.syncing.iter()).filter(|(peer, _)| self.syncing.is_compared(peer));
         let is_reliable = |source: &P| {

@@ -58,7 +58,6 @@ macro_rules! messages {
         impl $name {
             const TYPES: &[u64] = &[$($code),+];
 
-            #[must_use]
             pub fn encode(&self) -> Vec<u8> {
                 match self {$(
                     Self::$variant $(($value))? $({ $($field),+ })? => {

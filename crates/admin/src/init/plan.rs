@@ -76,7 +76,6 @@ impl Plan {
 }
 
 /// Returns the error that asks the user to choose a network.
-#[must_use]
 pub fn no_network() -> Failure {
     Failure::new(ErrorCode::MissingInput)
         .detail("network")

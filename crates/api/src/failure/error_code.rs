@@ -22,19 +22,16 @@ macro_rules! error_codes {
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
             /// Returns the code's name as it appears in JSON, help texts and translations.
-            #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$name => $text,)+ }
             }
 
             /// Returns the exit code of the process, 1 to 143.
-            #[must_use]
             pub const fn exit(self) -> u8 {
                 match self { $(Self::$name => $exit,)+ }
             }
 
             /// Returns the HTTP status, or 500 for errors that occur only on the command line.
-            #[must_use]
             pub const fn http_status(self) -> u16 {
                 match self { $(Self::$name => $http,)+ }
             }

@@ -14,19 +14,16 @@ const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
 /// Formats a date.
-#[must_use]
 pub fn day(language: Language, day: Day) -> String {
     format_date(language, day.date())
 }
 
 /// Formats the UTC date of `moment`.
-#[must_use]
 pub fn utc_day(language: Language, moment: Moment) -> String {
     format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
 /// Formats `moment` in the system time zone, using "today" or "yesterday" where possible.
-#[must_use]
 pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
     let zone = TimeZone::system();
     let local = moment.timestamp().to_zoned(zone.clone()).datetime();
@@ -45,7 +42,6 @@ pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
 }
 
 /// Formats how long ago `moment` was.
-#[must_use]
 pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
     let seconds = u64::try_from(now.unix() - moment.unix()).unwrap_or(0);
     let (key, count) = match seconds {

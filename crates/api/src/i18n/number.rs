@@ -3,7 +3,6 @@
 use super::Language;
 
 /// Formats an integer with thousands separators.
-#[must_use]
 pub fn integer(language: Language, number: u64) -> String {
     let digits = number.to_string();
     let separator = match language {
@@ -21,7 +20,6 @@ pub fn integer(language: Language, number: u64) -> String {
 }
 
 /// Formats `tenths` divided by ten. For example, 2 becomes `0.2` and 20 becomes `2`.
-#[must_use]
 pub fn decimal(language: Language, tenths: u64) -> String {
     match (tenths / 10, tenths % 10) {
         (integer_part, 0) => integer(language, integer_part),
@@ -30,7 +28,6 @@ pub fn decimal(language: Language, tenths: u64) -> String {
 }
 
 /// Localises a JSON decimal such as `1462.59`. Other text is returned unchanged.
-#[must_use]
 pub fn decimal_from_str(language: Language, text: &str) -> String {
     let (sign, digits) = text
         .strip_prefix('-')
@@ -55,7 +52,6 @@ pub fn with_fraction(language: Language, int_part: u64, fraction: &str) -> Strin
 }
 
 /// Formats a size in SI units, such as `6 kB` or `1.2 GB`, rounding up.
-#[must_use]
 pub fn size(language: Language, bytes: u64) -> String {
     const UNITS: [(&str, u64); 4] = [
         ("TB", 1_000_000_000_000),

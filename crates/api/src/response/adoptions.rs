@@ -67,7 +67,6 @@ pub struct AdoptionItem {
 
 impl AdoptionItem {
     /// Whether a recall may affect the version in use.
-    #[must_use]
     pub fn is_recalled(&self) -> bool {
         self.provider_state.as_deref() == Some("recalled")
     }

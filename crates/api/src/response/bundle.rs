@@ -129,14 +129,12 @@ pub enum BundleIntegrity {
 
 impl ImportData {
     /// Whether the import failed without yielding any usable catalog.
-    #[must_use]
     pub const fn is_failed(&self) -> bool {
         let usable = self.catalogs.stored + self.catalogs.held;
         usable == 0 && (self.catalogs.refused > 0 || !matches!(self.end, BundleIntegrity::Whole))
     }
 
     /// Whether a catalog was refused or the bundle was damaged.
-    #[must_use]
     pub const fn is_partial(&self) -> bool {
         self.catalogs.refused > 0 || !matches!(self.end, BundleIntegrity::Whole)
     }

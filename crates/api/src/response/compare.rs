@@ -39,7 +39,6 @@ impl Document for CompareData {
 
 impl CompareData {
     /// Returns the schema field that the row named `key` displays, if any.
-    #[must_use]
     pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
         use Kind::{Asset, County, Programme, Service, Strategy};
         let first = self.items.first()?;

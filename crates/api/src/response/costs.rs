@@ -133,7 +133,6 @@ impl CostRange {
     pub const MEDIAN_SOURCES: u64 = 3;
 
     /// Returns the median, if enough sources state an amount.
-    #[must_use]
     pub fn median(&self) -> Option<u64> {
         (self.sources >= Self::MEDIAN_SOURCES).then_some(self.median_cents)
     }

@@ -21,7 +21,6 @@ impl Difference {
     /// Returns the fields that differ between `before` and `after`.
     ///
     /// The result is sorted by path, with `version` first.
-    #[must_use]
     pub fn between(before: &Map<String, Value>, after: &Map<String, Value>) -> Vec<Self> {
         let [before, after] = [before, after].map(|object| {
             let mut leaves = BTreeMap::new();

@@ -138,19 +138,16 @@ pub enum InboxKind {
 
 impl InboxKind {
     /// Whether the message requires action by the county.
-    #[must_use]
     pub fn needs_decision(self) -> bool {
         self <= Self::NewVersion
     }
 
     /// Whether the message warns that an adopted entry may become unsupported.
-    #[must_use]
     pub fn is_loss_of_support(self) -> bool {
         self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
     }
 
     /// Returns the name used in JSON.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Recall => "recall",

@@ -29,7 +29,6 @@ pub struct Requester {
 
 impl Need {
     /// Whether the county of `publisher` has made or joined the request.
-    #[must_use]
     pub fn includes(&self, publisher: &Publisher) -> bool {
         let mut requesters = self.needed_by.iter();
         requesters.any(|requester| requester.publisher.voice() == publisher.voice())

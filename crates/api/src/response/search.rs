@@ -113,7 +113,6 @@ pub struct Substitute {
 
 impl HitReason {
     /// Explains an inexact match. Returns an empty string for an exact match.
-    #[must_use]
     pub fn text(&self, language: Language) -> String {
         let mut phrases = Vec::new();
         for Substitute {

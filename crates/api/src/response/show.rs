@@ -93,7 +93,6 @@ impl ShowData {
 
     /// Returns the adopter that is most similar to this node's county. Considers only other
     /// counties that are operating or rolling out the solution.
-    #[must_use]
     pub fn closest_adopter(&self) -> Option<&Adopter> {
         let distance = |adopter: &Adopter| adopter.distance.unwrap_or(f64::INFINITY);
         self.adopters_list
@@ -106,13 +105,11 @@ impl ShowData {
     /// Returns each county's most significant evaluation, pilot or feedback.
     ///
     /// Failed pilots come first, followed by independent evaluations.
-    #[must_use]
     pub fn findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().0
     }
 
     /// Returns the evaluations, pilots and feedback that [`Self::findings`] omits.
-    #[must_use]
     pub fn further_findings(&self) -> Vec<&JudgementInfo> {
         self.partition_findings().1
     }
@@ -229,7 +226,6 @@ impl Equivalence {
     /// - `both`: both entries declare it.
     /// - `source`: the entries have the same repository.
     /// - `this` or `other`: only one entry declares it.
-    #[must_use]
     pub const fn why(&self) -> &'static str {
         match (self.said_by, self.same_source) {
             (Some(DeclaredBy::Both), _) => "both",

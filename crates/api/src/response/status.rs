@@ -266,7 +266,6 @@ pub struct Check {
 
 impl StatusData {
     /// Whether the node is unexpectedly stopped.
-    #[must_use]
     pub fn is_stopped(&self) -> bool {
         let id = crate::health::CheckId::Stopped.as_str();
         (self.checks.iter()).any(|check| check.id == id && check.level != Level::Ok)

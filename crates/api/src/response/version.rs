@@ -32,7 +32,6 @@ const FORMAT: u64 = 1;
 
 impl VersionData {
     /// Returns the version information of this build.
-    #[must_use]
     pub fn current() -> Self {
         Self {
             version: env!("CARGO_PKG_VERSION").to_owned(),

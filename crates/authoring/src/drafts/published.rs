@@ -72,7 +72,6 @@ pub struct PublishedDrafts {
 
 impl PublishedDrafts {
     /// Reads the checksum list from `folder`. An unreadable list counts as empty.
-    #[must_use]
     pub fn load(folder: &Path) -> Self {
         let Ok(text) = kreisnetz_home::read_text(&folder.join(FILE_NAME), BYTES_MAX) else {
             return Self::default();
@@ -110,7 +109,6 @@ impl PublishedDrafts {
     }
 
     /// Whether the draft `slug` is readable and unchanged since it was published.
-    #[must_use]
     pub fn is_unedited(&self, folder: &Path, slug: &str) -> bool {
         let name = format!("{slug}.toml");
         read_draft(&folder.join(&name)).is_ok_and(|text| {

@@ -125,7 +125,6 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl Proposals {
     /// Opens the proposals folder and deletes interrupted uploads. The caller must hold the home
     /// lock.
-    #[must_use]
     pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
         let incoming = home.join(FOLDER).join(INCOMING_FOLDER);
         if let Err(error) = ignore_not_found(fs::remove_dir_all(incoming)) {
@@ -198,7 +197,6 @@ impl Proposals {
 
     /// Returns the action of the proposal `id`, or `None` if the proposal is missing or unreadable.
     /// This call blocks.
-    #[must_use]
     pub fn action(&self, id: &str) -> Option<Action> {
         Some(self.read(id).ok()??.summary.action)
     }

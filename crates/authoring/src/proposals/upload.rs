@@ -30,7 +30,6 @@ pub(super) fn cost(size_bytes: u64) -> u64 {
 }
 
 /// Converts the name of an uploaded file into a safe file name.
-#[must_use]
 pub fn safe_file_name(sent: &str) -> String {
     let name = text::normalise(sent.rsplit(['/', '\\']).next().unwrap_or_default());
     let replace = |c: char| match c {
@@ -96,7 +95,6 @@ impl ReceivedFile {
         })
     }
 
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
@@ -131,7 +129,6 @@ impl ReceivedFile {
     }
 
     /// Opens the file for reading and returns it with its size.
-    #[must_use]
     pub fn open(&self) -> Option<(File, u64)> {
         Some((kreisnetz_home::open_file(&self.path).ok()?, self.size))
     }

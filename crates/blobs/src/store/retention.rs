@@ -162,19 +162,16 @@ impl BlobStore {
     }
 
     /// Returns whether the manifest's SHA-256 sums are correct, or `None` if they are unchecked.
-    #[must_use]
     pub fn is_valid(&self, manifest: &Digest) -> Option<bool> {
         lock(&self.retained).get(manifest)?.valid
     }
 
     /// Returns all kept assets by manifest digest.
-    #[must_use]
     pub fn retained(&self) -> BTreeMap<Digest, RetainedAsset> {
         lock(&self.retained).clone()
     }
 
     /// Returns the reasons for keeping an asset.
-    #[must_use]
     pub fn retention_reasons(&self, manifest: &Digest) -> BTreeSet<RetentionReason> {
         lock(&self.retained)
             .get(manifest)

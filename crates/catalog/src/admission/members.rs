@@ -23,7 +23,6 @@ pub enum Membership {
 
 impl Membership {
     /// Whether the publisher is a member of the network.
-    #[must_use]
     pub const fn is_member(self) -> bool {
         matches!(self, Self::Founding | Self::Allowed | Self::Admitted)
     }
@@ -99,14 +98,12 @@ impl Admission {
     }
 
     /// Returns the status of a publisher. Unknown publishers are pending.
-    #[must_use]
     pub fn membership(&self, publisher: &PublisherId) -> Membership {
         self.reason(publisher)
             .map_or(Membership::Pending, Membership::from)
     }
 
     /// Returns the reason for a publisher's status, or `None` if the publisher is unknown.
-    #[must_use]
     pub fn reason(&self, publisher: &PublisherId) -> Option<&MembershipReason> {
         self.row(publisher).map(|row| &row.reason)
     }
@@ -122,20 +119,17 @@ impl Admission {
     }
 
     /// Returns the members that vouch for `publisher`, at most one per county.
-    #[must_use]
     pub fn vouchers(&self, publisher: &PublisherId) -> &[PublisherId] {
         self.row(publisher).map_or(&[], |row| &row.vouchers)
     }
 
     /// Returns the members that claim the municipality code `ags`, sorted by id. More than one
     /// result means that the code is disputed.
-    #[must_use]
     pub fn with_ags(&self, ags: Ags) -> &[PublisherId] {
         self.members_by_ags.get(&ags).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the other members that claim the same municipality code as the member `publisher`.
-    #[must_use]
     pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let member = self.row(publisher).filter(|row| row.is_member());
         (member.and_then(|row| row.ags).into_iter())
@@ -146,7 +140,6 @@ impl Admission {
     }
 
     /// Returns the publishers that are members in `self` but not in `after`, sorted by id.
-    #[must_use]
     pub fn lapsed_in(&self, after: &Self) -> Vec<PublisherId> {
         self.members()
             .filter(|member| !after.membership(member).is_member())
@@ -155,7 +148,6 @@ impl Admission {
 
     /// Whether both have the same members, municipality codes of members, and blocked publishers.
     /// Ignores vouchers and pending publishers.
-    #[must_use]
     pub fn has_same_outcome(&self, other: &Self) -> bool {
         self.members_by_ags == other.members_by_ags
             && self.members().eq(other.members())

@@ -28,14 +28,12 @@ impl Default for Policy {
 
 impl Policy {
     /// Adds `publishers` to the allowlist. They are then members without needing vouches.
-    #[must_use]
     pub fn allowing(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.allow.extend(publishers);
         self
     }
 
     /// Blocks `publishers` and ignores their vouches.
-    #[must_use]
     pub fn blocking(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.block.extend(publishers);
         self
@@ -43,7 +41,6 @@ impl Policy {
 
     /// Sets how many counties must vouch for a county or partner organisation. Values below
     /// [`QUORUM`] are treated as [`QUORUM`].
-    #[must_use]
     pub fn with_quorum(mut self, vouchers: usize) -> Self {
         self.quorum = vouchers.max(QUORUM);
         self
@@ -55,13 +52,11 @@ impl Policy {
     }
 
     /// Whether `publisher` is on the allowlist.
-    #[must_use]
     pub fn allows(&self, publisher: &PublisherId) -> bool {
         self.allow.contains(publisher)
     }
 
     /// Whether `publisher` is on the blocklist.
-    #[must_use]
     pub fn blocks(&self, publisher: &PublisherId) -> bool {
         self.block.contains(publisher)
     }
@@ -72,7 +67,6 @@ impl Policy {
     }
 
     /// Returns how many counties must vouch for a county or partner organisation.
-    #[must_use]
     pub const fn quorum(&self) -> usize {
         self.quorum
     }

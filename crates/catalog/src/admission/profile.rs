@@ -11,23 +11,19 @@ pub struct Profile {
 
 impl Profile {
     /// Creates a profile. `ags` is the municipality code, or `None` for a partner organisation.
-    #[must_use]
     pub const fn new(class: Class, ags: Option<Ags>) -> Self {
         Self { class, ags }
     }
 
-    #[must_use]
     pub fn from_identity(identity: &Identity) -> Self {
         Self::new(identity.class(), identity.ags())
     }
 
-    #[must_use]
     pub const fn class(&self) -> Class {
         self.class
     }
 
     /// Returns the claimed municipality code (AGS), or `None` for a partner organisation.
-    #[must_use]
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }

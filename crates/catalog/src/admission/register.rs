@@ -48,7 +48,6 @@ pub struct Register {
 
 impl Register {
     /// Creates a register from a charter.
-    #[must_use]
     pub fn new(charter: &Terms) -> Self {
         let mut register = Self::default();
         register.set_charter(charter);
@@ -56,7 +55,6 @@ impl Register {
     }
 
     /// Creates a register with `publishers` as the founding members.
-    #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Self {
             starting_points: publishers.into_iter().collect(),
@@ -95,31 +93,26 @@ impl Register {
         }
     }
 
-    #[must_use]
     pub const fn policy(&self) -> &Policy {
         &self.policy
     }
 
     /// Returns the profile of a publisher, or `None` if its identity document is unknown.
-    #[must_use]
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Profile> {
         self.profiles.get(publisher)
     }
 
     /// Returns all vouches by `author`, sorted by slug. This includes vouches that do not count.
-    #[must_use]
     pub fn vouches_by(&self, author: &PublisherId) -> &[Vouch] {
         self.vouches.get(author).map_or(&[], |vouches| vouches)
     }
 
     /// Returns all vouches of an author in slug order, each with its status.
-    #[must_use]
     pub fn vouch_statuses(&self, author: &PublisherId) -> Vec<(Vouch, VouchStatus)> {
         self.evaluate_vouches(author).collect()
     }
 
     /// Returns the publishers whose identities are needed to compute the membership.
-    #[must_use]
     pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
         let vouched = (self.vouches.keys())
             .flat_map(|author| self.evaluate_vouches(author))
@@ -135,7 +128,6 @@ impl Register {
     }
 
     /// Whether more than 32 founding members have no known identity, as when a large network starts.
-    #[must_use]
     pub fn lacks_many_founders(&self) -> bool {
         let missing = (self.starting_points.iter()).filter(|id| self.identity(id).is_none());
         missing.count() > MISSING_FOUNDERS_MAX
@@ -145,7 +137,6 @@ impl Register {
     ///
     /// Omits the founding members if [many are missing](Self::lacks_many_founders). Their
     /// identities then arrive in batches, with their catalogs.
-    #[must_use]
     pub fn wanted_identities(&self) -> BTreeSet<PublisherId> {
         let mut wanted = self.referenced_publishers();
         if self.lacks_many_founders() {
@@ -155,14 +146,12 @@ impl Register {
     }
 
     /// Computes the members, in O((P + V) log P) for P publishers and V vouches.
-    #[must_use]
     pub fn admit(&self) -> Admission {
         self.graph().admit()
     }
 
     /// Returns the members on which the membership of `publisher` depends, sorted by id. Losing any
     /// one of them would end that membership.
-    #[must_use]
     pub fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         self.graph().critical_vouchers(publisher)
     }
@@ -241,13 +230,11 @@ impl Register {
 impl Admission {
     /// Returns a membership state in which the charter's current and former trustees are the only
     /// members.
-    #[must_use]
     pub fn from_charter(charter: &Terms) -> Self {
         Register::new(charter).admit()
     }
 
     /// Returns a membership state in which `publishers` are the only members.
-    #[must_use]
     pub fn starting_from(publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         Register::starting_from(publishers).admit()
     }

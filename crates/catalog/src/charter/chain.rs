@@ -76,7 +76,6 @@ impl Chain {
     /// # Panics
     ///
     /// If `name` is not valid as [`Terms::name`].
-    #[must_use]
     pub fn unfounded(network: NetworkId, name: &str) -> Self {
         let terms = Terms {
             name: name.to_owned(),
@@ -105,7 +104,6 @@ impl Chain {
     /// Builds a chain from untrusted `versions`, starting at the trusted digest `anchor`.
     ///
     /// Returns `None` if no version has that digest.
-    #[must_use]
     pub fn anchored(anchor: &Digest, versions: &[Charter]) -> Option<Self> {
         let trusted = versions.iter().find(|it| it.digest() == *anchor)?;
         let mut chain = Self::from_versions(trusted.clone(), versions.iter().cloned(), None);
@@ -114,7 +112,6 @@ impl Chain {
     }
 
     /// Encodes the chain as a charter file.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let bytes = |version: &Charter| ByteBuf::from(version.bytes());
         kreisnetz_canonical::encode(&ChainFile {
@@ -125,7 +122,6 @@ impl Chain {
     }
 
     /// Returns the current version, also available through `Deref`.
-    #[must_use]
     pub const fn current(&self) -> &Charter {
         &self.current
     }
@@ -136,13 +132,11 @@ impl Chain {
     }
 
     /// Returns the competing charter version, if the history has forked.
-    #[must_use]
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
     }
 
     /// Whether a version is the current one or a known ancestor.
-    #[must_use]
     pub fn contains(&self, digest: &Digest) -> bool {
         self.get(digest).is_some()
     }
@@ -211,7 +205,6 @@ impl Chain {
 
     /// Whether the current version is a well-formed proposal, as [`Self::propose`] would build it.
     /// Trustees should check this before signing.
-    #[must_use]
     pub fn is_well_formed_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
         let keeps_blocks = |it: &&Charter| it.blocked_entries.is_subset(&self.blocked_entries);
@@ -241,7 +234,6 @@ impl Chain {
 
     /// Returns the approvals of the current version, one per direct predecessor. Each lists the
     /// predecessor's trustees that have signed.
-    #[must_use]
     pub fn approvals(&self) -> Vec<Approval<'_>> {
         self.known_predecessors(&self.current)
             .map(|predecessor| Approval {

@@ -21,13 +21,11 @@ pub struct Trustee {
 }
 
 impl Trustee {
-    #[must_use]
     pub fn publisher(&self) -> PublisherId {
         self.identity.publisher()
     }
 
     /// Returns the trustee's municipality code (AGS), or `None` for a partner organisation.
-    #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.identity.ags()
     }
@@ -57,14 +55,12 @@ impl Terms {
     }
 
     /// Looks up a trustee by id.
-    #[must_use]
     pub fn trustee(&self, publisher: &PublisherId) -> Option<&Trustee> {
         self.trustees.iter().find(|it| it.publisher() == *publisher)
     }
 
     /// Whether the entry is on the charter's list of blocked entries. Does not check whether the
     /// whole publisher is blocked.
-    #[must_use]
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
         !self.blocked_entries.is_empty()
             && self.blocked_entries.contains(&(*publisher, slug.clone()))

@@ -58,7 +58,6 @@ pub enum CharterError {
 
 impl CharterError {
     /// Whether parsing failed because the data uses a newer format than this software supports.
-    #[must_use]
     pub const fn needs_newer_version(&self) -> bool {
         matches!(
             self,
@@ -238,49 +237,41 @@ impl Charter {
     }
 
     /// Returns the version and its signatures, encoded as a `COSE_Sign` structure.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.0.bytes
     }
 
     /// Returns the digest that identifies this version. It does not cover the signatures.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         self.0.digest
     }
 
     /// Returns the charter's check digits, a short fingerprint for manual comparison.
-    #[must_use]
     pub fn check_digits(&self) -> CheckDigits {
         check_digits(self.0.digest.as_bytes())
     }
 
-    #[must_use]
     pub fn network(&self) -> NetworkId {
         self.0.network
     }
 
     /// Returns the version number, starting at 1.
-    #[must_use]
     pub fn number(&self) -> u64 {
         self.0.number
     }
 
     /// Returns the digests of the predecessors, sorted.
-    #[must_use]
     pub fn predecessors(&self) -> &[Digest] {
         &self.0.predecessors
     }
 
     /// Returns the terms, also available through `Deref`.
-    #[must_use]
     pub fn terms(&self) -> &Terms {
         &self.0.terms
     }
 
     /// Returns the trustees of `predecessor` that have signed this version. A trustee counts only
     /// if enough of its root keys have signed.
-    #[must_use]
     pub fn signers(&self, predecessor: &Self) -> Vec<PublisherId> {
         let valid = cose::valid_signers(self.bytes(), Payload::DOMAIN, &predecessor.root_keys());
         let has_signed = |trustee: &&Trustee| {
@@ -294,7 +285,6 @@ impl Charter {
 
     /// Whether this version follows `predecessor` and is signed by a majority of the predecessor's
     /// trustees.
-    #[must_use]
     pub fn is_approved_by(&self, predecessor: &Self) -> bool {
         self.predecessors().contains(&predecessor.digest())
             && self.network() == predecessor.network()

@@ -52,7 +52,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
 }
 
 /// Renders one row per adoption, followed by a hint if updates are available.
-#[must_use]
 pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
     let items = &response.data.items;
     let columns = vec![

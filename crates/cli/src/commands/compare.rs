@@ -109,7 +109,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
 }
 
 /// Renders the comparison table. Drops rows that do not fit on the terminal.
-#[must_use]
 pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut rows = comparison::rows(screen.language, data);

@@ -66,7 +66,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
 }
 
 /// Renders one row per message, and a suggested next command.
-#[must_use]
 pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     let data = &response.data;
     let columns = vec![

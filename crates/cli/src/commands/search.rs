@@ -153,7 +153,6 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
 }
 
 /// Renders the hits that fit on the terminal, a summary and the next steps.
-#[must_use]
 pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
     let all = data.items.len();
@@ -178,7 +177,6 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
 }
 
 /// Returns the notes to print on stderr when the results are piped.
-#[must_use]
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
         Layout::Pipe if data.items.is_empty() => render_empty(data, screen),

@@ -229,7 +229,6 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
 }
 
 /// Renders a one-screen overview of an entry.
-#[must_use]
 pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut fixed = Vec::from_iter(entry::files(screen.language, data));
@@ -302,7 +301,6 @@ fn fit_overview(
 }
 
 /// Renders the full entry.
-#[must_use]
 pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let (data, language) = (&response.data, screen.language);
     let mut text = heading(data, screen) + &introduction(data, screen);
@@ -329,7 +327,6 @@ pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String 
 }
 
 /// Renders the header of an entry's file list.
-#[must_use]
 pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
     let Some(summary) = entry::files(screen.language, data) else {
@@ -343,7 +340,6 @@ pub fn render_files(data: &ShowData, screen: &Screen) -> String {
 }
 
 /// Renders the changes since the version that this county adopted.
-#[must_use]
 pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let data = &response.data;
     let lines: Vec<String> = data
@@ -361,7 +357,6 @@ pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> Stri
 }
 
 /// Renders the entry's name and its warnings.
-#[must_use]
 pub fn heading(data: &ShowData, screen: &Screen) -> String {
     let summary = &data.entry;
     let name = join_nonempty(

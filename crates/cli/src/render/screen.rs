@@ -45,7 +45,6 @@ pub(crate) enum Mark {
 
 impl Screen {
     /// Returns the layout to use for the output.
-    #[must_use]
     pub const fn layout(&self) -> Layout {
         match (self.accessible, self.is_terminal) {
             (true, _) => Layout::Accessible,

@@ -57,7 +57,6 @@ const TOKEN_CHARS_MIN: usize = 16;
 
 /// Returns whether `name` is a hidden, system or tool file. Such files are left out when their
 /// folder is published.
-#[must_use]
 pub fn is_excluded(name: &str) -> bool {
     let name = name.to_lowercase();
     name.starts_with('.')
@@ -68,7 +67,6 @@ pub fn is_excluded(name: &str) -> bool {
 }
 
 /// Returns whether a file name suggests that the file contains a secret.
-#[must_use]
 pub fn is_secret_name(name: &str) -> bool {
     let name = name.to_lowercase();
     SECRET_NAMES.contains(&name.as_str())
@@ -78,7 +76,6 @@ pub fn is_secret_name(name: &str) -> bool {
 }
 
 /// Returns whether `bytes` contain a private key (RFC 7468) or an access token.
-#[must_use]
 pub fn contains_secret(bytes: &[u8]) -> bool {
     let has = |needle: &[u8]| memmem::find(bytes, needle).is_some();
     let is_token = |prefix: &&[u8]| {

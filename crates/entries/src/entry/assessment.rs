@@ -31,19 +31,16 @@ impl<'a> EvaluationView<'a> {
     }
 
     /// Returns a reference to the organisation that commissioned the evaluation.
-    #[must_use]
     pub fn commissioned_by(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("commissioned_by")?.map("ref")?)
     }
 
     /// Returns the name of the organisation that commissioned the evaluation.
-    #[must_use]
     pub fn commissioned_by_name(&self) -> Option<&'a str> {
         self.0.map("commissioned_by")?.text("name")
     }
 
     /// Returns the start date and the optional end date.
-    #[must_use]
     pub fn period(&self) -> Option<(Date, Option<Date>)> {
         period(self.0)
     }
@@ -69,7 +66,6 @@ impl<'a> PilotView<'a> {
     }
 
     /// Returns the start date and the optional end date.
-    #[must_use]
     pub fn period(&self) -> Option<(Date, Option<Date>)> {
         period(self.0)
     }

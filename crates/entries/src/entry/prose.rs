@@ -19,13 +19,11 @@ impl Entry {
     /// Returns the searchable texts in the entry's kind-specific fields.
     ///
     /// Cost descriptions and [`super::AssetView::features`] are excluded.
-    #[must_use]
     pub fn body_texts(&self) -> Vec<LangMap<'_>> {
         self.collect_texts().texts
     }
 
     /// Returns the organisation names in the entry's kind-specific fields.
-    #[must_use]
     pub fn body_names(&self) -> Vec<&str> {
         self.collect_texts().names
     }

@@ -30,13 +30,11 @@ pub enum Status {
 impl Status {
     /// Whether the entry can be read. Only readable entries are included in search results and
     /// statistics.
-    #[must_use]
     pub const fn is_readable(&self) -> bool {
         matches!(self, Self::Readable { .. })
     }
 
     /// Returns the errors that caused fields or the entire entry to be ignored.
-    #[must_use]
     pub fn issues(&self) -> &[Issue] {
         match self {
             Self::Readable { hidden: issues } | Self::Invalid(issues) => issues,
@@ -47,7 +45,6 @@ impl Status {
 
 impl Entry {
     /// Whether the entry requires a newer version of this program.
-    #[must_use]
     pub fn needs_upgrade(&self) -> bool {
         let schema = self.kind().map_or(&tolerant::ANY_KIND, schema::of);
         self.version > schema::VERSION || !tolerant::understands_critical_fields(schema, &self.root)
@@ -55,7 +52,6 @@ impl Entry {
 
     /// Removes unknown and invalid fields from an entry that `author` published. The result does
     /// not depend on the current date.
-    #[must_use]
     pub fn read(mut self, author: &Writer) -> SanitisedEntry {
         let needs_upgrade = self.needs_upgrade();
         let kind = self.kind().filter(|_| !needs_upgrade);

@@ -73,7 +73,6 @@ impl<'a> MirrorView<'a> {
     }
 
     /// Returns whether the software has been removed from the directory.
-    #[must_use]
     pub fn is_delisted(&self) -> bool {
         self.0.get("delisted").and_then(Tree::as_bool) == Some(true)
     }
@@ -119,7 +118,6 @@ impl<'a> Cost<'a> {
     }
 
     /// Returns the gross amount in euro cents.
-    #[must_use]
     pub fn cents(&self) -> Option<u64> {
         self.0.uint("eur")
     }
@@ -146,18 +144,15 @@ impl<'a> CountyView<'a> {
     }
 
     /// Returns the official municipality code, or `None` for a partner organisation.
-    #[must_use]
     pub fn ags(&self) -> Option<Ags> {
         self.0.text("ags")?.parse().ok()
     }
 
-    #[must_use]
     pub fn nuts3(&self) -> Option<&'a str> {
         self.0.map("nuts3")?.text("code")
     }
 
     /// Returns the number of inhabitants and the date of that count.
-    #[must_use]
     pub fn population(&self) -> Option<(u64, Date)> {
         let population = self.0.map("population")?;
         Some((
@@ -167,7 +162,6 @@ impl<'a> CountyView<'a> {
     }
 
     /// Returns the type of rural area as `(scheme, code)`.
-    #[must_use]
     pub fn rural_type(&self) -> Option<(&'a str, &'a str)> {
         let rural = self.0.map("rural_type")?;
         Some((rural.text("scheme")?, rural.text("code")?))
@@ -232,7 +226,6 @@ impl<'a> NodeView<'a> {
 impl<'a> PeerView<'a> {
     /// Returns the node's signature over the [statement](crate::LocalNode::statement) that the node
     /// belongs to the publisher.
-    #[must_use]
     pub fn proof(&self) -> Option<Signature> {
         let Tree::Bytes(bytes) = self.0.get("proof")? else {
             return None;
@@ -303,7 +296,6 @@ impl<'a> AssetView<'a> {
     }
 
     /// Returns the type (vocabulary `asset-type`).
-    #[must_use]
     pub fn asset_type(&self) -> Option<&'a str> {
         self.0.text("type")
     }
@@ -348,19 +340,16 @@ impl<'a> AssetView<'a> {
     }
 
     /// Returns the URLs at which this asset is also published.
-    #[must_use]
     pub fn same_as_urls(&self) -> Vec<&'a str> {
         self.0.texts("same_as").collect()
     }
 
     /// Returns the URLs of works that this asset is based on.
-    #[must_use]
     pub fn based_on_urls(&self) -> Vec<&'a str> {
         self.0.texts("based_on").collect()
     }
 
     /// Returns the maintenance type (vocabulary `maintenance`) and its optional end date.
-    #[must_use]
     pub fn maintenance(&self) -> Option<(&'a str, Option<Date>)> {
         let maintenance = self.0.map("maintenance")?;
         Some((
@@ -370,19 +359,16 @@ impl<'a> AssetView<'a> {
     }
 
     /// Returns the maintainer, if it is given as a reference to an entry.
-    #[must_use]
     pub fn maintainer(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("maintenance")?.map("by")?.map("ref")?)
     }
 
     /// Returns the maintainer's name, if it is given as plain text.
-    #[must_use]
     pub fn maintainer_name(&self) -> Option<&'a str> {
         self.0.map("maintenance")?.map("by")?.text("name")
     }
 
     /// Returns the fields taken from publiccode.yml: platforms, type, categories and so on.
-    #[must_use]
     pub fn software(&self) -> Option<&'a TreeMap> {
         self.0.map("software")
     }
@@ -396,7 +382,6 @@ impl<'a> AssetView<'a> {
     }
 
     /// Returns the manifest digest, total size and file count.
-    #[must_use]
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::from_body(self.0)
     }
@@ -424,19 +409,16 @@ impl ManifestSummary {
     }
 
     /// Returns the digest of the manifest's bytes.
-    #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }
 
     /// Returns the total size of all files in bytes.
-    #[must_use]
     pub const fn bytes(&self) -> u64 {
         self.bytes
     }
 
     /// Returns the number of files.
-    #[must_use]
     pub const fn files(&self) -> u64 {
         self.files
     }
@@ -451,7 +433,6 @@ impl<'a> ProductView<'a> {
         map.text("name").map(|_| Self(map))
     }
 
-    #[must_use]
     pub fn name(&self) -> &'a str {
         self.0.text("name").unwrap_or_default()
     }
@@ -476,19 +457,16 @@ impl<'a> AdoptionView<'a> {
     }
 
     /// Returns the adopted entry, or `None` for a third-party product.
-    #[must_use]
     pub const fn about(&self) -> Option<&EntryRef> {
         self.1.as_ref()
     }
 
     /// Returns the adopted product, or `None` if the adoption refers to an entry.
-    #[must_use]
     pub fn product(&self) -> Option<ProductView<'a>> {
         ProductView::from_map(self.0.map("product")?)
     }
 
     /// Returns the current stage (vocabulary `stage`).
-    #[must_use]
     pub const fn stage(&self) -> &'a str {
         self.2
     }

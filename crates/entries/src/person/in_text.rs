@@ -46,7 +46,6 @@ static INTRODUCERS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
 });
 
 /// Returns the first personal name in `text`, including its honorific.
-#[must_use]
 pub fn name_in_text(text: &str) -> Option<String> {
     text.lines().find_map(|line| {
         let words: Vec<&str> = line

@@ -55,7 +55,6 @@ pub enum Owner {
 }
 
 /// Returns whether `text` matches `^[a-z0-9.+_-]{1,64}@([a-z0-9-]+\.)+[a-z]{2,24}$`.
-#[must_use]
 pub fn is_email(text: &str) -> bool {
     let Some((local, domain)) = text.split_once('@') else {
         return false;
@@ -76,7 +75,6 @@ pub fn is_email(text: &str) -> bool {
 }
 
 /// Guesses the owner of an email address.
-#[must_use]
 pub fn owner(address: &str) -> Owner {
     let address = address.to_lowercase();
     let (local, domain) = address.split_once('@').unwrap_or((&address, ""));
@@ -120,7 +118,6 @@ fn is_consumer(domain: &str) -> bool {
 /// Returns the byte range and normalised form of each email address in `text`.
 ///
 /// The spellings `(at)` and `[at]` are recognised too.
-#[must_use]
 pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
     let is_domain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-');
     let is_local = |c: char| is_domain(c) || matches!(c, '+' | '_');

@@ -14,7 +14,6 @@ pub(super) fn honorific(text: &str) -> Option<&str> {
 }
 
 /// Returns whether `name` looks like a person's name.
-#[must_use]
 pub fn is_person_name(name: &str) -> bool {
     let words = words(name);
     honorific(name).is_some()
@@ -24,7 +23,6 @@ pub fn is_person_name(name: &str) -> bool {
 }
 
 /// Returns whether `name` contains an organisation or role keyword.
-#[must_use]
 pub fn is_organisation(name: &str) -> bool {
     let lower = name.to_lowercase();
     let registered = [" e. v.", " e.v.", " e.v", " ev"]

@@ -7,7 +7,6 @@ use std::ops::Range;
 const DIGITS_MIN: usize = 6;
 
 /// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
-#[must_use]
 pub fn is_phone(text: &str) -> bool {
     text.strip_prefix('+').is_some_and(|digits| {
         (7..=15).contains(&digits.len())
@@ -17,7 +16,6 @@ pub fn is_phone(text: &str) -> bool {
 }
 
 /// Returns the byte ranges of likely phone numbers in `text`.
-#[must_use]
 pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
     let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
     found.retain(|run| looks_like_phone(&text[run.clone()]));
@@ -25,7 +23,6 @@ pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
 }
 
 /// Returns the byte ranges of all digit sequences in `text`, including their separators.
-#[must_use]
 pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
     runs(text, |c| {
         matches!(c, '+' | ' ' | '/' | '-' | '(' | ')' | '.')
@@ -34,7 +31,6 @@ pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
 
 /// Returns the digits of a phone `number` without its country code and leading zeros. Returns
 /// `None` if too few digits remain.
-#[must_use]
 pub fn significant_digits(number: &str) -> Option<String> {
     let digits: String = number
         .replace("(0)", "")

@@ -66,7 +66,6 @@ pub(super) const COSTS_4: Shape = Shape::list(&COST, 4);
 pub(super) const COSTS_6: Shape = Shape::list(&COST, 6);
 
 /// Returns the fields that all entry kinds have. Their constraints depend on `schema`.
-#[must_use]
 pub fn envelope(schema: &Schema) -> Vec<Field> {
     // An optional summary can be a single word, such as the purpose of a product.
     let summary_min = match schema.summary {

@@ -76,7 +76,6 @@ impl Facet {
     }
 
     /// Returns the possible values of this facet for `schema`.
-    #[must_use]
     pub fn values(&self, schema: &Schema) -> FacetValues {
         match (self.source, self.shape(schema)) {
             (Source::IfOpen, _) => FacetValues::Codes(&["yes"]),

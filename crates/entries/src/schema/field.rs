@@ -174,7 +174,6 @@ pub enum Targets {
 
 impl Targets {
     /// Returns the names of the allowed kinds, or an empty list if any kind is allowed.
-    #[must_use]
     pub fn names(self) -> Vec<&'static str> {
         match self {
             Self::Any => Vec::new(),
@@ -214,13 +213,11 @@ impl Field {
     }
 
     /// Returns the German label without the hint for authors.
-    #[must_use]
     pub fn label_de(&self) -> &'static str {
         label(self.de)
     }
 
     /// Returns the field's English label, without the hint for authors that may follow it.
-    #[must_use]
     pub fn label_en(&self) -> &'static str {
         label(self.en)
     }

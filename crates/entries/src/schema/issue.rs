@@ -20,19 +20,16 @@ pub struct Path(Vec<PathStep>);
 
 impl Path {
     /// Returns the path of a top-level key.
-    #[must_use]
     pub fn from_key(key: &str) -> Self {
         Self::default().key(key)
     }
 
     /// Returns this path extended by `key`.
-    #[must_use]
     pub fn key(&self, key: &str) -> Self {
         self.step(PathStep::Key(key.to_owned()))
     }
 
     /// Returns this path extended by `index`.
-    #[must_use]
     pub fn index(&self, index: usize) -> Self {
         self.step(PathStep::Index(index))
     }
@@ -44,18 +41,15 @@ impl Path {
     }
 
     /// Returns the parent path, or `None` for the root.
-    #[must_use]
     pub fn parent(&self) -> Option<Self> {
         self.0.split_last().map(|(_, before)| Self(before.to_vec()))
     }
 
-    #[must_use]
     pub fn steps(&self) -> &[PathStep] {
         &self.0
     }
 
     /// Returns whether this path starts with `other`.
-    #[must_use]
     pub fn is_within(&self, other: &Self) -> bool {
         self.0.starts_with(&other.0)
     }
@@ -105,25 +99,21 @@ impl Issue {
     }
 
     /// Returns the severity.
-    #[must_use]
     pub const fn level(&self) -> Level {
         self.level
     }
 
     /// Returns the location of the problem.
-    #[must_use]
     pub const fn path(&self) -> &Path {
         &self.path
     }
 
     /// Returns the problem identifier, one of [`super::PROBLEM_SLUGS`].
-    #[must_use]
     pub const fn slug(&self) -> &'static str {
         self.slug
     }
 
     /// Returns the message arguments, which are untrusted text. See [`super::problem_args`].
-    #[must_use]
     pub const fn args(&self) -> &BTreeMap<&'static str, String> {
         &self.args
     }

@@ -27,7 +27,6 @@ pub enum Family {
 
 impl Family {
     /// Returns the identifier used in filters and JSON.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Permissive => "permissive",
@@ -114,20 +113,17 @@ fn nearest(text: &str) -> Option<&'static str> {
 }
 
 /// Returns whether the expression contains a custom licence.
-#[must_use]
 pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
 /// Whether the licence is [`PROPRIETARY`] or an unknown custom licence.
-#[must_use]
 pub fn is_proprietary(expression: &str) -> bool {
     expression == PROPRIETARY
         || has_custom_licence(expression) && family(expression) == Family::NotOpen
 }
 
 /// Returns the licence in a form that SPDX tools accept.
-#[must_use]
 pub fn to_spdx(expression: &str) -> &str {
     match expression {
         PROPRIETARY => "LicenseRef-proprietary",
@@ -139,7 +135,6 @@ pub fn to_spdx(expression: &str) -> &str {
 ///
 /// `AND` yields the stricter family, and `OR` the more permissive one. An invalid expression yields
 /// [`Family::NotOpen`].
-#[must_use]
 pub fn family(expression: &str) -> Family {
     let Ok(expression) = Expression::parse_mode(expression, MODE) else {
         return Family::NotOpen;
@@ -157,7 +152,6 @@ pub fn family(expression: &str) -> Family {
 }
 
 /// Whether this version of the program knows every licence in `expression`.
-#[must_use]
 pub fn is_known(expression: &str) -> bool {
     expression == PROPRIETARY || Expression::parse_mode(expression, MODE).is_ok()
 }

@@ -13,7 +13,6 @@ macro_rules! problems {
         pub const PROBLEM_SLUGS: &[&str] = &[$($slug),*];
 
         /// Returns the names of the message arguments for the problem `slug`.
-        #[must_use]
         pub fn problem_args(slug: &str) -> Option<&'static [&'static str]> {
             match slug {
                 $($slug => Some(&[$($arg),*]),)*
@@ -202,7 +201,6 @@ pub enum Level {
 
 impl Level {
     /// Returns the identifier used in JSON and other machine-readable output.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Error => "error",

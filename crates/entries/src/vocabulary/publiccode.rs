@@ -13,13 +13,11 @@ pub struct FieldOfUse {
 }
 
 /// Looks up a category. Ignores case and surrounding whitespace.
-#[must_use]
 pub fn category(value: &str) -> Option<&'static FieldOfUse> {
     find(CATEGORIES, value)
 }
 
 /// Looks up a scope. Ignores case and surrounding whitespace.
-#[must_use]
 pub fn scope(value: &str) -> Option<&'static FieldOfUse> {
     find(SCOPES, value)
 }

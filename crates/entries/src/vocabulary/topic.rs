@@ -1,7 +1,6 @@
 //! Maps topics to the EU data themes (authority table `data-theme`).
 
 /// Returns the code of a topic's EU data theme.
-#[must_use]
 pub fn theme(topic: &str) -> Option<&'static str> {
     let found = THEMES.iter().find(|(known, _)| *known == topic);
     found.map(|(_, theme)| *theme)

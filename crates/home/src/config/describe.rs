@@ -8,7 +8,6 @@ use super::load::LoadedConfig;
 
 impl LoadedConfig {
     /// Returns the value and origin of every setting, or of the setting `only`.
-    #[must_use]
     pub fn describe(&self, only: Option<&Key>) -> ConfigData {
         let entries = self.entries.iter();
         let items = entries

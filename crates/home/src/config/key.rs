@@ -218,7 +218,6 @@ fn is_base_path(text: &str) -> bool {
 
 impl Key {
     /// Whether the setting's value may be confidential. This is true for all free text.
-    #[must_use]
     pub const fn is_private(&self) -> bool {
         matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.is_private)
     }

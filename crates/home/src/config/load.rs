@@ -33,7 +33,6 @@ pub struct Sources {
 
 impl Sources {
     /// Returns the sources for the current process. `home` is the value of `--home`.
-    #[must_use]
     pub fn from_process(home: Option<&Path>) -> Self {
         // Variables that are not UTF-8 cannot be settings.
         let variables = std::env::vars_os().filter_map(|(name, value)| {
@@ -100,7 +99,6 @@ pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
 }
 
 /// Returns the language set in `ui.lang`, even if other settings are invalid.
-#[must_use]
 pub fn language(sources: &Sources) -> Option<Language> {
     let entries = layers(sources).ok()?.entries;
     let entry = entries.iter().find(|entry| entry.key.name == "ui.lang")?;
@@ -152,7 +150,6 @@ impl Default for Config {
 }
 
 impl LoadedConfig {
-    #[must_use]
     pub fn home(&self) -> &Path {
         &self.sources.location.home
     }
@@ -186,40 +183,34 @@ impl LoadedConfig {
     }
 
     /// Returns the path of the system-wide charter, if it applies to this home.
-    #[must_use]
     pub fn system_charter_file(&self) -> Option<PathBuf> {
         let file = self.sources.system.join(crate::charter_file::FILE_NAME);
         (!self.sources.location.explicit && file.symlink_metadata().is_ok()).then_some(file)
     }
 
     /// Returns the path of the full-access socket.
-    #[must_use]
     pub fn control_socket(&self) -> PathBuf {
         Home::new(self.home()).control_socket()
     }
 
     /// Returns the path of the read-only socket.
-    #[must_use]
     pub fn read_socket(&self) -> PathBuf {
         Home::new(self.home()).read_socket()
     }
 
     /// Returns the path of the socket for the county's web server, if configured.
-    #[must_use]
     pub fn web_socket(&self) -> Option<PathBuf> {
         let path = &self.config.web.socket;
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
     /// Returns the path of the socket for the editing pages, if configured.
-    #[must_use]
     pub fn proposals_socket(&self) -> Option<PathBuf> {
         let path = &self.config.web.proposals;
         (!path.as_os_str().is_empty()).then(|| self.home().join(path))
     }
 
     /// Returns the path of the public page's socket, if there is one.
-    #[must_use]
     pub fn public_socket(&self) -> Option<PathBuf> {
         let web = &self.config.web;
         (!web.public.is_empty() && web.public_listen.starts_with('/'))
@@ -251,7 +242,6 @@ impl LoadedConfig {
     ///
     /// The socket is available if the node is system-wide or systemd sets `RUNTIME_DIRECTORY`.
     /// Returns `None` otherwise, or if the user chose the home folder explicitly.
-    #[must_use]
     pub fn group_socket(&self) -> Option<PathBuf> {
         let given = || first_folder(&self.sources.variables, "RUNTIME_DIRECTORY");
         let machine =
@@ -266,7 +256,6 @@ impl LoadedConfig {
     }
 
     /// Returns the environment variables captured at load time.
-    #[must_use]
     pub const fn variables(&self) -> &BTreeMap<String, String> {
         &self.sources.variables
     }

@@ -28,7 +28,6 @@ pub struct HomeLocation {
 ///
 /// The per-user folder is `kreisnetz` in the data directory of the XDG Base Directory Specification
 /// 0.8.
-#[must_use]
 pub fn find_home(
     flag: Option<&Path>,
     variables: &BTreeMap<String, String>,

@@ -222,7 +222,6 @@ pub enum LogAddresses {
 
 impl Web {
     /// Whether the editing pages are enabled and have at least one user.
-    #[must_use]
     pub fn is_editing(&self) -> bool {
         let has_users = !self.editors.is_empty() || !self.approvers.is_empty();
         has_users && !self.proposals.as_os_str().is_empty()
@@ -230,7 +229,6 @@ impl Web {
 
     /// Returns the origin and path of the public page, if it is enabled. The path has no trailing
     /// slash.
-    #[must_use]
     pub fn public_site(&self) -> Option<(&str, &str)> {
         split_url(self.public.trim_end_matches('/'))
     }
@@ -238,7 +236,6 @@ impl Web {
 
 impl Backup {
     /// Returns the backup directory resolved against the home, or `None` if not configured.
-    #[must_use]
     pub fn folder(&self, home: &Home) -> Option<PathBuf> {
         (!self.dir.as_os_str().is_empty()).then(|| home.root().join(&self.dir))
     }

@@ -26,14 +26,12 @@ pub struct Size(u64);
 pub struct Rate(Option<Size>);
 
 impl Span {
-    #[must_use]
     pub const fn duration(self) -> Duration {
         self.0
     }
 }
 
 impl Size {
-    #[must_use]
     pub const fn bytes(self) -> u64 {
         self.0
     }
@@ -41,7 +39,6 @@ impl Size {
 
 impl Rate {
     /// Returns the limit in bytes per second, or `None` if unlimited.
-    #[must_use]
     pub fn bytes(self) -> Option<u64> {
         self.0.map(Size::bytes)
     }

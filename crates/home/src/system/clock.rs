@@ -80,13 +80,11 @@ impl Clock {
     }
 
     /// Returns the current time in whole seconds.
-    #[must_use]
     pub fn now(self) -> Timestamp {
         Timestamp::from_seconds(self.since_epoch().as_secs())
     }
 
     /// Returns the current Unix time in milliseconds.
-    #[must_use]
     pub fn unix_ms(self) -> u64 {
         u64::try_from(self.since_epoch().as_millis()).unwrap_or(u64::MAX)
     }
@@ -108,7 +106,6 @@ impl Clock {
     }
 
     /// Returns the current date in UTC.
-    #[must_use]
     pub fn today(self) -> Date {
         day_of(self.now())
     }
@@ -122,20 +119,17 @@ fn invalid_override(text: &str) -> Failure {
 }
 
 /// Returns the UTC date of a timestamp, saturating at the last representable date.
-#[must_use]
 pub fn day_of(moment: Timestamp) -> Date {
     moment_of(moment).timestamp().to_zoned(TimeZone::UTC).date()
 }
 
 /// Converts a timestamp to the API type, saturating at its maximum.
-#[must_use]
 pub fn moment_of(moment: Timestamp) -> Moment {
     Moment::from_unix(moment.as_seconds())
         .unwrap_or_else(|_| Moment::from_timestamp(jiff::Timestamp::MAX))
 }
 
 /// Formats a timestamp in the local time zone, such as `2026-11-23 13:05`.
-#[must_use]
 pub fn local_time(moment: Timestamp) -> String {
     moment_of(moment)
         .timestamp()
@@ -145,7 +139,6 @@ pub fn local_time(moment: Timestamp) -> String {
 }
 
 /// Returns the start of `day` in UTC, or the Unix epoch for earlier dates.
-#[must_use]
 pub fn midnight(day: Date) -> Moment {
     let seconds = day
         .to_zoned(TimeZone::UTC)

@@ -81,7 +81,6 @@ impl Entropy {
     }
 
     /// Returns a deterministic stream derived from `seed` and `label`.
-    #[must_use]
     pub fn from_seed(seed: &[u8], label: &str) -> Self {
         let seed = Digest::of_parts(&[DOMAIN, Digest::of(seed).as_bytes(), label.as_bytes()]);
         Self::Seeded(SeededStream { seed, counter: 0 })

@@ -69,13 +69,11 @@ pub(super) fn authority(table: &str, code: &str) -> String {
 }
 
 /// Returns an entry's `dct:identifier`, which is independent of the exporting node.
-#[must_use]
 pub fn identifier(publisher: &PublisherId, slug: &str) -> String {
     format!("kreisnetz:{publisher}/{slug}")
 }
 
 /// Returns an entry's IRI: a URL under the publisher's export URL, or a URN if it has none.
-#[must_use]
 pub fn entry(publisher: &PublisherId, export_url: Option<&str>, slug: &str) -> String {
     match export_url {
         Some(base) => format!("{}/dcat/entry/{slug}", base.trim_end_matches('/')),

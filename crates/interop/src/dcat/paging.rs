@@ -37,7 +37,6 @@ impl<'a> Page<'a> {
     ///
     /// The catalog's entries must be sorted by slug. There is only one page if the catalog has no
     /// public URL.
-    #[must_use]
     pub fn after(after: &str, mut catalog: Catalog<'a>) -> Self {
         let omitted = count_omitted_files(std::slice::from_ref(&catalog));
         let mut all = std::mem::take(&mut catalog.entries);

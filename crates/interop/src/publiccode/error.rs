@@ -45,7 +45,6 @@ pub enum ParseErrorKind {
 
 impl ParseErrorKind {
     /// Returns the stable identifier used to look up the localized message.
-    #[must_use]
     pub const fn slug(&self) -> &'static str {
         match self {
             Self::TooLarge { .. } => "too_large",

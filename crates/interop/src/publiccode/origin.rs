@@ -37,7 +37,6 @@ pub struct Context {
 
 impl Origin {
     /// Creates an origin. `label` is the file name, such as `publiccode.yml` or `-`.
-    #[must_use]
     pub fn new(label: &str) -> Self {
         Self {
             label: label.to_owned(),
@@ -48,14 +47,12 @@ impl Origin {
     /// Sets the Git remote that the file came from. The import uses it to detect forks.
     ///
     /// Credentials are removed. A remote without a public host name is ignored.
-    #[must_use]
     pub fn with_repository(mut self, repository: &str) -> Self {
         self.repository = web::from_git_remote(repository);
         self
     }
 
     /// Adds the files available for import, as `/`-separated paths relative to the publiccode.yml.
-    #[must_use]
     pub fn with_local_files(mut self, paths: impl IntoIterator<Item = String>) -> Self {
         self.local_files.extend(
             paths
@@ -66,7 +63,6 @@ impl Origin {
     }
 
     /// Excludes files from the import. Paths must have the form used in [`LocalFile`].
-    #[must_use]
     pub fn without_files(mut self, paths: impl IntoIterator<Item = String>) -> Self {
         self.excluded.extend(paths);
         self
@@ -75,7 +71,6 @@ impl Origin {
     /// Marks the import as mirrored, i.e. an unreviewed description of third-party software.
     ///
     /// The resulting draft contains no guessed values and no files.
-    #[must_use]
     pub const fn mirrored(mut self) -> Self {
         self.is_mirrored = true;
         self
@@ -86,7 +81,6 @@ impl Origin {
     }
 
     /// Returns the name of the file.
-    #[must_use]
     pub fn label(&self) -> &str {
         &self.label
     }

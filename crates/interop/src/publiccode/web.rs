@@ -15,7 +15,6 @@ pub(super) fn same_location(url: &str, other: &str) -> bool {
 }
 
 /// Normalizes a URL for comparison.
-#[must_use]
 pub fn normalise_url(text: &str) -> String {
     let text = text.trim().split('#').next().unwrap_or_default();
     let rest = text.split_once("://").map_or(text, |(_, rest)| rest);

@@ -4,7 +4,6 @@ use super::{Block, Paper, TableCell};
 
 impl Paper {
     /// Renders the paper as Markdown, escaping any markup in entry text.
-    #[must_use]
     pub fn markdown(&self) -> String {
         let mut parts = vec![
             escape(&self.letterhead),

@@ -22,7 +22,6 @@ const OTHERS: &str = "record-others";
 
 impl Paper {
     /// Builds a printable record of a search and its hits.
-    #[must_use]
     pub fn search_record(
         response: &ApiResponse<SearchData>,
         overview: &OverviewData,

@@ -50,7 +50,6 @@ pub struct TableCell {
 
 impl Paper {
     /// Builds a council paper from `data`.
-    #[must_use]
     pub fn new(data: &PaperData, language: Language) -> Self {
         let names = short_names(data);
         let solutions: Vec<(&str, &ShowData)> = names

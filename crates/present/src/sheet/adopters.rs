@@ -6,7 +6,6 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersData, Amount};
 
 /// Builds a sheet with one row per county.
-#[must_use]
 pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
     let cents = |amount: Option<Amount>| Cell::cents(amount.map(|amount| amount.cents));
     Sheet::from_items(

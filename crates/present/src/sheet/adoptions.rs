@@ -7,7 +7,6 @@ use kreisnetz_api::AdoptionsData;
 use kreisnetz_api::i18n::Language;
 
 /// Builds a sheet with one row per adoption.
-#[must_use]
 pub fn sheet(data: &AdoptionsData, language: Language) -> Sheet {
     Sheet::from_items(
         language,

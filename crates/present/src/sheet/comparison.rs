@@ -9,7 +9,6 @@ use super::{Cell, Sheet};
 use crate::wording::{comparison, costs, labels};
 
 /// Converts a comparison to a localised sheet.
-#[must_use]
 pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let items = || data.items.iter();
     let mut rows = Vec::new();

@@ -8,7 +8,6 @@ use crate::wording::text::{join_nonempty, line};
 use crate::wording::{costs, labels, solution};
 
 /// Builds a localised sheet with one row per hit.
-#[must_use]
 pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
     let min = |range: Option<CostRange>| Cell::cents(range.map(|range| range.min_cents));
     let max = |range: Option<CostRange>| Cell::cents(range.map(|range| range.max_cents));

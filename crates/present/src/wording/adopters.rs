@@ -11,7 +11,6 @@ use kreisnetz_api::{AdoptionCounts, Day, Experience, UntrustedText};
 const NAMES_MAX: usize = 3;
 
 /// Formats the adopter counts, such as "in 3 Kreisen in Betrieb, von 1 beendet".
-#[must_use]
 pub fn usage_summary(
     language: Language,
     counts: AdoptionCounts,
@@ -37,7 +36,6 @@ pub fn usage_summary(
 }
 
 /// Formats the numbers of unconfirmed, in-progress and ended adoptions.
-#[must_use]
 pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
     let parts = [
         count_phrase(language, "use-unconfirmed", counts.unconfirmed),
@@ -52,7 +50,6 @@ fn count_phrase(language: Language, key: &str, count: u64) -> Option<String> {
 }
 
 /// Formats an adoption stage with its start date, such as "in Betrieb seit 01.12.2022".
-#[must_use]
 pub fn stage(language: Language, stage: &str, since: Option<Day>, is_current: bool) -> String {
     let Some(since) = since else {
         return labels::stage(language, stage);
@@ -70,7 +67,6 @@ pub fn stage(language: Language, stage: &str, since: Option<Day>, is_current: bo
 }
 
 /// Lists all stages of an adoption with their dates, and why it ended.
-#[must_use]
 pub fn timeline(language: Language, experience: &Experience) -> String {
     let stages = experience.stages.iter().map(|item| {
         stage(
@@ -84,7 +80,6 @@ pub fn timeline(language: Language, experience: &Experience) -> String {
 }
 
 /// Describes why an adoption ended and what replaced it. Empty for an ongoing adoption.
-#[must_use]
 pub fn end_reason(language: Language, experience: &Experience) -> String {
     let successor = experience
         .replaced_by
@@ -104,7 +99,6 @@ pub fn end_reason(language: Language, experience: &Experience) -> String {
 }
 
 /// Describes the adopter's operating model.
-#[must_use]
 pub fn operating_model(language: Language, experience: &Experience) -> Option<String> {
     Some(labels::inline(
         &OPERATING_MODEL,
@@ -114,7 +108,6 @@ pub fn operating_model(language: Language, experience: &Experience) -> Option<St
 }
 
 /// Formats an adopter's full report as lines of text.
-#[must_use]
 pub fn report(language: Language, experience: &Experience) -> Vec<String> {
     let mut lines = vec![join_nonempty(
         [

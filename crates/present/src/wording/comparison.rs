@@ -18,7 +18,6 @@ pub struct Row<'a> {
 }
 
 /// Returns the localised rows.
-#[must_use]
 pub fn rows(language: Language, data: &CompareData) -> Vec<Row<'_>> {
     let are_solutions = data.items.iter().all(Entry::is_solution);
     data.rows
@@ -83,7 +82,6 @@ impl<'a> Row<'a> {
     /// the most adopters or the lowest five-year cost.
     ///
     /// Returns `None` unless the figures are reliable and the lead exceeds 10%.
-    #[must_use]
     pub fn best(&self) -> Option<(usize, &'static str)> {
         let bounds = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {
             (_, FactValue::Adoptions(counts)) => Some([counts.running(); 2]),

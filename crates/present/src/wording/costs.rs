@@ -60,7 +60,6 @@ fn spread(language: Language, range: CostRange) -> Option<String> {
 
 /// Returns a label that says how reliable a cost is, such as "laut Angebot". Empty if the
 /// reliability is unspecified.
-#[must_use]
 pub fn sureness(language: Language, sureness: CostConfidence) -> String {
     language.say(match sureness {
         CostConfidence::Unspecified => return String::new(),
@@ -112,7 +111,6 @@ pub fn with_reliability(language: Language, range: impl Into<CostRange>) -> Stri
 
 /// Formats the yearly cost, the one-off cost and the unit prices. The result is empty if no costs
 /// are stated.
-#[must_use]
 pub fn payments(language: Language, costs: &Costs) -> String {
     let amounts = [("cost-year", costs.year), ("cost-once", costs.once)].into_iter();
     let amounts = amounts.filter_map(|(key, amount)| Some(phrase(language, key, amount?.into())));
@@ -138,7 +136,6 @@ fn annotated(amount: String, note: &str) -> String {
 }
 
 /// Formats comma-separated unit prices, such as "0,14 € je Einwohner und Jahr (laut Angebot)".
-#[must_use]
 pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
     let format_price = |unit: &UnitPrice| {
         let basis = labels::term(&COST_BASIS, language, &unit.basis);
@@ -149,14 +146,12 @@ pub fn unit_prices(language: Language, prices: &[UnitPrice]) -> String {
 }
 
 /// Formats an effort range, such as "12–24 Personentage".
-#[must_use]
 pub fn days(language: Language, range: ReportedRange) -> String {
     let args = args!["amount" => bare_range(language, range), "count" => range.max];
     language.text("cost-days", &args)
 }
 
 /// Formats a range without a unit, such as "12–24".
-#[must_use]
 pub fn bare_range(language: Language, range: ReportedRange) -> String {
     let min = (range.min != range.max).then(|| integer(language, range.min));
     join_nonempty([min, Some(integer(language, range.max))], "–")
@@ -164,7 +159,6 @@ pub fn bare_range(language: Language, range: ReportedRange) -> String {
 
 /// Formats the yearly cost for a list, such as "3.900–5.100 € im Jahr". Falls back to the unit
 /// prices, then to the one-off cost. Empty if the costs are unknown.
-#[must_use]
 pub fn brief(language: Language, costs: &CostSummary) -> String {
     let formatted = |key, range: CostRange| {
         let amount = language.text(key, &args!["amount" => money(language, range)]);
@@ -183,7 +177,6 @@ pub fn brief(language: Language, costs: &CostSummary) -> String {
 }
 
 /// Formats a cost summary as lines of text.
-#[must_use]
 pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
     let figures = lines(
         language,
@@ -198,7 +191,6 @@ pub fn summary(language: Language, costs: &CostSummary) -> Vec<String> {
 }
 
 /// Returns remarks on outliers and on disputed or unconfirmed figures.
-#[must_use]
 pub fn remarks(language: Language, costs: &CostSummary) -> Vec<String> {
     let kinds = [
         (CostDoubt::Outlier, "cost-outliers"),
@@ -223,7 +215,6 @@ pub(super) fn named<'a>(
 }
 
 /// Formats a figure with its unit. `value` is in cents, unless `basis` is `person-days`.
-#[must_use]
 pub fn figure(language: Language, basis: &str, value: u64) -> String {
     let amount = labels::euros(language, value);
     match basis {
@@ -252,7 +243,6 @@ pub fn by_source(
 }
 
 /// Formats the costs reported by a single publisher or adopter as lines of text.
-#[must_use]
 pub fn single_source(language: Language, costs: &Costs) -> Vec<String> {
     let amounts =
         [costs.year, costs.once, costs.five_years].map(|amount| amount.map(CostRange::from));
@@ -303,7 +293,6 @@ fn lines(
 
 /// Describes the assumptions behind the costs, such as "brutto, ohne eigenes Personal".
 /// `population` is the number by which per-inhabitant prices were multiplied, if any.
-#[must_use]
 pub fn basis(language: Language, population: Option<u64>) -> String {
     match population {
         Some(count) => language.text("cost-basis-for", &args!["count" => count]),

@@ -18,7 +18,6 @@ const CONTEXT_WORDS: usize = 5;
 const TEXT: Shape = Shape::Line { max: 0 };
 
 /// Formats a change as `label: before → after`. Returns `None` for internal fields.
-#[must_use]
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
     let path = change.field.as_str();
     let (parent, last) = path.rsplit_once('.').unwrap_or(("", path));

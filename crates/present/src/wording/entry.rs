@@ -9,7 +9,6 @@ use kreisnetz_api::i18n::{Language, args, size, utc_day};
 use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
 
 /// Returns the byline, such as "Lösung (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
-#[must_use]
 pub fn byline(language: Language, data: &ShowData) -> String {
     let entry = &data.entry;
     let asset_type = asset_type(language, data).map(|label| format!("({label})"));
@@ -31,14 +30,12 @@ pub fn byline(language: Language, data: &ShowData) -> String {
 }
 
 /// Returns the label of an asset's type.
-#[must_use]
 pub fn asset_type(language: Language, data: &ShowData) -> Option<String> {
     let term = ASSET_TYPE.term(data.body.get("type")?.as_str()?)?;
     Some(term.label(language.tag()).to_owned())
 }
 
 /// Returns the label of an entry's state, for use inside a sentence.
-#[must_use]
 pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String> {
     let state = entry.state.as_ref()?;
     let is_stage = entry.kind == "adoption";
@@ -47,7 +44,6 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
 }
 
 /// Returns the warnings to show for an entry, such as a recall.
-#[must_use]
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
         language.say(if data.entry.recalled {
@@ -66,7 +62,6 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
 }
 
 /// Returns warnings if the entry is old or expired, or if its publisher is inactive.
-#[must_use]
 pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<String> {
     let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let age = match entry.freshness {
@@ -79,7 +74,6 @@ pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<Str
 }
 
 /// Returns a `REFERENCE: note` line for each entry that may be outdated.
-#[must_use]
 pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<String> {
     let outdated = entries
         .iter()
@@ -107,7 +101,6 @@ fn copies(language: Language, data: &ShowData) -> String {
 }
 
 /// Returns a short overview of an entry. Each list is limited to `items` items.
-#[must_use]
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
     let names = schema::by_name(kind).map_or(&[][..], |schema| schema.overview);
@@ -156,7 +149,6 @@ fn append_count_to_headings(facts: &mut [Fact], shown: usize, omitted: usize) {
 }
 
 /// Returns the people to contact about an entry.
-#[must_use]
 pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
     let adopter = data.closest_adopter().and_then(|adopter| {
         let key = if adopter.distance.is_some() {
@@ -202,7 +194,6 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
 
 /// Returns the details for the full view of an entry. The description and the adopters' reports are
 /// not included.
-#[must_use]
 pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
     let fact = |key, text| Fact::new(language, key, text);
@@ -339,7 +330,6 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
 }
 
 /// Describes an entry's files: their number, their total size and how many copies are confirmed.
-#[must_use]
 pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     let files = data.entry.files.filter(|files| files.count > 0)?;
     let args = args!["count" => files.count, "size" => size(language, files.bytes)];

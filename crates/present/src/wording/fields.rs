@@ -19,7 +19,6 @@ use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
 const YEAR_MAX: u64 = 2099;
 
 /// Formats all fields in `body`, in schema order.
-#[must_use]
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
     let mut facts = Vec::new();
     let elsewhere = schema::by_name(kind).map_or(&[][..], |schema| schema.shown_elsewhere);
@@ -47,7 +46,6 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
 }
 
 /// Formats the fields of `body` that are listed in `names`.
-#[must_use]
 pub fn selected(
     language: Language,
     kind: &str,
@@ -62,7 +60,6 @@ pub fn selected(
 }
 
 /// Formats one field. Returns `None` if `kind` has no such field.
-#[must_use]
 pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Option<Fact> {
     let field = find(kind, name)?;
     Some(Fact {
@@ -86,7 +83,6 @@ pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
 }
 
 /// Returns the body of an entry, adjusted for display.
-#[must_use]
 pub fn body(data: &ShowData) -> Map<String, Value> {
     let mut body = data.body.clone();
     // Costs, contract and note of one user must not pass for those of the product. They appear in
@@ -100,7 +96,6 @@ pub fn body(data: &ShowData) -> Map<String, Value> {
 }
 
 /// Returns the language tag and the untrusted text of the best translation.
-#[must_use]
 pub fn best_translation(language: Language, texts: &Value) -> Option<(&str, &str)> {
     let rank = |tag: &str| (tag != language.tag(), tag != "de", tag != "en");
     let (tag, text) = texts.as_object()?.iter().min_by_key(|(tag, _)| rank(tag))?;

@@ -9,7 +9,6 @@ use kreisnetz_api::JudgementInfo;
 use kreisnetz_api::i18n::{Language, args};
 
 /// Summarises an evaluation, a pilot or feedback. Quotes up to `max` characters.
-#[must_use]
 pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
     let key = match (note.kind.as_str(), note.independent) {
         ("evaluation", Some(true)) => "finding-independent",
@@ -41,7 +40,6 @@ pub fn finding(language: Language, note: &JudgementInfo, max: usize) -> String {
 
 /// Describes the scope of a finding: its limitations, its number of responses or the period it
 /// covers. The limitations are truncated to `max` characters.
-#[must_use]
 pub fn scope(language: Language, note: &JudgementInfo, max: usize) -> Option<String> {
     if let Some(limitations) = &note.limits {
         return Some(language.text(
@@ -69,14 +67,12 @@ pub fn replies(language: Language, note: &JudgementInfo) -> impl Iterator<Item =
 
 /// Formats a note on how many more reviews by the same county were omitted. Returns `None` if there
 /// are none.
-#[must_use]
 pub fn omitted(language: Language, note: &JudgementInfo) -> Option<String> {
     let args = args!["count" => note.more, "name" => &note.publisher.name];
     (note.more > 0).then(|| language.text("finding-more", &args))
 }
 
 /// Formats scores, such as "Wirkung 4 von 5, Aufwand 3 von 5".
-#[must_use]
 pub fn scores(language: Language, scores: &Map<String, Value>) -> String {
     let score = |name| {
         let args = args![

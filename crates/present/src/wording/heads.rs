@@ -10,7 +10,6 @@ use super::Fact;
 ///
 /// `unsaved` is the number of entries that a merge discarded and that are not yet saved in
 /// `conflicts/`.
-#[must_use]
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
     let title = args![
         "epoch" => head.epoch.to_string(),
@@ -55,14 +54,12 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
 }
 
 /// Returns a note with the number of heads that the list omits, or `None` if the list is complete.
-#[must_use]
 pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     let count = heads.count.saturating_sub(heads.listed.len() as u64);
     (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
 }
 
 /// Formats the dates and digests of two conflicting catalog versions.
-#[must_use]
 pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
     let fact = |key, head: &ConflictHead| {
         let text = format!("{} {}", utc_day(language, head.issued), head.digest);

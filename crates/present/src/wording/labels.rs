@@ -12,7 +12,6 @@ use kreisnetz_entries::vocabulary::{REL, STAGE, STATE, TOPIC, Vocabulary, WITHDR
 use super::text::{join_nonempty, line};
 
 /// Returns the label of an entry kind. Unknown kinds are returned as is.
-#[must_use]
 pub fn kind(language: Language, value: &str) -> String {
     if value == kreisnetz_api::facets::PRODUCTS {
         return language.say("solution-product");
@@ -24,7 +23,6 @@ pub fn kind(language: Language, value: &str) -> String {
 }
 
 /// Returns the label of a licence.
-#[must_use]
 pub fn licence(language: Language, value: &str) -> String {
     match value {
         PROPRIETARY => language.say("licence-proprietary"),
@@ -33,19 +31,16 @@ pub fn licence(language: Language, value: &str) -> String {
 }
 
 /// Returns the label of a topic.
-#[must_use]
 pub fn topic(language: Language, value: &str) -> String {
     term(&TOPIC, language, value)
 }
 
 /// Returns the label of an adoption stage.
-#[must_use]
 pub fn stage(language: Language, value: &str) -> String {
     term(&STAGE, language, value)
 }
 
 /// Returns the label of an entry state or adoption stage.
-#[must_use]
 pub fn state(language: Language, value: &str) -> String {
     STATE.term(value).map_or_else(
         || stage(language, value),
@@ -54,7 +49,6 @@ pub fn state(language: Language, value: &str) -> String {
 }
 
 /// Returns the label of a membership status.
-#[must_use]
 pub fn admission(language: Language, admission: Admission) -> String {
     language.say(match admission {
         Admission::Own => "admission-self",
@@ -66,7 +60,6 @@ pub fn admission(language: Language, admission: Admission) -> String {
 }
 
 /// Returns the JSON name of a membership status.
-#[must_use]
 pub const fn admission_json_name(admission: Admission) -> &'static str {
     match admission {
         Admission::Own => "self",
@@ -78,7 +71,6 @@ pub const fn admission_json_name(admission: Admission) -> &'static str {
 }
 
 /// Returns a label that says how up to date an entry is.
-#[must_use]
 pub fn freshness(language: Language, entry: &Entry) -> String {
     let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let state = match entry.freshness {
@@ -96,7 +88,6 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
 }
 
 /// Looks up a publisher in the official list of counties.
-#[must_use]
 pub fn county_of(publisher: &Publisher) -> Option<&'static County> {
     let ags = publisher
         .ags
@@ -106,14 +97,12 @@ pub fn county_of(publisher: &Publisher) -> Option<&'static County> {
 }
 
 /// Returns the full name, such as "Landkreis Uelzen".
-#[must_use]
 pub fn full_name(publisher: &Publisher) -> String {
     let county = county_of(publisher).filter(|_| !publisher.disputed);
     county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
 /// Returns the publisher's name and its municipality code (AGS).
-#[must_use]
 pub fn publisher(publisher: &Publisher) -> String {
     let name = terminal::line(publisher.name.as_untrusted());
     match &publisher.ags {
@@ -123,7 +112,6 @@ pub fn publisher(publisher: &Publisher) -> String {
 }
 
 /// Returns the label of a withdrawal reason. Unknown reasons are returned as is.
-#[must_use]
 pub fn withdrawal(language: Language, value: &str) -> String {
     // Blocked entries are reported as withdrawn with the reason `blocked`.
     if value == "blocked" {
@@ -133,13 +121,11 @@ pub fn withdrawal(language: Language, value: &str) -> String {
 }
 
 /// Formats an amount in euros, omitting zero cents.
-#[must_use]
 pub fn euros(language: Language, cents: u64) -> String {
     language.text("money", &args!["amount" => amount(language, cents)])
 }
 
 /// Formats an amount in euros without the currency symbol.
-#[must_use]
 pub fn amount(language: Language, cents: u64) -> String {
     match (cents / 100, cents % 100) {
         (euros, 0) => integer(language, euros),
@@ -148,7 +134,6 @@ pub fn amount(language: Language, cents: u64) -> String {
 }
 
 /// Returns the label of a kind of evidence. Unknown kinds are returned as is.
-#[must_use]
 pub fn evidence(language: Language, name: &str) -> String {
     language
         .try_text(&format!("evidence-{name}"), &Args::default())
@@ -156,20 +141,17 @@ pub fn evidence(language: Language, name: &str) -> String {
 }
 
 /// Joins the labels of an entry's topics.
-#[must_use]
 pub fn topics(language: Language, entry: &Entry, separator: &str) -> String {
     let labels = entry.topics.iter().map(|value| topic(language, value));
     join_nonempty(labels, separator)
 }
 
 /// Returns the label of a link, falling back to its relation type.
-#[must_use]
 pub fn link(language: Language, link: &Link) -> String {
     (link.label.as_ref()).map_or_else(|| term(&REL, language, &link.rel), line)
 }
 
 /// Returns a label that names the source of a mirrored entry, or an empty string for other entries.
-#[must_use]
 pub fn mirror(language: Language, entry: &Entry) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {
         language.text("mirror-mark", &args!["source" => &mirror.source])
@@ -177,13 +159,11 @@ pub fn mirror(language: Language, entry: &Entry) -> String {
 }
 
 /// Formats the day of the last change, such as "Stand 18.12.2026".
-#[must_use]
 pub fn updated(language: Language, date: Day) -> String {
     language.text("origin-updated", &args!["day" => day(language, date)])
 }
 
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
-#[must_use]
 pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> String {
     let key = match (from, until) {
         (Some(_), Some(_)) => "period-between",
@@ -197,7 +177,6 @@ pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> Stri
 }
 
 /// Returns the name of the federal state (Land) with this two-digit code.
-#[must_use]
 pub fn land(code: &str) -> String {
     let found = county::all()
         .iter()
@@ -206,7 +185,6 @@ pub fn land(code: &str) -> String {
 }
 
 /// Returns the label of a vocabulary value. Unknown values are returned as is.
-#[must_use]
 pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     vocabulary.term(value).map_or_else(
         || terminal::line(value),
@@ -215,7 +193,6 @@ pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String 
 }
 
 /// Returns the label of a vocabulary value, for use inside a sentence.
-#[must_use]
 pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
     language
         .try_text(
@@ -226,7 +203,6 @@ pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> Strin
 }
 
 /// Formats a contact with its email address and telephone number.
-#[must_use]
 pub fn format_contact(contact: &ContactInfo) -> String {
     join_nonempty(
         [&contact.role, &contact.email]
@@ -240,7 +216,6 @@ pub fn format_contact(contact: &ContactInfo) -> String {
 /// Formats a sentence saying that an entry is equivalent to `target`.
 ///
 /// `reason` comes from [`Equivalence::why`](kreisnetz_api::Equivalence::why).
-#[must_use]
 pub fn equivalent(language: Language, reason: &str, target: &str) -> String {
     language.text(&format!("same-{reason}"), &args!["what" => target])
 }

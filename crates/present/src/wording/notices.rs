@@ -11,7 +11,6 @@ use kreisnetz_api::{
 const ADDRESSES_MAX: usize = 20;
 
 /// Summarises an inbox item. `about` is the name of the entry concerned.
-#[must_use]
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
     notice.unwrap_or_else(|| {
@@ -25,7 +24,6 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
 }
 
 /// Returns the text of a notice, such as a recall. Returns `None` for other inbox items.
-#[must_use]
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
         return Some(text);
@@ -70,7 +68,6 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
 }
 
 /// Says how many further messages from the same county are hidden, if any.
-#[must_use]
 pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
     let args = args!["count" => item.more, "name" => &publisher.name];
@@ -91,7 +88,6 @@ pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = Strin
 }
 
 /// Returns the badge for a hit that is discontinued or no longer maintained.
-#[must_use]
 pub fn unsupported_badge(language: Language, hit: &SearchHit) -> Option<String> {
     if hit.entry.state.as_deref() == Some("discontinued") {
         return Some(language.say("inbox-what-discontinued"));
@@ -100,7 +96,6 @@ pub fn unsupported_badge(language: Language, hit: &SearchHit) -> Option<String> 
 }
 
 /// Returns why an adopted entry is no longer offered.
-#[must_use]
 pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String> {
     Some(language.say(match item.provider_state.as_deref()? {
         "blocked" => "inbox-what-blocked",
@@ -113,7 +108,6 @@ pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String>
 }
 
 /// Returns a warning badge if the publisher of an adopted entry is inactive.
-#[must_use]
 pub fn silence_badge(language: Language, item: &AdoptionItem) -> Option<String> {
     item.silent_since
         .map(|_| language.say("inbox-what-publisher_silent"))

@@ -36,7 +36,6 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
 }
 
 /// Appends "(recalled)" to the name of a solution if it is recalled.
-#[must_use]
 pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     match is_recalled {
         true => language.text("office-recalled", &args!["name" => name]),
@@ -45,7 +44,6 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
 }
 
 /// Returns a warning for an adopter that may be using a recalled version.
-#[must_use]
 pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
     let key = match item.version {
         Some(_) => "office-recall-affected",
@@ -55,7 +53,6 @@ pub fn of_adopter(language: Language, item: &AdopterItem) -> Option<String> {
 }
 
 /// Formats a message about a recall or about changed files. Returns `None` for other messages.
-#[must_use]
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let version = item.version_before.as_ref().map(line).unwrap_or_default();
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
@@ -79,7 +76,6 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
 }
 
 /// Formats the release notes of a message about a new version.
-#[must_use]
 pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
     let values = args![
         "entry" => entry_name(language, item.title.as_ref(), &item.reference),

@@ -12,7 +12,6 @@ const NAMES_MAX: usize = 4;
 
 /// Formats the measures of a strategy. If `refs` is set, also lists the entries that implement
 /// them.
-#[must_use]
 pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-measures", text);
     let mut facts = Vec::new();
@@ -48,7 +47,6 @@ pub fn measures(language: Language, data: &ShowData, refs: bool) -> Vec<Fact> {
 }
 
 /// Formats the counties that have a need, such as "Gesucht von Uelzen und Coesfeld".
-#[must_use]
 pub fn needed_by(language: Language, need: &Need) -> String {
     let names = need.needed_by.iter().map(|one| line(&one.publisher.name));
     let names = format_list(language, names, NAMES_MAX);
@@ -56,7 +54,6 @@ pub fn needed_by(language: Language, need: &Need) -> String {
 }
 
 /// Lists the counties that are asking for the same support.
-#[must_use]
 pub fn requesters(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(need) = &data.need else {
         return Vec::new();
@@ -74,7 +71,6 @@ pub fn requesters(language: Language, data: &ShowData) -> Vec<Fact> {
 }
 
 /// Returns the entries that match a request, or the requests that match an offer.
-#[must_use]
 pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-matches", text);
     let entry = &data.entry;
@@ -108,7 +104,6 @@ pub fn matches(language: Language, data: &ShowData) -> Vec<Fact> {
 }
 
 /// Lists the entries and URLs that are equivalent to this entry.
-#[must_use]
 pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
     // The entries of the solution have their own facts.
     let listed = |reference: &String| {
@@ -137,7 +132,6 @@ pub fn equivalents(language: Language, data: &ShowData) -> Vec<Fact> {
 }
 
 /// Formats each similar county with the entries that it has adopted.
-#[must_use]
 pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
     data.similar_list
         .iter()
@@ -157,13 +151,11 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
 }
 
 /// Formats a county's relative size, such as "1,9-mal so viele Einwohner, 62 % der Dichte".
-#[must_use]
 pub fn size(language: Language, size: CountySize) -> String {
     ratios(language, size).join(", ")
 }
 
 /// Formats a county's relative population and relative population density.
-#[must_use]
 pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
     let compared = |(metric, percent): (&str, u64)| {
         let comparison = match percent {

@@ -13,7 +13,6 @@ const NAMES_MAX: usize = 3;
 const HIT_ENTRIES_MAX: usize = 3;
 
 /// Returns the label of an entry's kind.
-#[must_use]
 pub fn kind(language: Language, entry: &Entry) -> String {
     match entry.product {
         Some(_) => language.say("solution-product"),
@@ -22,7 +21,6 @@ pub fn kind(language: Language, entry: &Entry) -> String {
 }
 
 /// Formats the vendor and URLs of a product. Returns an empty string if `entry` is not a product.
-#[must_use]
 pub fn product(language: Language, entry: &Entry) -> String {
     let Some(product) = &entry.product else {
         return String::new();
@@ -45,7 +43,6 @@ pub(crate) fn addresses(language: Language, entry: &Entry) -> Option<String> {
 }
 
 /// Returns a product's keywords and unconfirmed URLs. Empty if the entry is not a product.
-#[must_use]
 pub fn product_facts(language: Language, entry: &Entry) -> Vec<Fact> {
     let keywords = entry.product.iter().flat_map(|it| &it.keywords);
     let facts = [
@@ -61,7 +58,6 @@ pub fn product_facts(language: Language, entry: &Entry) -> Vec<Fact> {
 }
 
 /// Describes the other entries about the same solution.
-#[must_use]
 pub fn facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let Some(solution) = &data.solution else {
         return Vec::new();
@@ -74,7 +70,6 @@ pub fn facts(language: Language, data: &ShowData) -> Vec<Fact> {
 }
 
 /// Lists the other entries that were merged into a search hit.
-#[must_use]
 pub fn other_entries(language: Language, hit: &SearchHit) -> String {
     let Some(solution) = &hit.solution else {
         return String::new();
@@ -137,7 +132,6 @@ fn describe(language: Language, entry: &SolutionEntry) -> String {
 }
 
 /// Returns a sentence that lists the similar counties in `group`.
-#[must_use]
 pub fn peer_group(language: Language, group: &PeerGroup) -> String {
     let key = match group.is_similar {
         _ if group.peers.is_empty() => "like-nobody",
@@ -149,7 +143,6 @@ pub fn peer_group(language: Language, group: &PeerGroup) -> String {
 }
 
 /// Returns a line such as "Uelzen: über Dataport, 4.800 € im Jahr (abgerechnet)".
-#[must_use]
 pub fn peer_use(language: Language, peer: &PeerUse) -> String {
     let price = costs::payments(language, &peer.costs);
     let parts = [
@@ -165,7 +158,6 @@ pub fn peer_use(language: Language, peer: &PeerUse) -> String {
 }
 
 /// Describes how similar counties use the solution in `hit`.
-#[must_use]
 pub fn peer_uses(language: Language, hit: &SearchHit) -> String {
     join_nonempty(hit.peer_uses.iter().map(|it| peer_use(language, it)), "; ")
 }

@@ -17,7 +17,6 @@ const PROVIDERS_MAX: usize = 5;
 const CONTRACTED_STAGES: [&str; 3] = ["agreed", "rollout", "operation"];
 
 /// Describes how to obtain a solution. Lists up to `max` offers and `max` documents.
-#[must_use]
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let contracts = || {
         (data.adopters_list.iter())
@@ -43,7 +42,6 @@ pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
 }
 
 /// Returns up to `max` notes from current adopters, each cut to `chars_max` characters.
-#[must_use]
 pub fn notes(language: Language, data: &ShowData, max: usize, chars_max: usize) -> Vec<Fact> {
     let mut notes: Vec<(String, Vec<String>)> = Vec::new();
     for adopter in &data.adopters_list {
@@ -75,14 +73,12 @@ pub fn providers<'a>(language: Language, contracts: impl Iterator<Item = &'a Con
 }
 
 /// Returns the label of the procurement procedure.
-#[must_use]
 pub fn procurement(language: Language, contract: &Contract) -> Option<String> {
     let procedure = contract.procurement.as_ref()?;
     Some(labels::term(&PROCUREMENT, language, procedure))
 }
 
 /// Describes one contract, for example "Dienstleister: Dataport, Rahmenvertrag, Vertrag bis …".
-#[must_use]
 pub fn contract(language: Language, contract: &Contract) -> String {
     let parts = [
         (contract.provider.as_ref())

@@ -4,7 +4,6 @@ use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{UntrustedText, terminal};
 
 /// Sanitises untrusted text into a single line.
-#[must_use]
 pub fn line(text: &UntrustedText) -> String {
     terminal::line(text.as_untrusted())
 }
@@ -44,7 +43,6 @@ pub fn format_list(
 }
 
 /// Truncates `text` to `max` characters at a word boundary, appending "…".
-#[must_use]
 pub fn truncate_words(text: &str, max: usize) -> String {
     if text.chars().count() <= max {
         return text.to_owned();
@@ -57,7 +55,6 @@ pub fn truncate_words(text: &str, max: usize) -> String {
 }
 
 /// Quotes untrusted text, truncated to `max` characters.
-#[must_use]
 pub fn quoted(language: Language, text: &UntrustedText, max: usize) -> String {
     language.text(
         "quotation",
@@ -66,7 +63,6 @@ pub fn quoted(language: Language, text: &UntrustedText, max: usize) -> String {
 }
 
 /// Returns the text with its first letter in upper case.
-#[must_use]
 pub fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
     letters
@@ -76,7 +72,6 @@ pub fn capitalize(text: &str) -> String {
 }
 
 /// Names an entry by its quoted title, or by its reference if the title is not available.
-#[must_use]
 pub fn entry_name(language: Language, title: Option<&UntrustedText>, reference: &str) -> String {
     const TITLE_CHARS_MAX: usize = 100;
     title.map_or_else(

@@ -22,7 +22,6 @@ const CHUNKS_MAX: usize = 8;
 const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Creates a bounded channel of chunks.
-#[must_use]
 pub fn channel() -> (mpsc::Sender<Chunk>, mpsc::Receiver<Chunk>) {
     mpsc::channel(CHUNKS_MAX)
 }
@@ -45,7 +44,6 @@ pub struct ChunkWriter {
 
 impl ChunkReader {
     /// Creates a reader. Call this inside the runtime, then use the reader on a blocking thread.
-    #[must_use]
     pub fn new(chunks: mpsc::Receiver<Chunk>) -> Self {
         Self {
             chunks,
@@ -76,7 +74,6 @@ impl Read for ChunkReader {
 
 impl ChunkWriter {
     /// Creates a writer. Call this inside the runtime, then use the writer on a blocking thread.
-    #[must_use]
     pub fn new(chunks: mpsc::Sender<Chunk>) -> Self {
         Self {
             chunks,
@@ -126,7 +123,6 @@ fn timed_out() -> Failure {
 }
 
 /// Converts an I/O error to a `Failure`, unwrapping it if it already contains one.
-#[must_use]
 pub fn into_failure(error: io::Error, context: &str) -> Failure {
     match error.downcast::<Failure>() {
         Ok(failure) => failure,

@@ -12,7 +12,6 @@ use super::{Derived, MembershipView};
 
 impl MembershipView {
     /// Collects the current inputs for computing membership.
-    #[must_use]
     pub fn current_register(&self, derived: &Derived) -> Register {
         derived.register(&self.charter, self.register.policy().clone())
     }
@@ -56,7 +55,6 @@ fn lapsed(mut register: Register, change: impl FnOnce(&mut Register)) -> Vec<Pub
 
 impl Derived {
     /// Collects the inputs for computing membership.
-    #[must_use]
     pub fn register(&self, charter: &Terms, policy: Policy) -> Register {
         let mut register = Register::new(charter);
         register.set_policy(policy);

@@ -63,7 +63,6 @@ impl Adoption {
     /// Parses an adoption entry and returns it with the key of the adopted entry.
     ///
     /// Returns `None` if `entry` is not an adoption, or if `adopter` adopts one of its own entries.
-    #[must_use]
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<(Subject, Self)> {
         let view = entry.adoption()?;
         let about = view.about();
@@ -96,13 +95,11 @@ impl Adoption {
     }
 
     /// Whether the adoption is about a third-party product.
-    #[must_use]
     pub fn is_product(&self) -> bool {
         self.target.0 == self.adopter
     }
 
     /// Classifies the adoption as of `today`.
-    #[must_use]
     pub fn class(&self, today: Date) -> AdoptionClass {
         let is_fresh = |confirmed: Date| {
             confirmed
@@ -164,7 +161,6 @@ impl AdoptionIndex {
     }
 
     /// Returns each publisher's latest adoption of `subject`.
-    #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Adoption> {
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
         let entries = self.by_subject.get(subject).into_iter().flatten();
@@ -180,19 +176,16 @@ impl AdoptionIndex {
     }
 
     /// Returns the publisher and slug of the adopted entry for the given adoption.
-    #[must_use]
     pub fn subject_of(&self, adoption: &Subject) -> Option<&Subject> {
         self.by_entry.get(adoption).map(|(subject, _)| subject)
     }
 
     /// Whether `entry` is the key of a known adoption.
-    #[must_use]
     pub fn contains(&self, entry: &Subject) -> bool {
         self.by_entry.contains_key(entry)
     }
 
     /// Returns the publishers that have an adoption.
-    #[must_use]
     pub fn adopters(&self) -> BTreeSet<PublisherId> {
         self.by_entry.keys().map(|(adopter, _)| *adopter).collect()
     }

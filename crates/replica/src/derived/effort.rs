@@ -25,7 +25,6 @@ impl Effort {
     ///
     /// If several lines cover the same item, only the most reliable ones count. For recurring
     /// costs, ties are broken in favour of the latest year.
-    #[must_use]
     pub fn from_costs(costs: &[Cost<'_>], days: Option<u64>) -> Self {
         let lines: Vec<CostLine<'_>> = costs.iter().filter_map(CostLine::from_cost).collect();
         let total = |basis: &str| {
@@ -46,7 +45,6 @@ impl Effort {
     }
 
     /// Computes the costs that an adoption reports, ignoring outdated recurring costs.
-    #[must_use]
     pub fn from_adoption(adoption: &AdoptionView<'_>) -> Self {
         let mut costs = adoption.costs();
         let is_yearly = |cost: &Cost<'_>| cost.basis() != Some(ONE_OFF);
@@ -60,13 +58,11 @@ impl Effort {
     }
 
     /// Returns the one-off costs in cents.
-    #[must_use]
     pub fn once_cents(&self) -> Option<u64> {
         self.once.map(|once| once.cents)
     }
 
     /// Returns the yearly costs in cents. `None` if they are unknown or include a per-unit price.
-    #[must_use]
     pub fn year_cents(&self) -> Option<u64> {
         self.year
             .filter(|_| self.per_unit == [None; 3])
@@ -74,7 +70,6 @@ impl Effort {
     }
 
     /// Returns the costs for a county with this population.
-    #[must_use]
     pub fn costs(&self, population: Option<u64>) -> Costs {
         let [per_inhabitant, per_user, per_site] = self.per_unit;
         let scaled = per_inhabitant
@@ -109,7 +104,6 @@ impl Effort {
     /// cost.
     ///
     /// `missing_units` indicates that the yearly cost omits some per-unit prices.
-    #[must_use]
     pub fn five_years(
         once: Option<Amount>,
         year: Option<Amount>,

@@ -14,7 +14,6 @@ use kreisnetz_home::store::read_failure;
 pub const GRACE_SECONDS: u64 = kreisnetz_store::QUARANTINE_SECONDS;
 
 /// Whether withdrawing an entry with this `reason` also erases its content.
-#[must_use]
 pub fn is_erasure(reason: &str) -> bool {
     matches!(reason, "personal-data" | "legal")
 }
@@ -68,7 +67,6 @@ impl MembershipView {
     ///
     /// Blocking an entry also blocks the same slug under the publisher's former identities. Our own
     /// catalog is never blocked as a whole.
-    #[must_use]
     pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
         let is_named = |publisher: &PublisherId| self.charter.blocks_entry(publisher, slug);
         is_named(publisher)

@@ -61,7 +61,6 @@ pub struct Judgement {
 
 impl Judgement {
     /// Parses a judgement, or returns `None` if `entry` is not one.
-    #[must_use]
     pub fn from_entry(author: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let (kind, evaluation, feedback) = (entry.kind()?, entry.evaluation(), entry.feedback());
         let reply_to = feedback.and_then(|view| view.reply_to());
@@ -89,7 +88,6 @@ impl Judgement {
     }
 
     /// Returns the key of the entry that contains the judgement.
-    #[must_use]
     pub fn entry(&self) -> Subject {
         (self.author, self.slug.clone())
     }
@@ -152,7 +150,6 @@ impl Judgements {
 
     /// Returns the judgements about `subject`. Only the newest feedback per author and audience is
     /// included.
-    #[must_use]
     pub fn for_subject(&self, subject: &Subject) -> Vec<&Judgement> {
         let all = self
             .by_subject
@@ -178,7 +175,6 @@ impl Judgements {
     }
 
     /// Looks up a judgement (evaluation, pilot, feedback or service) by the entry that contains it.
-    #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Judgement> {
         self.by_entry.get(entry)
     }

@@ -63,7 +63,6 @@ pub struct KnownPublisher {
 
 impl KnownPublisher {
     /// Creates a publisher without a catalog.
-    #[must_use]
     pub fn new(identity: Arc<Identity>) -> Self {
         Self {
             identity,
@@ -78,7 +77,6 @@ impl KnownPublisher {
         }
     }
 
-    #[must_use]
     pub fn voice(&self) -> Voice {
         match self.identity.ags() {
             Some(ags) => Voice::County(ags.county()),
@@ -111,14 +109,12 @@ impl KnownPublisher {
     }
 
     /// Returns the publisher's current key epoch.
-    #[must_use]
     pub fn epoch(&self) -> Option<u64> {
         self.head.as_ref().map(|head| head.epoch)
     }
 
     /// Returns when the catalog was last signed. If the signing time was in the future, returns the
     /// arrival time instead.
-    #[must_use]
     pub fn last_signed(&self) -> Option<Timestamp> {
         self.head
             .as_ref()
@@ -136,33 +132,28 @@ impl KnownPublisher {
 
     /// Returns the time of the publisher's last signature if the publisher is inactive, and `None`
     /// otherwise.
-    #[must_use]
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
         self.last_signed()
             .filter(|signed| now.since(*signed) > SILENT_AFTER_SECONDS)
     }
 
     /// Whether the publisher has been inactive for [`SILENT_AFTER_SECONDS`].
-    #[must_use]
     pub fn is_silent(&self, now: Timestamp) -> bool {
         self.silent_since(now).is_some()
     }
 
     /// Returns the county that the publisher belongs to.
-    #[must_use]
     pub fn county(&self) -> Option<&'static County> {
         self.identity.ags().and_then(county::by_ags)
     }
 
     /// Returns what the publisher claims about itself in its identity document.
-    #[must_use]
     pub fn claim(&self) -> Claim<'_> {
         Claim::from_identity(&self.identity)
     }
 
     /// Returns the publisher's slug for display. If the identity is disputed, the slug has a suffix
     /// that says so.
-    #[must_use]
     pub fn slug(&self) -> String {
         if self.is_disputed {
             self.disputed_slug()
@@ -173,20 +164,17 @@ impl KnownPublisher {
 
     /// Returns the publisher's slug, without the suffix that marks a disputed identity. Use this
     /// form in the index, in file names and in signed text.
-    #[must_use]
     pub fn stable_slug(&self) -> String {
         self.claim().slug(&self.identity.publisher())
     }
 
     /// Returns the slug followed by part of the id, such as `uelzen-3e579776`.
-    #[must_use]
     pub fn slug_with_id(&self) -> String {
         let id = short_id(&self.identity.publisher());
         format!("{}-{id}", self.stable_slug())
     }
 
     /// Whether `slug` is this publisher's slug with its id suffix, such as `uelzen-3e579776`.
-    #[must_use]
     pub fn has_exact_slug(&self, slug: &str) -> bool {
         slug == self.slug_with_id() || slug == self.disputed_slug()
     }
@@ -197,13 +185,11 @@ impl KnownPublisher {
     }
 
     /// Returns the name to display. See [`Claim::name`].
-    #[must_use]
     pub fn name(&self) -> Cow<'_, str> {
         self.with_dispute_marker(self.claim().name()).into()
     }
 
     /// Returns the full name, such as "Landkreis Uelzen". See [`Claim::full_name`].
-    #[must_use]
     pub fn full_name(&self) -> String {
         self.with_dispute_marker(self.claim().full_name())
     }
@@ -218,7 +204,6 @@ impl KnownPublisher {
     }
 
     /// Whether `name` matches this publisher's slug or one of its names.
-    #[must_use]
     pub fn matches_name(&self, name: &str) -> bool {
         let input = text::slugify(name);
         let bare = input
@@ -240,7 +225,6 @@ impl KnownPublisher {
     ///
     /// Falls back to the modification date in `entry` if the signing time is unknown, or if a key
     /// replacement has reset `rev`.
-    #[must_use]
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
         let stated = || {
             let day = entry?.modified()?.to_zoned(TimeZone::UTC).ok()?;
@@ -261,7 +245,6 @@ impl KnownPublisher {
 
     /// Returns the date on which the publisher last confirmed that its entries are up to date. A
     /// date after the publisher's latest head is ignored.
-    #[must_use]
     pub fn last_confirmed(&self) -> Option<Date> {
         let limit = day_of(self.last_signed()?);
         self.confirmed_on.filter(|day| *day <= limit)
@@ -271,7 +254,6 @@ impl KnownPublisher {
     ///
     /// Only counties can vouch. If `other` is a municipality, only the county that it belongs to
     /// can.
-    #[must_use]
     pub fn may_vouch_for(&self, other: &Self) -> bool {
         let municipality = other.identity.ags().filter(Ags::is_municipality);
         self.identity.class() == Class::County
@@ -279,7 +261,6 @@ impl KnownPublisher {
     }
 
     /// Returns the publisher details needed to validate its entries.
-    #[must_use]
     pub fn writer(&self) -> Writer {
         Writer::new(
             self.identity.publisher(),

@@ -29,7 +29,6 @@ pub struct MembershipView {
 
 impl MembershipView {
     /// Computes the membership from `register`, which must have been built for `charter`.
-    #[must_use]
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         Self {
             own,
@@ -41,32 +40,27 @@ impl MembershipView {
     }
 
     /// Returns the initial view, based only on the charter.
-    #[must_use]
     pub fn from_charter(own: PublisherId, charter: Arc<Chain>) -> Self {
         let register = Arc::new(Register::new(&charter));
         Self::new(own, charter, register)
     }
 
     /// Whether this is a read-only node.
-    #[must_use]
     pub fn is_reader(&self) -> bool {
         self.own == NOBODY
     }
 
     /// Whether `id` is a member or this node's own publisher.
-    #[must_use]
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own || self.admission.membership(id).is_member()
     }
 
     /// Whether the charter or the local policy blocks a publisher.
-    #[must_use]
     pub fn is_blocked(&self, id: &PublisherId) -> bool {
         self.admission.membership(id) == Membership::Blocked
     }
 
     /// Whether any publisher or entry is blocked.
-    #[must_use]
     pub fn has_blocks(&self) -> bool {
         !self.charter.blocked_entries.is_empty()
             || self.admission.all().any(|(id, _)| self.is_blocked(&id))
@@ -74,7 +68,6 @@ impl MembershipView {
 
     /// Whether the charter is the same as in `before`, no member has lapsed, and no new block
     /// applies.
-    #[must_use]
     pub fn only_adds_members(&self, before: &Self) -> bool {
         let mut publishers = self.admission.all().map(|(id, _)| id);
         // A new member's former identities inherit the blocks on its entries.
@@ -87,7 +80,6 @@ impl MembershipView {
     }
 
     /// Returns the error for a publisher that is blocked or not a member.
-    #[must_use]
     pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
         let failure = if self.charter.blocked.contains(id) {
             Failure::new(ErrorCode::Blocked).detail("charter")
@@ -107,7 +99,6 @@ impl MembershipView {
     }
 
     /// Converts a publisher to its API representation.
-    #[must_use]
     pub fn publisher(&self, known: &KnownPublisher) -> Publisher {
         let id = known.identity.publisher();
         let ags = known.identity.ags();

@@ -9,7 +9,6 @@ use super::{Derived, Subject};
 /// first.
 ///
 /// "Original" does not prove that the asset's publisher made the software.
-#[must_use]
 pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subject> {
     let mut entries = derived.solutions.entries(subject);
     entries.retain(|entry| derived.solutions.role(entry) == Some(SolutionRole::Asset));
@@ -18,7 +17,6 @@ pub fn originals<'a>(subject: &'a Subject, derived: &'a Derived) -> Vec<&'a Subj
 
 /// Whether `entry` mirrors software that has been removed from its public directory and that nobody
 /// uses. Such entries are left out of searches and exports.
-#[must_use]
 pub fn is_retired(subject: &Subject, entry: &Entry, derived: &Derived) -> bool {
     entry.mirror().is_some_and(|mirror| mirror.is_delisted())
         && (derived.adoptions.for_subject(subject).iter()).all(|it| it.stage == "ended")

@@ -21,20 +21,17 @@ pub const PLANS: &str = "pending measure";
 
 /// Returns the search index key for finding open support offers and requests about the entry
 /// `slug`.
-#[must_use]
 pub fn about_key(slug: &Slug) -> String {
     format!("about {slug}")
 }
 
 /// Returns the search index key for support requests that accepted the offer `slug`.
-#[must_use]
 pub fn accepted_key(slug: &Slug) -> String {
     format!("accepted {slug}")
 }
 
 /// Returns the index key of the entry's matchmaking pool, such as open requests or open offers.
 /// Returns `None` if the entry is not eligible for matchmaking.
-#[must_use]
 pub fn pool(entry: &Entry) -> Option<&'static str> {
     let is_open = entry.state() == Some("open");
     match entry.kind()? {
@@ -65,7 +62,6 @@ pub fn about(entry: &Entry) -> impl Iterator<Item = EntryRef> {
 }
 
 /// Returns the offer that a request has accepted.
-#[must_use]
 pub fn accepted(entry: &Entry) -> Option<EntryRef> {
     let is_agreed = matches!(entry.state(), Some("agreed" | "fulfilled"));
     let is_request = entry.kind() == Some(Kind::SupportRequest);

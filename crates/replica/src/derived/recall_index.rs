@@ -27,7 +27,6 @@ pub struct Recall {
 }
 
 impl Recall {
-    #[must_use]
     pub fn from_entry(author: PublisherId, entry: &Entry) -> Option<Self> {
         let view = entry.recall()?;
         Some(Self {
@@ -41,7 +40,6 @@ impl Recall {
     }
 
     /// Whether the recall is in force for `version`. An unknown version counts as affected.
-    #[must_use]
     pub fn affects(&self, version: Option<&str>) -> bool {
         let is_named = |version| self.versions.iter().any(|name| may_cover(name, version));
         !self.is_cleared && (self.versions.is_empty() || version.is_none_or(is_named))

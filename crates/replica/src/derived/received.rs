@@ -21,7 +21,6 @@ impl ArrivalTimes {
     }
 
     /// Returns the arrival time of a catalog version in Unix milliseconds, if known.
-    #[must_use]
     pub fn unix_ms(&self, position: Position) -> Option<u64> {
         self.0.get(&position).copied()
     }

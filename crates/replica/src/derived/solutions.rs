@@ -139,21 +139,18 @@ impl Solutions {
     }
 
     /// Returns an entry's role in its solution: asset, mirror or product adoption.
-    #[must_use]
     pub fn role(&self, subject: &Subject) -> Option<SolutionRole> {
         Some(self.claim(subject)?.role)
     }
 
     /// Returns all entries about the same product as `subject`, including `subject` itself. They
     /// are in order of precedence.
-    #[must_use]
     pub fn entries<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         (self.solution(subject)).map_or_else(|| vec![subject], |it| it.entries.iter().collect())
     }
 
     /// Returns the main entry of the solution that `subject` belongs to. Returns `subject` itself
     /// if it belongs to no solution.
-    #[must_use]
     pub fn lead<'a>(&'a self, subject: &'a Subject) -> &'a Subject {
         let lead = self.solution(subject).and_then(|it| it.entries.first());
         lead.unwrap_or(subject)
@@ -165,7 +162,6 @@ impl Solutions {
     /// A product adoption is pooled with all entries of its solution. A solution's main entry is
     /// pooled with its mirrors and product adoptions, but only if several counties publish or use
     /// it. Any other entry stands alone.
-    #[must_use]
     pub fn pooled<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         if self.role(subject) == Some(SolutionRole::Use) {
             return self.entries(subject);
@@ -182,7 +178,6 @@ impl Solutions {
     /// Groups a product's adoptions by the domain of their product URL, largest group first.
     ///
     /// Returns an empty list if the URL in `subject` has the domain that the counties agree on.
-    #[must_use]
     pub fn unconfirmed_addresses(&self, subject: &Subject) -> Vec<Vec<&Subject>> {
         let origin = |entry: &Subject| {
             let claim = self.claim(entry)?;
@@ -217,14 +212,12 @@ impl Solutions {
 
     /// Returns the groups of entries that a search shows as one hit. Pass them as
     /// [`kreisnetz_search::Query::solutions`].
-    #[must_use]
     pub fn hits(&self) -> Arc<Vec<Vec<u64>>> {
         Arc::clone(&self.grouping.hits)
     }
 
     /// Finds all entries for a product with the given name or URL. The flag in each result is
     /// `true` if the maker matches too.
-    #[must_use]
     pub fn resembling(
         &self,
         name: &str,

@@ -46,13 +46,11 @@ pub struct Derived {
 }
 
 impl Derived {
-    #[must_use]
     pub fn publisher(&self, id: &PublisherId) -> Option<&KnownPublisher> {
         self.publishers.get(id)
     }
 
     /// Returns the latest head of a publisher's catalog.
-    #[must_use]
     pub fn head(&self, id: &PublisherId) -> Option<&Verified<Head>> {
         self.publishers.get(id)?.head.as_ref()
     }
@@ -61,7 +59,6 @@ impl Derived {
     ///
     /// In that case, this node has probably been offline and cannot tell which members are
     /// inactive.
-    #[must_use]
     pub fn stale_since(&self, membership: &MembershipView, now: Timestamp) -> Option<Timestamp> {
         self.publishers
             .iter()
@@ -72,7 +69,6 @@ impl Derived {
     }
 
     /// Whether `subject` is an adoption that names a product.
-    #[must_use]
     pub fn is_product_use(&self, subject: &Subject) -> bool {
         self.solutions.role(subject) == Some(SolutionRole::Use)
     }
@@ -84,7 +80,6 @@ impl Derived {
     }
 
     /// Returns the municipality codes of all declared predecessors.
-    #[must_use]
     pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
         publishers
@@ -100,7 +95,6 @@ impl Derived {
     }
 
     /// Returns the entry that `reference` points to, following county mergers and identity changes.
-    #[must_use]
     pub fn resolve(&self, reference: &EntryRef) -> Subject {
         let resolver = self.resolver();
         let (publisher, slug) =
@@ -110,14 +104,12 @@ impl Derived {
 
     /// Returns the current publisher and slug of an entry, taking county mergers and identity
     /// changes into account.
-    #[must_use]
     pub fn resolve_subject(&self, subject: &Subject) -> Subject {
         let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
         (publisher, slug.clone())
     }
 
     /// Whether a successor of the publishing county has taken over the entry.
-    #[must_use]
     pub fn is_continued(&self, subject: &Subject) -> bool {
         self.continued.contains(subject)
     }
@@ -197,7 +189,6 @@ impl Derived {
     }
 
     /// Returns the adoptions of `subject` and of equivalent entries. See [`Solutions::pooled`].
-    #[must_use]
     pub fn solution_adoptions(&self, subject: &Subject) -> Vec<&Adoption> {
         let entries = self.solutions.pooled(subject).into_iter();
         let adoptions = entries.flat_map(|entry| self.adoptions.for_subject(entry));
@@ -209,7 +200,6 @@ impl Derived {
     ///
     /// Only adoptions by members and by our own county count. Adoptions by the entry's provider do
     /// not. A municipality counts towards its county.
-    #[must_use]
     pub fn counted_adoptions(
         &self,
         subject: &Subject,
@@ -220,7 +210,6 @@ impl Derived {
     }
 
     /// Returns the adoptions of `subject` itself, at most one per county.
-    #[must_use]
     pub fn direct_adoptions(
         &self,
         subject: &Subject,
@@ -288,7 +277,6 @@ impl Derived {
     ///
     /// The author must be a member or our own county. Service entries and superseded reviews are
     /// skipped.
-    #[must_use]
     pub fn counted_judgements(
         &self,
         subject: &Subject,
@@ -328,7 +316,6 @@ impl Derived {
 
     /// Returns the other entries that claim to be the same product as `subject` and were ever
     /// recalled. Includes withdrawn entries and lifted recalls.
-    #[must_use]
     pub fn recall_candidates<'a>(&'a self, subject: &'a Subject) -> Vec<&'a Subject> {
         let mut found = self.solutions.entries(subject);
         let keys = found.iter().flat_map(|entry| self.solutions.keys(entry));
@@ -340,7 +327,6 @@ impl Derived {
     }
 
     /// Whether the publisher of the asset `subject` also runs a service that is based on it.
-    #[must_use]
     pub fn is_operated(&self, subject: &Subject) -> bool {
         self.judgements
             .for_subject(subject)
@@ -352,7 +338,6 @@ impl Derived {
     ///
     /// Returns `false` if the publisher of an evaluated entry wrote or commissioned the evaluation,
     /// or is in the same county as its author.
-    #[must_use]
     pub fn is_independent(&self, judgement: &Judgement) -> bool {
         let area = |id: &PublisherId| self.publisher(id)?.identity.ags().map(|ags| ags.county());
         let own = area(&judgement.author);

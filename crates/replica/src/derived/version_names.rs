@@ -9,13 +9,11 @@ type Number = Vec<u64>;
 type Range = (Bound<Number>, Bound<Number>);
 
 /// Whether `name` is a version number, a series such as `2.x`, or a range of versions.
-#[must_use]
 pub fn is_version_range(name: &str) -> bool {
     range(&normalise(name)).is_some()
 }
 
 /// Whether the version or version range `name` may include `version`. Returns `true` if in doubt.
-#[must_use]
 pub fn may_cover(name: &str, version: &str) -> bool {
     let (name, version) = (normalise(name), normalise(version));
     let Some((low, high)) = range(&name) else {

@@ -34,7 +34,6 @@ pub struct PrivateVersions(BTreeMap<Subject, (Subject, VersionInUse)>);
 impl PrivateVersions {
     /// Loads the versions from `path`. An unreadable file is logged and treated as empty, so that
     /// the node can still start and receive recalls.
-    #[must_use]
     pub fn load(path: &Path) -> Self {
         let rows: Result<Vec<(Subject, _)>, String> = match read_file(path, FILE_BYTES_MAX as u64) {
             Ok(bytes) => kreisnetz_canonical::decode(&bytes, FILE_BYTES_MAX)
@@ -57,7 +56,6 @@ impl PrivateVersions {
 
     /// Returns the version recorded for `adoption`, or `None` if there is no record or it belongs
     /// to an entry other than `target`.
-    #[must_use]
     pub fn get(&self, adoption: &Subject, target: &Subject) -> Option<&VersionInUse> {
         let (recorded, version) = self.0.get(adoption)?;
         (recorded == target).then_some(version)
@@ -73,7 +71,6 @@ impl PrivateVersions {
 
     /// Returns which version of the adopted entry is in use. If `adoption` states a version, that
     /// overrides the privately recorded one.
-    #[must_use]
     pub fn of(&self, adoption: &Adoption) -> VersionInUse {
         let key = (adoption.adopter, adoption.slug.clone());
         let private = self.get(&key, &adoption.target);
@@ -85,7 +82,6 @@ impl PrivateVersions {
     }
 
     /// Returns the digest that the adopted entry had at the time of adoption.
-    #[must_use]
     pub fn digest(&self, adoption: &Adoption) -> Option<Digest> {
         self.of(adoption).pin.map(|(_, digest)| digest)
     }

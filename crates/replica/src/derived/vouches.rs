@@ -35,7 +35,6 @@ impl Vouches {
     }
 
     /// Returns the vouch contained in `entry`.
-    #[must_use]
     pub fn by_entry(&self, entry: &Subject) -> Option<&Vouch> {
         self.by_author.get(&entry.0)?.get(&entry.1)
     }

@@ -35,7 +35,6 @@ pub mod hidden {
     /// Facet containing the slugs of an entry's adopters.
     pub const ADOPTED_BY: &str = "adopted_by";
     /// Whether `name` is a hidden facet.
-    #[must_use]
     pub fn contains(name: &str) -> bool {
         name == ADOPTED_BY || HAS.iter().any(|(_, facet)| *facet == name)
     }
@@ -63,7 +62,6 @@ pub(crate) struct AdoptionSummary {
 }
 
 /// Builds the document for a valid entry. `programmes` are the programmes that fund it.
-#[must_use]
 pub(crate) fn document(
     publisher: &KnownPublisher,
     leaf: &Leaf,

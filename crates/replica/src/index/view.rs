@@ -131,7 +131,6 @@ impl IndexView {
         }
     }
 
-    #[must_use]
     pub const fn state(&self) -> IndexState {
         self.state
     }

@@ -222,7 +222,6 @@ impl StorageHandle {
     }
 
     /// Whether the command queue is full.
-    #[must_use]
     pub fn is_full(&self) -> bool {
         self.commands.capacity() == 0
     }

@@ -48,7 +48,6 @@ pub enum ImportOutcome {
 
 impl ImportOutcome {
     /// Returns the newly stored head, if any.
-    #[must_use]
     pub const fn head(&self) -> Option<&Verified<Head>> {
         match self {
             Self::Stored(head) => Some(head),

@@ -15,14 +15,12 @@ pub struct OpenFiles(Arc<Mutex<Files>>);
 
 impl OpenFiles {
     /// Records the files currently at `paths`.
-    #[must_use]
     pub fn new(paths: impl IntoIterator<Item = PathBuf>) -> Self {
         let files = paths.into_iter().map(|path| (path.clone(), file_id(&path)));
         Self(Arc::new(Mutex::new(files.collect())))
     }
 
     /// Returns the paths whose files have been deleted or replaced.
-    #[must_use]
     pub fn lost(&self) -> Vec<PathBuf> {
         let files = self.lock();
         let lost = files

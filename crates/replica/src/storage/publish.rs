@@ -32,7 +32,6 @@ pub struct PublishedHead {
 }
 
 /// Returns the error for a catalog that changed since the caller read it.
-#[must_use]
 fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Failure {
     let seq = |position: Option<Position>| position.map_or(0, |position| position.seq);
     Failure::new(ErrorCode::ExpectationFailed)

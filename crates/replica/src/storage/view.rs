@@ -28,49 +28,41 @@ pub struct StoreView {
 
 impl StoreView {
     /// Whether the store file still contains bytes that should have been purged.
-    #[must_use]
     pub fn is_erasure_overdue(&self) -> bool {
         self.is_erasure_overdue.load(Ordering::Relaxed)
     }
 
     /// Returns the current search index.
-    #[must_use]
     pub fn index(&self) -> IndexView {
         self.index.borrow().clone()
     }
 
     /// Returns the current derived state.
-    #[must_use]
     pub fn derived(&self) -> Arc<Derived> {
         self.derived.borrow().clone()
     }
 
     /// Returns the current membership view.
-    #[must_use]
     pub fn membership(&self) -> Arc<MembershipView> {
         self.membership.borrow().clone()
     }
 
     /// Subscribes to changes of the membership view.
-    #[must_use]
     pub fn membership_changes(&self) -> watch::Receiver<Arc<MembershipView>> {
         self.membership.clone()
     }
 
     /// Returns a receiver that is notified when an identity or a vouch changes.
-    #[must_use]
     pub fn admission_changes(&self) -> watch::Receiver<u64> {
         self.admission.clone()
     }
 
     /// Subscribes to changes in the state of catalog forks.
-    #[must_use]
     pub fn fork_changes(&self) -> watch::Receiver<()> {
         self.forks.clone()
     }
 
     /// Subscribes to changes of the derived state.
-    #[must_use]
     pub fn changes(&self) -> watch::Receiver<Arc<Derived>> {
         self.derived.clone()
     }

@@ -124,7 +124,6 @@ pub(super) fn is_journal() -> bool {
 }
 
 /// Formats `text` as an error for the systemd journal. Returns `None` if stderr is not the journal.
-#[must_use]
 pub fn as_journal_error(text: &str) -> Option<String> {
     is_journal().then(|| with_priority(text, priority(Level::ERROR)))
 }

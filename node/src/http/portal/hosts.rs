@@ -14,7 +14,6 @@ pub struct Hosts(Vec<String>);
 impl Hosts {
     /// Creates an allowlist of host names. It accepts loopback names and those in `allowed`, which
     /// must not include ports.
-    #[must_use]
     pub fn new(allowed: &[String]) -> Self {
         Self(
             allowed
@@ -25,7 +24,6 @@ impl Hosts {
     }
 
     /// Whether `host` is an accepted name, ignoring the port.
-    #[must_use]
     pub fn accepts(&self, host: &str) -> bool {
         is_loopback_name(host) || self.is_configured(host)
     }
@@ -37,7 +35,6 @@ impl Hosts {
 
     /// Whether `host` is an accepted name or any IP address. Addresses are safe because DNS
     /// rebinding requires a name.
-    #[must_use]
     pub fn accepts_name_or_ip(&self, host: &str) -> bool {
         let name = without_port(host);
         let address = name

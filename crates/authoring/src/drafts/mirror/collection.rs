@@ -58,7 +58,6 @@ impl Format {
 }
 
 /// Whether `path` is a folder or a supported archive.
-#[must_use]
 pub fn is_collection(path: &Path) -> bool {
     path.is_dir() || path.is_file() && matches!(Format::detect(path), Ok(Some(_)))
 }

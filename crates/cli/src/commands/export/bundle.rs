@@ -74,7 +74,6 @@ pub(super) async fn run(
 }
 
 /// Renders the exported bundle's contents and SHA-256.
-#[must_use]
 pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut msg_args = args!["catalogs" => data.catalogs, "entries" => data.entries, "size" => size(screen.language, data.bytes)];

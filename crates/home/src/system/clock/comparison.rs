@@ -21,7 +21,6 @@ pub struct ClockComparison {
 impl ClockComparison {
     /// Creates a comparison between the local time `own` and other members' clocks. `difference` is
     /// how far the local clock is ahead, if known.
-    #[must_use]
     pub fn new(own: Timestamp, difference: Option<ClockDifference>) -> Self {
         let others = match difference {
             Some(ClockDifference { seconds, .. }) if seconds < 0 => {
@@ -38,19 +37,16 @@ impl ClockComparison {
     /// Returns the current time as reported by other members.
     ///
     /// If it is unknown, returns the local time, but never a date before 2026.
-    #[must_use]
     pub const fn others(self) -> Timestamp {
         self.others
     }
 
     /// Whether the skew is large enough to warn about.
-    #[must_use]
     pub fn is_skewed(self) -> bool {
         self.skew_seconds() > SKEW_TOLERANCE_SECONDS
     }
 
     /// Formats our time and the other members' time in the local time zone.
-    #[must_use]
     pub fn local_times(self) -> [String; 2] {
         [self.own, self.others].map(local_time)
     }

@@ -39,7 +39,6 @@ fn key_at(maker: &Maker, name: &[String]) -> u64 {
 }
 
 /// Returns a hash that identifies a product, or `None` if its maker is unknown.
-#[must_use]
 pub fn product_key(name: &str, url: Option<&str>, vendor: Option<&str>) -> Option<u64> {
     Keys::of_product(name, url, vendor).stated.first().copied()
 }
