@@ -86,10 +86,6 @@ impl Target {
 
     /// Returns the peer addresses listed in the `bootstrap` setting and in the charter, except our
     /// own.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the charter cannot be read.
     pub fn configured(loaded: &LoadedConfig) -> Result<Vec<Self>, Failure> {
         let home = Home::new(loaded.home());
         let mut addresses = loaded.config.network.bootstrap.clone();

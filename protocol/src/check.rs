@@ -10,10 +10,6 @@ use kreisnetz_identity::{Identity, Signed, Verified};
 /// A strategy for verifying the signatures of a catalog head. Implementations may cache results.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
     /// Verifies the head and its delegation, as [`verify_head`] does.
-    ///
-    /// # Errors
-    ///
-    /// [`HeadVerifyError`].
     fn check(
         &self,
         head: Signed<Head>,

@@ -275,10 +275,6 @@ impl<'a> Announcement<'a> {
     ///
     /// A message that carries a change is limited to [`GOSSIP_MESSAGE_BYTES_MAX`] bytes, and to
     /// [`CHANGE_BYTES_MAX`] bytes after decompression.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`MessageError`] if the message is malformed or of an unknown type.
     pub fn decode(bytes: &'a [u8]) -> Result<Self, MessageError> {
         if Self::is_head(bytes) {
             return Ok(Self::Head(bytes));

@@ -36,10 +36,6 @@ pub(crate) enum BuildError {
 }
 
 /// Returns the path of the binary, building it if necessary. Reports progress on stderr.
-///
-/// # Errors
-///
-/// Fails if the build fails or the specified binary does not exist.
 pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
         Some(path) => check_prebuilt(PathBuf::from(path)),
@@ -49,10 +45,6 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
 
 /// Builds a development binary for key generation, or returns `None` if `binary` already is one.
 /// Release builds refuse to generate keys from a seed.
-///
-/// # Errors
-///
-/// Fails if the build fails.
 pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
     is_release(binary, home)
         .then(|| build(Terminal::detect()))

@@ -50,10 +50,6 @@ pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
 }
 
 /// Replaces this process with `kreisnetz`, using the given node's home. Returns only on failure.
-///
-/// # Errors
-///
-/// Fails if the node is unknown or the binary cannot be executed.
 pub(crate) fn exec(exec: &cli::Exec) -> Result<(), Failure> {
     let network = Network::load()?;
     let member = &network.testnet.nodes[network.find(&exec.node)?];
@@ -66,10 +62,6 @@ pub(crate) fn exec(exec: &cli::Exec) -> Result<(), Failure> {
 }
 
 /// Sends a signal to a node's process.
-///
-/// # Errors
-///
-/// Fails if the node or signal is unknown, or the node is not running.
 pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Failure> {
     let number = signal;
     let signal = Signal::from_named_raw(number).ok_or(Failure::UnknownSignal(number))?;
@@ -92,10 +84,6 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
 }
 
 /// Restarts one node, or all nodes if `node` is `None`.
-///
-/// # Errors
-///
-/// Fails if the node is unknown or does not start.
 pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Failure> {
     let mut network = Network::load()?;
     let indices = match node {
@@ -110,10 +98,6 @@ pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Fail
 }
 
 /// Prints the status of each node.
-///
-/// # Errors
-///
-/// Fails if no network is running.
 pub(crate) fn status(terminal: Terminal, json: bool) -> Result<(), Failure> {
     let network = Network::load()?;
     if json {
@@ -124,10 +108,6 @@ pub(crate) fn status(terminal: Terminal, json: bool) -> Result<(), Failure> {
 }
 
 /// Prints the log of one node, or of all nodes.
-///
-/// # Errors
-///
-/// Fails if the node is unknown or a log is unreadable.
 pub(crate) fn logs(options: &cli::Logs) -> Result<(), Failure> {
     let network = Network::load()?;
     let members = match &options.node {
@@ -163,10 +143,6 @@ pub(crate) fn add(terminal: Terminal, county: &str) -> Result<(), Failure> {
 }
 
 /// Cuts `nodes` off from the others. An empty list heals the partition.
-///
-/// # Errors
-///
-/// Fails if a node is unknown or does not restart.
 pub(crate) fn partition(terminal: Terminal, nodes: &[String]) -> Result<(), Failure> {
     let mut network = Network::load()?;
     let indices = nodes.iter().map(|node| network.find(node));
@@ -189,10 +165,6 @@ pub(crate) fn time(terminal: Terminal, days: u16) -> Result<(), Failure> {
 }
 
 /// Stops all nodes and removes their homes.
-///
-/// # Errors
-///
-/// Fails if no network is running or cleanup fails.
 pub(crate) fn down(terminal: Terminal) -> Result<(), Failure> {
     let network = Network::load()?;
     let stopped = network.down()?;

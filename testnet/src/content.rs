@@ -37,10 +37,6 @@ pub(crate) enum ContentError {
 }
 
 /// Returns a county's drafts sorted by slug, or an empty list if it has none.
-///
-/// # Errors
-///
-/// Fails if a file is unreadable or not valid TOML.
 pub(crate) fn load_drafts(county: &str) -> Result<Vec<Draft>, ContentError> {
     let folder = folder().join(county);
     if !folder.is_dir() {
@@ -109,10 +105,6 @@ impl Draft {
     }
 
     /// Copies the draft and its files into the `drafts` directory.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub(crate) fn copy_to(&self, drafts: &Path) -> Result<(), ContentError> {
         create_dir(drafts)?;
         copy(&self.path, &drafts.join(format!("{}.toml", self.slug)))?;

@@ -36,10 +36,6 @@ pub(crate) enum HomeError {
 
 /// Creates a county's home directory and its recovery sheet (the backup of its root keys). The keys
 /// are derived from `seed`.
-///
-/// # Errors
-///
-/// Fails if the directory cannot be created or `init` fails.
 pub(crate) fn create(
     node: &Node,
     home: &Path,
@@ -79,10 +75,6 @@ pub(crate) fn init_arguments(ags: &str, slug: &str, sheet: &Path) -> [String; 10
 }
 
 /// Completes the drafts that `init` has written, and returns the new identity.
-///
-/// # Errors
-///
-/// Fails if a file of the home is missing or invalid.
 pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError> {
     let path = home.join("drafts/node.toml");
     let draft = std::fs::read_to_string(&path).map_err(|source| HomeError::Io {
@@ -108,10 +100,6 @@ pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError>
 }
 
 /// Writes the charter and configures the node's listen, external and bootstrap addresses.
-///
-/// # Errors
-///
-/// Fails if the charter cannot be written or a setting is rejected.
 pub(crate) fn join(
     node: &Node,
     home: &Path,
@@ -127,10 +115,6 @@ pub(crate) fn join(
 }
 
 /// Configures the node to listen on loopback and to allow dialling loopback addresses.
-///
-/// # Errors
-///
-/// Fails if a setting is rejected.
 pub(crate) fn listen(node: &Node, port: u16) -> Result<(), HomeError> {
     for key in ["network.listen", "network.external"] {
         set_config(node, key, &toml_array(&[listen_address(port)]))?;
@@ -139,10 +123,6 @@ pub(crate) fn listen(node: &Node, port: u16) -> Result<(), HomeError> {
 }
 
 /// Enables the staff pages on a port of 127.0.0.1.
-///
-/// # Errors
-///
-/// Fails if a setting is rejected.
 pub(crate) fn serve_pages(node: &Node, port: u16) -> Result<(), HomeError> {
     set_config(node, "web.listen", &format!("127.0.0.1:{port}"))?;
     set_config(node, "web.enabled", "true")
@@ -155,20 +135,12 @@ pub(crate) fn toml_array(items: &[String]) -> String {
 }
 
 /// Sets a key in the home's `config.toml` to a TOML value.
-///
-/// # Errors
-///
-/// Fails if the setting is rejected.
 pub(crate) fn set_config(node: &Node, key: &str, value: &str) -> Result<(), HomeError> {
     node.json(&["config", "set", key, value, "--no-input"], STALL_MAX)?;
     Ok(())
 }
 
 /// Writes a file that only its owner can read.
-///
-/// # Errors
-///
-/// Fails on I/O errors.
 pub(crate) fn write_private(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
     let mut options = OpenOptions::new();
     let open = options

@@ -14,10 +14,6 @@ pub(crate) const EXIT_CODE: u8 = 130;
 
 /// Installs the signal handlers. Unless `catch_sigterm` is set, SIGTERM keeps its default action
 /// and ends the process immediately.
-///
-/// # Errors
-///
-/// Fails if the thread, runtime or handlers cannot be created.
 pub(crate) fn install_handlers(catch_sigterm: bool) -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_io()

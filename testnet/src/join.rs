@@ -42,10 +42,6 @@ fn set_up(network: &mut Network, index: usize, invitation: &str) -> Result<(), F
 }
 
 /// Returns an invitation from the first running node that is not cut off.
-///
-/// # Errors
-///
-/// Fails if there is no such node.
 pub(crate) fn invitation(network: &Network) -> Result<String, Failure> {
     let host = reachable(network).next().ok_or(Failure::NoInviter)?;
     let invited = network.node(host).json(&["invite"], STALL_MAX)?;
@@ -80,10 +76,6 @@ pub(crate) fn init_arguments(network: &Network, member: &Member) -> [String; 10]
 }
 
 /// Configures and starts the node of a county that has run `init`.
-///
-/// # Errors
-///
-/// Fails if no port is free or the node does not start.
 pub(crate) fn start(network: &mut Network, index: usize) -> Result<(), Failure> {
     let (port, page_port) = (unused_port(network)?, unused_port(network)?);
     let member = &mut network.testnet.nodes[index];

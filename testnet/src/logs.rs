@@ -18,10 +18,6 @@ const DEPTH_MAX: usize = 2;
 const FOLLOW_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Writes the logs of `members` to `output` in chronological order. `follow` works like `tail -f`.
-///
-/// # Errors
-///
-/// Fails if a log is unreadable.
 pub(crate) fn print(
     output: &mut impl Write,
     members: &[Member],

@@ -39,11 +39,6 @@ pub(crate) struct Measure {
 }
 
 /// Measures the current user's testnet and prints the results.
-///
-/// # Errors
-///
-/// Fails if no network is running, a node does not respond, or a change does not reach every node
-/// in time.
 pub(crate) fn run(terminal: Terminal, arguments: &Measure) -> Result<(), Failure> {
     let network = Network::load()?;
     let propagation = Propagation::measure(&network, terminal, usize::from(arguments.rounds))?;

@@ -38,10 +38,6 @@ pub(crate) struct Network {
 
 impl Network {
     /// Loads the current user's testnet.
-    ///
-    /// # Errors
-    ///
-    /// Fails if there is none.
     pub(crate) fn load() -> Result<Self, Failure> {
         let folder = Folder::locate();
         let testnet = folder.load()?;
@@ -82,10 +78,6 @@ impl Network {
     }
 
     /// Like [`Self::start`], with additional environment variables.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::start`].
     pub(crate) fn start_with_env(
         &mut self,
         indices: &[usize],
@@ -114,10 +106,6 @@ impl Network {
     }
 
     /// Separates the nodes at `indices` from the others. An empty list heals the partition.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a node does not restart.
     pub(crate) fn partition(&mut self, indices: &[usize]) -> Result<(), Failure> {
         self.restart_with(|testnet| {
             for (index, member) in testnet.nodes.iter_mut().enumerate() {
@@ -151,10 +139,6 @@ impl Network {
     }
 
     /// Publishes all example content, starting with the drafts that do not refer to other counties.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a draft is rejected or does not reach every node in time.
     pub(crate) fn publish_content(&self) -> Result<(), Failure> {
         let mut counts = self.publish(&self.all(), |draft| !draft.has_foreign_references())?;
         self.wait_for_entries(&counts)?;
@@ -176,10 +160,6 @@ impl Network {
     }
 
     /// Waits until every node has the entries of all others. Returns the number of entries.
-    ///
-    /// # Errors
-    ///
-    /// Fails on timeout.
     pub(crate) fn wait_until_equal(&self) -> Result<u64, Failure> {
         let compare = || {
             let statuses =
@@ -199,10 +179,6 @@ impl Network {
 
     /// Publishes the drafts matching `filter` on the nodes at `indices`, concurrently. Returns each
     /// catalog's entry count.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a draft is rejected.
     pub(crate) fn publish(
         &self,
         indices: &[usize],
@@ -234,10 +210,6 @@ impl Network {
     }
 
     /// Waits until each node's entry count equals the sum of `counts`.
-    ///
-    /// # Errors
-    ///
-    /// Fails on timeout.
     pub(crate) fn wait_for_entries(&self, counts: &[u64]) -> Result<(), Failure> {
         let total: u64 = counts.iter().sum();
         // Every node pulls from every other, so the time grows with the number of nodes.
@@ -252,10 +224,6 @@ impl Network {
     }
 
     /// Stops all nodes and removes the directory. Returns the number of nodes stopped.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a process cannot be stopped or a file cannot be removed.
     pub(crate) fn down(&self) -> Result<usize, Failure> {
         let running = self.testnet.running();
         ProcessId::stop_all(&running, STOP_TIMEOUT)?;
@@ -264,10 +232,6 @@ impl Network {
     }
 
     /// Gracefully stops the nodes at `indices`, keeping their homes.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a process cannot be stopped.
     pub(crate) fn stop(&self, indices: &[usize]) -> Result<(), Failure> {
         let running: Vec<ProcessId> = indices
             .iter()
@@ -308,10 +272,6 @@ fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {
 }
 
 /// Returns the extra environment variables with which a node was last started.
-///
-/// # Errors
-///
-/// Fails if the log cannot be read.
 pub(crate) fn last_start_env(member: &Member) -> Result<String, Failure> {
     let log = std::fs::read(member.log()).map_err(Failure::at_file(member.log()))?;
     let log = String::from_utf8_lossy(&log);

@@ -128,10 +128,6 @@ impl Node {
     }
 
     /// Runs a command with `--json`, deriving any new keys from `seed`.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::json`].
     pub(crate) fn json_seeded(
         &self,
         seed: u64,
@@ -144,10 +140,6 @@ impl Node {
     }
 
     /// Runs a command with `--json`, retrying on transient errors.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::json`].
     pub(crate) fn json_retrying(
         &self,
         arguments: &[&str],

@@ -23,10 +23,6 @@ pub(crate) fn for_all<I: Sync, T: Send>(
 }
 
 /// Like [`for_all`], with the given number of workers.
-///
-/// # Errors
-///
-/// See [`for_all`].
 pub(crate) fn with_workers<I: Sync, T: Send>(
     workers: usize,
     items: &[I],

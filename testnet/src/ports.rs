@@ -26,10 +26,6 @@ pub(crate) struct ReservedPort {
 
 impl ReservedPort {
     /// Reserves a port.
-    ///
-    /// # Errors
-    ///
-    /// Fails if no free port is found in 2,000 attempts.
     pub(crate) fn any() -> io::Result<Self> {
         let mut last = Self::try_next();
         for _ in 1..ATTEMPTS_MAX {

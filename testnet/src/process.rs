@@ -46,10 +46,6 @@ pub(crate) enum ProcessError {
 impl ProcessId {
     /// Spawns `command` with its output appended to `log`. It gets its own process group so that
     /// Ctrl-C does not reach it.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the log cannot be opened, or the program cannot be spawned or exits immediately.
     pub(crate) fn spawn(mut command: Command, log: &Path) -> Result<Self, ProcessError> {
         let open = || {
             OpenOptions::new()
@@ -97,10 +93,6 @@ impl ProcessId {
     }
 
     /// Sends `signal`. Returns `false` if the process has already exited.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a system call fails.
     pub(crate) fn signal(self, signal: Signal) -> Result<bool, ProcessError> {
         let failed = |source| ProcessError::Signal {
             pid: self.pid,

@@ -69,10 +69,6 @@ pub(crate) enum SimError {
 }
 
 /// Runs the selected scenarios with the selected seeds.
-///
-/// # Errors
-///
-/// If a scenario cannot be loaded or a check fails.
 pub(crate) fn run(terminal: Terminal, sim: &Sim) -> Result<(), SimError> {
     let names: Vec<&str> = if sim.scenario == ALL {
         Scenario::names().collect()

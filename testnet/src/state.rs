@@ -234,10 +234,6 @@ impl Folder {
     }
 
     /// Atomically replaces the state file.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file cannot be written.
     pub(crate) fn save(&self, testnet: &Testnet) -> Result<(), StateError> {
         let new = self.0.join("state.json.new");
         let io_error = |source| StateError::Io {
@@ -257,10 +253,6 @@ impl Folder {
     }
 
     /// Removes the homes, recovery sheets and state file, then the directory if it is empty.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub(crate) fn remove(&self, testnet: &Testnet) -> Result<(), StateError> {
         for node in &testnet.nodes {
             self.remove_home(&node.slug)?;
@@ -275,10 +267,6 @@ impl Folder {
     }
 
     /// Removes a county's home and recovery sheet.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub(crate) fn remove_home(&self, slug: &str) -> Result<(), StateError> {
         // Ignore the recorded home path, which could point outside our directory.
         ignore_not_found(fs::remove_dir_all(self.home(slug)))

@@ -36,10 +36,6 @@ struct NodeStatus {
 }
 
 /// Returns the output of `status --json`.
-///
-/// # Errors
-///
-/// Fails if the launcher is interrupted.
 pub(crate) fn document(network: &Network) -> Result<Value, Failure> {
     Ok(json!({
         "seed": network.testnet.seed,
@@ -49,10 +45,6 @@ pub(crate) fn document(network: &Network) -> Result<Value, Failure> {
 }
 
 /// Prints one row per node.
-///
-/// # Errors
-///
-/// Fails if the launcher is interrupted.
 pub(crate) fn print_table(terminal: Terminal, network: &Network) -> Result<(), Failure> {
     let rows: Vec<_> = query(network)?.iter().map(NodeStatus::row).collect();
     terminal.table(&HEADING, &rows);

@@ -101,19 +101,11 @@ impl Story {
     }
 
     /// Runs a command on a county's node, and prints the command and the start of its output.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the command fails.
     pub(crate) fn show(&self, county: &str, arguments: &[&str]) -> Result<(), StepError> {
         self.show_lines(county, arguments, LINES_MAX)
     }
 
     /// Like [`Self::show`], with a maximum number of output lines.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the command fails.
     pub(crate) fn show_lines(
         &self,
         county: &str,
@@ -147,19 +139,11 @@ impl Story {
     }
 
     /// Returns a handle for running commands on a county's node.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the county is not in the network.
     pub(crate) fn node(&self, county: &str) -> Result<Node, Failure> {
         Ok(self.network.node(self.member(county)?))
     }
 
     /// Returns the recorded state of a county's node.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the county is not in the network.
     pub(crate) fn member(&self, county: &str) -> Result<&Member, Failure> {
         Ok(&self.network.testnet.nodes[self.network.find(county)?])
     }

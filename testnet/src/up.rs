@@ -97,10 +97,6 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
 
 /// Creates the home directories and the charter of a network, without starting it. `others` are
 /// additional members.
-///
-/// # Errors
-///
-/// Fails if no port is free or a home cannot be created.
 pub(crate) fn found_network(
     network: &mut Network,
     counties: &[County],
@@ -154,10 +150,6 @@ pub(crate) fn found_network(
 }
 
 /// Creates all homes, with keys derived from the seed and the county's index.
-///
-/// # Errors
-///
-/// Fails if `init` fails for any county.
 pub(crate) fn create_homes(
     network: &Network,
     counties: &[County],

@@ -58,10 +58,6 @@ pub fn prepare(
 /// e-mail quote markers.
 ///
 /// Returns `None` if the argument is not an encoded identity.
-///
-/// # Errors
-///
-/// `import_invalid`.
 pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
     let Some(text) = argument.trim_start().strip_prefix(PREFIX) else {
         return Ok(None);

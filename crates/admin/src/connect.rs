@@ -139,10 +139,6 @@ impl Network {
     /// Checks that an existing home belongs to this network.
     ///
     /// Compares the charters, because different networks can have the same ID.
-    ///
-    /// # Errors
-    ///
-    /// `network_mismatch`.
     pub fn require_same(&self, home: &Home) -> Result<(), Failure> {
         let own = charter_file::load(home)?;
         let is_related = own.digests().any(|it| self.charter.contains(&it));
@@ -165,10 +161,6 @@ impl Network {
 
     /// Saves the contacts' addresses in the settings, and allows the node to dial them. Each
     /// contact replaces any saved contact with the same address.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`LoadedConfig::set`].
     pub fn save(&self, loaded: &LoadedConfig) -> Result<(), Failure> {
         let set = |key: &str, items: &[String]| {
             let list: toml_edit::Array = items.iter().map(String::as_str).collect();
@@ -205,10 +197,6 @@ pub struct NewHome {
 impl NewHome {
     /// Creates a read-only home for `charter`. Dropping the returned guard removes only the files
     /// that this call created.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`reader::create`].
     pub fn create(home: &Home, charter: &Chain) -> Result<Self, Failure> {
         let created = reader::absent_paths(home);
         let marks = created.iter().map(|path| Scratch::mark(path)).collect();

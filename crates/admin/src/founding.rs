@@ -37,10 +37,6 @@ pub struct Founder {
 
 impl Founder {
     /// Resolves `hosts` to the addresses of the founding node.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`resolve`].
     pub fn new(hosts: &[String], config: &Config) -> Result<Self, Failure> {
         let ports: Vec<u16> = sockets(&config.network.listen)
             .map(|it| it.port())

@@ -89,10 +89,6 @@ pub fn init(
 }
 
 /// Like [`init`], but gets its randomness from `source`, which receives the county's official code.
-///
-/// # Errors
-///
-/// Same as [`init`].
 pub fn init_with(
     request: &InitRequest,
     clock: Clock,

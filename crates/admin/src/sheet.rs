@@ -151,10 +151,6 @@ impl From<RecoveryKey> for Sheet {
 
 impl Sheet {
     /// Parses a recovery sheet (text or HTML) or a bare key. `file` is only used in error messages.
-    ///
-    /// # Errors
-    ///
-    /// `import_invalid`.
     pub fn parse(file: &str, text: &str) -> Result<Self, Failure> {
         let invalid = |detail: &str| {
             let failure = Failure::new(ErrorCode::ImportInvalid).with("file", file);

@@ -132,10 +132,6 @@ impl<N: Announce> Authoring<N> {
     }
 
     /// Signs the catalog again without changing any entries. `based_on` is its current version.
-    ///
-    /// # Errors
-    ///
-    /// See [`StorageHandle::publish`].
     pub async fn renew(&self, based_on: Rank) -> Result<PublishedHead, Failure> {
         self.sign(PublishCommand {
             changes: Vec::new(),

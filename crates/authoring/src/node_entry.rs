@@ -23,10 +23,6 @@ impl<N: Announce> Authoring<N> {
     ///
     /// Does nothing if the `node` entry was withdrawn or nothing has been published yet. The draft
     /// is neither read nor written, and all other fields keep their published values.
-    ///
-    /// # Errors
-    ///
-    /// Fails under the same conditions as [`publish`](Self::publish).
     pub async fn update_node_entry(&self) -> Result<Option<u64>, Failure> {
         let sources = self.sources.clone();
         let is_up_to_date = blocking(move || {

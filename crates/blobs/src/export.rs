@@ -73,10 +73,6 @@ pub struct Export<'m> {
 
 impl<'m> Export<'m> {
     /// Opens the folder, creating it if necessary.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the folder cannot be opened or an existing checksum file cannot be read.
     pub fn open(folder: &Path, manifest: &'m Manifest) -> Result<Self, ExportError> {
         let display_path = folder.display().to_string();
         std::fs::create_dir_all(folder).map_err(|error| ExportError::at(&display_path, error))?;
@@ -131,10 +127,6 @@ impl<'m> Export<'m> {
     }
 
     /// Writes the checksum file and syncs the export to disk.
-    ///
-    /// # Errors
-    ///
-    /// Fails if writing or syncing fails.
     pub fn finish(self) -> Result<(), ExportError> {
         let name = checksum_file_name(self.manifest);
         let fail = |error: io::Error| ExportError::at(name, error);

@@ -45,10 +45,6 @@ pub fn scan(
 }
 
 /// Like [`scan`], but skips the names that match `is_excluded`. Also returns the skipped paths.
-///
-/// # Errors
-///
-/// See [`scan`].
 pub fn scan_excluding(
     root: &Path,
     paths: &[&str],

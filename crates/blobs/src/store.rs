@@ -73,10 +73,6 @@ pub enum ImportError {
 
 /// Reads a file from the store in `folder` without opening the store. Returns `None` if the file is
 /// missing or corrupt.
-///
-/// # Errors
-///
-/// Fails on I/O errors.
 pub fn read_complete(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u8>>> {
     match fs::read(folder.join("files").join(Blob::from(file).file_name())) {
         Ok(bytes) => Ok(Some(bytes).filter(|bytes| {
@@ -118,10 +114,6 @@ impl BlobStore {
 
     /// Returns the number of groups at the start of a file that are on disk. If the file is
     /// incomplete, the first call hashes it to find out.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the partial file cannot be opened or read.
     pub fn stored_groups(&self, blob: &Blob) -> Result<u64, WriteError> {
         if self.is_complete(blob) {
             return Ok(blob.groups().end);
@@ -135,10 +127,6 @@ impl BlobStore {
 
     /// Opens the file into which `blob` is downloaded. If `blob` is already stored, opens the
     /// complete file.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file cannot be created or opened.
     pub fn partial(&self, blob: &Blob) -> Result<PartialFile, WriteError> {
         let _guard = lock(&self.rename_lock);
         if self.is_complete(blob) {
@@ -162,10 +150,6 @@ impl BlobStore {
     }
 
     /// Syncs `blobs`, and marks the fully received ones as complete.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub fn finish(&self, blobs: &[Blob]) -> Result<(), WriteError> {
         let mut finished = Vec::new();
         for blob in blobs.iter().filter(|blob| !self.is_complete(blob)) {

@@ -174,10 +174,6 @@ impl<R: Read> Reader<R> {
     }
 
     /// Returns the next part, skipping the rest of the current catalog.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub fn next_part(&mut self) -> Result<Part, ReadError> {
         if self.state == State::InCatalog {
             self.skip_catalog()?;
@@ -208,10 +204,6 @@ impl<R: Read> Reader<R> {
     }
 
     /// Reads the contents of the current catalog, up to the size that `head` declares.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub fn read_body(&mut self, head: Verified<Head>) -> Result<Body, ReadError> {
         let mut pull = Pull::begin(head, Since::Start);
         loop {

@@ -47,10 +47,6 @@ pub enum WriteError<E> {
 
 impl<W: Write> Writer<W> {
     /// Writes the bundle header.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub fn new(mut target: W, network: NetworkId) -> io::Result<Self> {
         let mut checksum = RunningDigest::default();
         for part in [MAGIC, VERSION] {
@@ -68,10 +64,6 @@ impl<W: Write> Writer<W> {
     }
 
     /// Writes the charter. Must be called before the first catalog.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub fn write_charter(&mut self, chain: &Chain) -> io::Result<()> {
         record::encode_charter(&chain.encode()).try_for_each(|record| self.write_record(&record))
     }
@@ -115,10 +107,6 @@ impl<W: Write> Writer<W> {
     }
 
     /// Writes the trailer and returns the totals.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors.
     pub fn finish(mut self) -> io::Result<Totals> {
         let (catalogs, entries) = (self.catalogs, self.entries);
         let trailer = Trailer {

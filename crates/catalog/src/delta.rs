@@ -94,10 +94,6 @@ impl Delta {
     }
 
     /// Like [`Self::verify`], but reuses the hashes cached in `stored`.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::verify`].
     pub fn verify_with_tree(
         self,
         stored: &LeafTree,
@@ -107,10 +103,6 @@ impl Delta {
     }
 
     /// Like [`Self::verify_with_tree`], but skips the entries in `blocked`.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::verify`].
     pub fn verify_excluding(
         self,
         stored: &LeafTree,

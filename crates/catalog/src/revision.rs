@@ -131,10 +131,6 @@ impl Revision {
     ///
     /// `winner` is the newer of the two forked heads. `entries` are the entries that are not stored
     /// yet.
-    ///
-    /// # Errors
-    ///
-    /// [`RevisionError::CatalogTooLarge`] or [`RevisionError::SeqExhausted`].
     pub fn merged(
         winner: &Verified<Head>,
         merge: &Merge,
@@ -147,10 +143,6 @@ impl Revision {
     /// Creates the first catalog version for a new signing key.
     ///
     /// All `leaves` are reset to revision 1. `entries` are the entries that are not stored yet.
-    ///
-    /// # Errors
-    ///
-    /// [`RevisionError::CatalogTooLarge`].
     pub fn first_of_epoch(leaves: &[Leaf], entries: Vec<Vec<u8>>) -> Result<Self, RevisionError> {
         let by_slug = leaves.iter().map(|leaf| (leaf.slug(), leaf.with_rev(1)));
         let leaves = Vec::from_iter(BTreeMap::from_iter(by_slug).into_values());

@@ -302,10 +302,6 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
 
 /// Looks up a county like [`find`], but rejects ambiguous short names such as `Oldenburg`. Use this
 /// when users identify their own county.
-///
-/// # Errors
-///
-/// Same as [`find`].
 pub fn find_strict(text: &str) -> Result<&'static County, CountyError> {
     let wanted = slugify(text);
     match by_short_name(&wanted) {

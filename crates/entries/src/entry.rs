@@ -80,11 +80,6 @@ pub enum Conformance {
 
 impl Entry {
     /// Parses an entry without checking it against the schema of its kind.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`EntryParseError`] if the encoding is invalid, or if the format version, kind or
-    /// slug is missing or malformed.
     pub fn parse(bytes: &[u8]) -> Result<Self, EntryParseError> {
         let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
             return Err(EntryParseError::NotAMap);

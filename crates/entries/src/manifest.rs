@@ -144,10 +144,6 @@ struct FileRecord(String, u64, Digest, Digest);
 
 impl Manifest {
     /// Creates a manifest from files in any order. Exact duplicates are removed.
-    ///
-    /// # Errors
-    ///
-    /// Returns a [`ManifestError`] for the first rule violated.
     pub fn new(mut files: Vec<ManifestFile>) -> Result<Self, ManifestError> {
         files.sort_by(|a, b| a.path.cmp(&b.path));
         files.dedup();
@@ -164,10 +160,6 @@ impl Manifest {
     }
 
     /// Decodes and validates a manifest.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`ManifestDecodeError`] if the manifest is malformed or invalid.
     pub fn decode(bytes: &[u8]) -> Result<Self, ManifestDecodeError> {
         #[derive(Deserialize)]
         struct Version {

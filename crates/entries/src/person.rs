@@ -31,10 +31,6 @@ pub enum PersonalDataError {
 }
 
 /// Checks that an email address does not look personal.
-///
-/// # Errors
-///
-/// Returns [`PersonalDataError`] if it does.
 pub fn check_mailbox(address: &str) -> Result<(), PersonalDataError> {
     match owner(address) {
         Owner::Person => Err(PersonalDataError::Mailbox(address.to_owned())),

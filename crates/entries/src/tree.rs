@@ -31,11 +31,6 @@ pub enum Tree {
 
 impl Tree {
     /// Decodes a tree from up to `limit` bytes of deterministic CBOR.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`DecodeError`] if the input is too long, is not deterministic, or contains a value
-    /// that entries do not allow.
     pub fn decode(bytes: &[u8], limit: usize) -> Result<Self, DecodeError> {
         kreisnetz_canonical::decode(bytes, limit)
     }

@@ -66,10 +66,6 @@ fn matches_pattern(c: char, pattern: char) -> bool {
 
 /// Lists the backups in `folder`, recognising them by file name. Each county's backups are ordered
 /// newest first.
-///
-/// # Errors
-///
-/// `not_found`, or another error reading the directory.
 pub fn list(folder: &Path) -> Result<Vec<BackupItem>, Failure> {
     let failed = |error: std::io::Error| io_failure(folder, &error);
     let mut notes = Vec::new();

@@ -26,10 +26,6 @@ pub fn read(path: &Path) -> Result<Chain, Failure> {
 }
 
 /// Parses a charter. `file` is only used in error messages.
-///
-/// # Errors
-///
-/// `import_invalid`.
 pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
     Chain::parse(bytes).map_err(|error| {
         Failure::new(ErrorCode::ImportInvalid)

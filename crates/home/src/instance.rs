@@ -27,10 +27,6 @@ impl Instance {
     }
 
     /// Lists the instances that have settings in `system`, sorted by name.
-    ///
-    /// # Errors
-    ///
-    /// See [`io_failure`].
     pub fn list(system: &Path) -> Result<Vec<Self>, Failure> {
         let folder = system.join(SETTINGS_FOLDER);
         let entries = match fs::read_dir(&folder).and_then(Iterator::collect::<io::Result<Vec<_>>>)

@@ -66,10 +66,6 @@ impl HomeLock {
     }
 
     /// Takes the lock for starting a temporary node. Returns `None` if another command holds it.
-    ///
-    /// # Errors
-    ///
-    /// `permission_denied` if the lock file cannot be opened.
     pub fn try_acquire_for_command(home: &Home) -> Result<Option<Self>, Failure> {
         let file = open_or_create(home, &home.run_dir().join("command.lock"))?;
         Ok(is_acquired(home, file.try_lock())?.then_some(Self {
@@ -108,10 +104,6 @@ pub struct EmbeddedMark {
 
 impl EmbeddedMark {
     /// Marks the home lock as held by a short-lived command, until the returned guard is dropped.
-    ///
-    /// # Errors
-    ///
-    /// `permission_denied` if the file cannot be opened.
     pub fn set(home: &Home) -> Result<Self, Failure> {
         let path = Self::path(home);
         let file = open_or_create(home, &path)?;

@@ -64,10 +64,6 @@ impl Home {
     }
 
     /// Fails if the home is given as `@NAME` and that service instance does not exist.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`.
     pub fn require_known_instance(&self) -> Result<(), Failure> {
         match Instance::of_home(self.root()) {
             Some(instance) if self.service_user().is_none() && self.owner().is_none() => {
@@ -82,10 +78,6 @@ impl Home {
     /// folder if necessary. This prevents root from creating files that the service cannot read.
     ///
     /// Does nothing unless the process runs as root.
-    ///
-    /// # Errors
-    ///
-    /// See [`io_failure`] and [`Self::require_known_instance`].
     pub fn chown_to_service_user(&self) -> Result<(), Failure> {
         self.require_known_instance()?;
         let is_unused = self.owner().is_none_or(|owner| owner.user == 0) && !self.store().exists();
@@ -103,10 +95,6 @@ impl Home {
     /// Creates a directory for the home's owner in a root-only location such as `/run`.
     ///
     /// Does nothing if the directory exists or the process does not run as root.
-    ///
-    /// # Errors
-    ///
-    /// See [`io_failure`].
     pub fn create_for_owner(&self, folder: &Path) -> Result<(), Failure> {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());

@@ -100,10 +100,6 @@ fn load(path: &Path) -> Result<(Policy, BTreeSet<String>), Failure> {
 }
 
 /// Parses a decision keyword.
-///
-/// # Errors
-///
-/// `usage`.
 pub fn parse_decision(word: Option<&str>) -> Result<Decision, Failure> {
     match word {
         Some("allow") => Ok(Decision::Allow),
@@ -144,10 +140,6 @@ pub fn decide(path: &Path, publisher: PublisherId, decision: Decision) -> Result
 
 /// Applies `decision` to the policy in memory only. Returns the new policy and the new text of the
 /// policy file.
-///
-/// # Errors
-///
-/// Same as [`read`].
 pub fn plan(
     path: &Path,
     publisher: PublisherId,

@@ -72,10 +72,6 @@ pub fn read_text(path: &Path, limit: u64) -> io::Result<String> {
 }
 
 /// Reads up to `bytes` bytes from the start of a regular file.
-///
-/// # Errors
-///
-/// Same as [`open_file`].
 pub fn read_prefix(path: &Path, bytes: u64) -> io::Result<Vec<u8>> {
     let mut prefix = Vec::new();
     open_file(path)?.take(bytes).read_to_end(&mut prefix)?;

@@ -78,10 +78,6 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
 /// read-only node.
 ///
 /// `created` must be the result of calling [`absent_paths`] before [`create`].
-///
-/// # Errors
-///
-/// `home_in_use`, or an I/O error.
 pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
     if !home.reader_marker().exists() {
         return Ok(());
@@ -107,10 +103,6 @@ pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
 /// Converts a read-only home into one that can publish.
 ///
 /// The caller must hold the home lock. The identity and keys must already be written.
-///
-/// # Errors
-///
-/// See [`io_failure`].
 pub fn promote(home: &Home) -> Result<(), Failure> {
     remove_file(&home.reader_marker())
 }
@@ -122,10 +114,6 @@ pub fn last_sync(home: &Home) -> Option<Timestamp> {
 }
 
 /// Records the time of a successful sync.
-///
-/// # Errors
-///
-/// See [`io_failure`].
 pub fn record_sync(home: &Home, at: Timestamp) -> Result<(), Failure> {
     let line = format!("{}\n", at.as_seconds());
     replace(&home.sync_record(), PLAIN_MODE, line.as_bytes())

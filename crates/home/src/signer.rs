@@ -41,10 +41,6 @@ impl Home {
 
     /// Reads the certificate that authorises the signing key. Returns `None` if it is missing or
     /// malformed.
-    ///
-    /// # Errors
-    ///
-    /// See [`io_failure`].
     pub fn read_delegation(&self) -> Result<Option<Signed<Delegation>>, Failure> {
         let path = self.delegation();
         match read_prefix(&path, DELEGATION_BYTES_MAX as u64 + 1) {
@@ -57,10 +53,6 @@ impl Home {
     /// Writes the signing key and its certificate.
     ///
     /// The two writes are not atomic. After a crash between them, [`Self::read_signer`] fails.
-    ///
-    /// # Errors
-    ///
-    /// See [`io_failure`].
     pub fn write_signer(&self, signer: &Signer) -> Result<(), Failure> {
         write_key(&self.signing_key(), KeyRole::Signing, signer.key())?;
         replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())

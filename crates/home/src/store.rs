@@ -10,10 +10,6 @@ use crate::system::panics::catch_silently;
 use crate::{Home, HomeLock};
 
 /// Opens the store for writing. The caller must hold the home lock.
-///
-/// # Errors
-///
-/// `store_damaged`, `store_incompatible`, `permission_denied`.
 pub fn open(home: &Home) -> Result<Store, Failure> {
     let path = home.store();
     Store::open(&path).map_err(|error| open_failure(&path, &error))
@@ -56,10 +52,6 @@ pub fn query_store<T>(
 }
 
 /// Reads the identity of a stopped node.
-///
-/// # Errors
-///
-/// Same as [`open_reader`].
 pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     home.require_publisher()?;
     query_store(home, || read_own_identity(&open_reader(home)?))

@@ -23,10 +23,6 @@ pub(super) fn reject_dash(path: &Path) -> Result<(), Failure> {
 }
 
 /// Creates a directory and its parents. An existing directory is left unchanged.
-///
-/// # Errors
-///
-/// See [`io_failure`].
 pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
     if path.is_dir() {
         return Ok(());
@@ -39,10 +35,6 @@ pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
 }
 
 /// Checks that nothing exists at `path`, not even a dangling symlink.
-///
-/// # Errors
-///
-/// `exists`.
 pub fn require_absent(path: &Path) -> Result<(), Failure> {
     if path.symlink_metadata().is_ok() {
         Err(Failure::new(ErrorCode::Exists).with("path", path.display()))
@@ -74,10 +66,6 @@ pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
 }
 
 /// Atomically creates or replaces a file.
-///
-/// # Errors
-///
-/// See [`io_failure`].
 pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     reject_dash(path)?;
     let mut temporary = path.as_os_str().to_owned();

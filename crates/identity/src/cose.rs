@@ -84,10 +84,6 @@ pub enum Unsupported {
 /// Checks that a signed statement uses a supported format version and signature algorithm.
 ///
 /// Malformed or oversized input passes this check and is left to the parser.
-///
-/// # Errors
-///
-/// [`Unsupported::Version`] or [`Unsupported::Algorithm`].
 pub fn check_version(bytes: &[u8], version: u64, limit: usize) -> Result<(), Unsupported> {
     #[derive(Deserialize)]
     struct Versioned {
@@ -186,10 +182,6 @@ pub fn sign1_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
 
 impl<T: Payload> Signed<T> {
     /// Verifies the signature with `key`.
-    ///
-    /// # Errors
-    ///
-    /// [`BadSignature`] if the signature is invalid.
     pub fn verify(self, key: &PublicKey) -> Result<Verified<T>, BadSignature> {
         let (payload, signature) =
             split_sign1(self.bytes(), T::BYTES_MAX).map_err(|_| BadSignature)?;

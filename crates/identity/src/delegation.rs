@@ -56,10 +56,6 @@ pub enum DelegationError {
 
 impl Signed<Delegation> {
     /// Parses a signed delegation without checking its signatures.
-    ///
-    /// # Errors
-    ///
-    /// [`DelegationError::Cose`] or [`DelegationError::InvalidField`].
     pub fn parse(bytes: &[u8]) -> Result<Self, DelegationError> {
         let signed = cose::parse_sign::<Delegation>(bytes)?;
         if signed.claims().v == VERSION && signed.claims().epoch >= FIRST_EPOCH {
@@ -70,10 +66,6 @@ impl Signed<Delegation> {
     }
 
     /// Verifies the signatures against the publisher's root keys.
-    ///
-    /// # Errors
-    ///
-    /// [`DelegationError::WrongPublisher`] or [`DelegationError::Signatures`].
     pub fn check(&self, identity: &Identity) -> Result<(), DelegationError> {
         let Delegation {
             signer, publisher, ..

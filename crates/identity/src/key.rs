@@ -50,10 +50,6 @@ impl PublicKey {
     }
 
     /// Verifies a signature strictly, rejecting small-order components and malleable scalars.
-    ///
-    /// # Errors
-    ///
-    /// [`BadSignature`] if the signature is invalid.
     pub fn verify(&self, message: &[u8], signature: &Signature) -> Result<(), BadSignature> {
         let signature = ed25519_dalek::Signature::from_bytes(&signature.0);
         self.0

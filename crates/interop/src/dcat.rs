@@ -122,10 +122,6 @@ impl Format {
 }
 
 /// Serializes catalogs as RDF.
-///
-/// # Errors
-///
-/// Returns [`ExportError`] if the output is too large or the serializer fails.
 pub fn export(catalogs: &[Catalog<'_>], format: Format) -> Result<Vec<u8>, ExportError> {
     let mut graph = Graph::new(format, EXPORT_BYTES_MAX);
     for catalog in catalogs {

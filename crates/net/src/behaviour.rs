@@ -87,10 +87,6 @@ pub enum Announced {
 
 impl Behaviour {
     /// Creates the behaviour.
-    ///
-    /// # Errors
-    ///
-    /// If the gossipsub configuration is invalid.
     pub fn new(settings: BehaviourSettings<'_>) -> Result<Self, GossipError> {
         let monotonic = Clock::monotonic();
         let traffic = Traffic::default();

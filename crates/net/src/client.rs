@@ -126,10 +126,6 @@ impl Client {
     }
 
     /// Reads another frame of a response.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::ask`], and if the response has ended.
     pub async fn next_frame(&mut self, stream: &mut SyncStream) -> io::Result<Response> {
         let deadline = Instant::now() + IDLE;
         loop {

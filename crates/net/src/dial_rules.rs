@@ -56,10 +56,6 @@ pub(super) enum Destination {
 
 impl Destination {
     /// Parses an address, with or without a trailing peer ID.
-    ///
-    /// # Errors
-    ///
-    /// [`Refusal::Circuit`], [`Refusal::NotAnIp`] or [`Refusal::Transport`].
     pub(super) fn of(address: &Multiaddr) -> Result<Self, Refusal> {
         if let Some(web) = WebAddress::of(address) {
             return Ok(Self::Web(web));
@@ -191,10 +187,6 @@ pub fn display_address(address: &Multiaddr) -> String {
 }
 
 /// Parses an address of the form `/ip{4,6}/…/tcp/N[/p2p/ID]`.
-///
-/// # Errors
-///
-/// [`Refusal::Circuit`], [`Refusal::NotAnIp`] or [`Refusal::Transport`].
 pub fn socket_of(address: &Multiaddr) -> Result<SocketAddr, Refusal> {
     if address.iter().any(|part| part == Protocol::P2pCircuit) {
         return Err(Refusal::Circuit);

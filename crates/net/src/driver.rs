@@ -226,10 +226,6 @@ enum Step {
 /// Creates the network task and opens its listeners. Call [`Driver::run`] next.
 ///
 /// Must be called within a tokio runtime.
-///
-/// # Errors
-///
-/// See [`StartError`], e.g. if a port is in use or the key is invalid.
 pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartError> {
     let clocks = Clocks {
         start: Instant::now(),
@@ -322,10 +318,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
 impl Driver {
     /// Runs until `stop` is cancelled or the last handle is dropped. Returns the state to persist
     /// for the next run.
-    ///
-    /// # Errors
-    ///
-    /// See [`DriverError`].
     pub async fn run(mut self, stop: CancellationToken) -> Result<NetworkMemory, DriverError> {
         let mut tick = interval(TICK);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);

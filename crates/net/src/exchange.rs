@@ -168,10 +168,6 @@ impl FrameSink {
     }
 
     /// Ends the response and checks that the peer sent no trailing data.
-    ///
-    /// # Errors
-    ///
-    /// See [`FrameError`].
     pub async fn finish(mut self) -> Result<(), FrameError> {
         frames::finish(&mut self.stream, idle(self.deadline)).await?;
         frames::finished(&mut self.stream, idle(self.deadline)).await

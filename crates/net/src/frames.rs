@@ -83,10 +83,6 @@ where
 }
 
 /// Closes our side of a stream after the last frame.
-///
-/// # Errors
-///
-/// See [`FrameError`].
 pub async fn finish<S>(stream: &mut S, deadline: Instant) -> Result<(), FrameError>
 where
     S: AsyncWrite + Unpin,

@@ -77,10 +77,6 @@ pub fn topic(network: &NetworkId) -> Topic {
 pub struct GossipError(String);
 
 /// Builds gossipsub and subscribes to `topic`.
-///
-/// # Errors
-///
-/// If the configuration is invalid, which a test rules out.
 pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
     let config = config(topic).map_err(|error| GossipError(error.to_string()))?;
     let filter = MaxCountSubscriptionFilter {

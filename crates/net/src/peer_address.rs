@@ -39,10 +39,6 @@ impl Contact {
     }
 
     /// Parses an address that ends in `/p2p/ID`.
-    ///
-    /// # Errors
-    ///
-    /// See [`ContactError`].
     pub fn parse(text: &str) -> Result<Self, ContactError> {
         let mut address: Multiaddr = text.parse().map_err(|_| ContactError::Address)?;
         match address.pop() {

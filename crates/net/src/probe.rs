@@ -34,10 +34,6 @@ impl std::fmt::Debug for Probe {
 
 impl Probe {
     /// Creates a probe that follows the node's dial rules. Must be called within a tokio runtime.
-    ///
-    /// # Errors
-    ///
-    /// If the system provides no randomness for the key.
     pub fn new(rules: DialRules) -> io::Result<Self> {
         let mut seed = [0; 32];
         getrandom::fill(&mut seed).map_err(io::Error::other)?;
@@ -56,10 +52,6 @@ impl Probe {
     }
 
     /// Dials one route and returns the ID of the peer that responded.
-    ///
-    /// # Errors
-    ///
-    /// If the dial fails or times out.
     pub fn dial(
         &mut self,
         route: &Multiaddr,

@@ -143,10 +143,6 @@ pub fn dial_rules(settings: &NetworkSettings) -> DialRules {
 }
 
 /// Starts dialling a peer, and returns the ID of the new connection.
-///
-/// # Errors
-///
-/// See [`DialRefused`].
 pub fn dial(
     swarm: &mut Swarm<Behaviour>,
     rules: &DialRules,

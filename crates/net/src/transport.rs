@@ -45,10 +45,6 @@ pub struct TransportError(#[from] tls::certificate::GenError);
 struct NotOpened(#[source] io::Error);
 
 /// Builds the transport, with a dial filter and handshake timeouts.
-///
-/// # Errors
-///
-/// If no self-signed certificate can be generated for the key.
 pub(super) fn build(
     key: &Keypair,
     rules: &DialRules,

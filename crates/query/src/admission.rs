@@ -22,10 +22,6 @@ use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 impl QueryView {
     /// Lists the publishers that we have vouched for.
-    ///
-    /// # Errors
-    ///
-    /// `not_initialised`.
     pub fn vouches(&self) -> Result<ApiResponse<VouchData>, Failure> {
         Ok(self.respond(VouchData {
             dry_run: false,
@@ -80,10 +76,6 @@ impl QueryView {
     }
 
     /// Returns a publisher's fingerprint and its status in the local trust policy.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `ambiguous`.
     pub fn trust(&self, county: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
         let known = self.any_publisher(county)?;
         let (id, policy) = (

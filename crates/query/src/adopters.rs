@@ -15,10 +15,6 @@ use kreisnetz_replica::derived::{
 
 impl QueryView {
     /// Lists the adopters of an entry.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
     pub fn adopters(
         &self,
         request: &AdoptersRequest,

@@ -72,10 +72,6 @@ impl QueryView {
 
     /// Looks up an exportable asset in the own catalog. Unlike [`Self::asset`], it does not follow
     /// the entry to a successor, and its errors contain no suggestions.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `not_initialised`, `store_damaged`.
     pub fn own_asset(&self, slug: &Slug) -> Result<NamedAsset, Failure> {
         let known = self.own()?;
         let name = format!("{}/{slug}", known.slug());

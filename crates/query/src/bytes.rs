@@ -40,10 +40,6 @@ impl Query for EntryBytesRequest {
 
 impl QueryView {
     /// Returns the encoded, signed head of a publisher's catalog.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn head_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let known = self.publisher(county)?;
         let head = known
@@ -54,10 +50,6 @@ impl QueryView {
     }
 
     /// Returns the Merkle tree leaves of a publisher's catalog as a CBOR array, sorted by slug.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `ambiguous`, `not_admitted`, `store_damaged`.
     pub fn leaves_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let id = self.publisher(county)?.identity.publisher();
         let leaves: Vec<Leaf> = self
@@ -74,10 +66,6 @@ impl QueryView {
     }
 
     /// Returns the raw bytes of the entry with this digest.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `store_damaged`.
     pub fn entry_bytes(&self, digest: &Digest) -> Result<Vec<u8>, Failure> {
         let bytes = self.reader.entry(digest).map_err(read_failure)?;
         bytes.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", digest))

@@ -8,10 +8,6 @@ use super::{HomeView, QueryView, RunningNode};
 /// A read-only API request.
 pub trait Query: Endpoint {
     /// Runs the query. May block.
-    ///
-    /// # Errors
-    ///
-    /// Depends on the query. Any query can fail with `not_initialised` or `store_damaged`.
     fn run(&self, context: &Context<'_>) -> Result<Self::Response, Failure>;
 
     /// Returns the name of the publisher that this query is about. If the publisher is unknown, a

@@ -82,10 +82,6 @@ impl QueryView {
     }
 
     /// Starts writing a bundle. `guard` is dropped when writing finishes.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::export_plan`].
     pub fn export(
         &self,
         request: &ExportRequest,

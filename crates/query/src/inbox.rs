@@ -41,10 +41,6 @@ const ALL: &str = "all";
 
 impl QueryView {
     /// Lists unread messages and recalls.
-    ///
-    /// # Errors
-    ///
-    /// `not_initialised`, `store_damaged`.
     pub fn inbox(&self, request: &InboxRequest) -> Result<ApiResponse<InboxData>, Failure> {
         let lang = request.lang.as_deref().unwrap_or("en");
         let (mut items, read_count) = self.messages(lang)?;
@@ -118,10 +114,6 @@ impl QueryView {
     }
 
     /// Returns all messages, read and unread, sorted by urgency.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {

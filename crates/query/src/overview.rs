@@ -18,10 +18,6 @@ const STARTING_SECONDS: u64 = 10 * 60;
 
 impl QueryView {
     /// Counts the stored entries, excluding `node` and `vouch` entries.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn listed_entries(&self) -> Result<u64, Failure> {
         let node = Kind::Node.name().parse().map_err(Failure::internal)?;
         let mut hidden = 0;

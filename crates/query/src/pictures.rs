@@ -64,10 +64,6 @@ impl QueryView {
 
     /// Returns the pictures that a member's entries declare. This reads all of the member's assets
     /// from the store.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn picture_sources(&self, publisher: PublisherId) -> Result<Vec<PictureSource>, Failure> {
         let leaves = self.reader.leaves(&publisher).map_err(read_failure)?;
         (leaves.iter())

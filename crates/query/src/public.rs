@@ -60,10 +60,6 @@ pub struct PublicView {
 
 impl PublicViews {
     /// Creates a public view from `local` by removing private data. May block.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn of(&self, local: QueryView) -> Result<PublicView, Failure> {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
         latest.take_if(|(state, ..)| !is_current(state, &local));

@@ -16,10 +16,6 @@ use kreisnetz_replica::derived::KnownPublisher;
 
 impl QueryView {
     /// Describes a publisher. Also works for non-members.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `ambiguous`, `store_damaged`.
     pub fn describe_publisher(
         &self,
         request: &PublisherRequest,

@@ -189,10 +189,6 @@ impl QueryView {
     ///
     /// If another machine has signed with our key, erasures in our own catalog are ignored until
     /// the operator acknowledges the alarm.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn must_delete(&self, text: &str) -> Result<bool, Failure> {
         let (known, reference) = match self.parse_reference(text) {
             Ok(parsed) => parsed,

@@ -16,10 +16,6 @@ use kreisnetz_home::system::clock::moment_of;
 
 impl QueryView {
     /// Returns an entry with all details. An invalid entry gets one warning per violated rule.
-    ///
-    /// # Errors
-    ///
-    /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `not_admitted`, `store_damaged`.
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
         let (mut response, found) = (self.show_brief(request)?, self.find(&request.reference)?);
         response.data.alternative = self.alternative(&found);

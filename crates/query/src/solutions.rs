@@ -77,10 +77,6 @@ impl QueryView {
     }
 
     /// Suggests existing solutions that may match a product, best match first.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn known_solutions(
         &self,
         name: &str,

@@ -41,10 +41,6 @@ pub struct StatusContext<'a> {
 
 impl QueryView {
     /// Returns the node's statistics and health checks.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`.
     pub fn status(&self, context: &StatusContext<'_>) -> Result<ApiResponse<StatusData>, Failure> {
         let known = self.own().ok();
         let disk = Disk::measure(context.store);
@@ -210,10 +206,6 @@ const fn traffic(network: &NetworkStatus) -> TrafficStatus {
 }
 
 /// Returns the unacknowledged versions of our catalog that another machine has signed.
-///
-/// # Errors
-///
-/// `store_damaged`.
 pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
     let foreign = reader.foreign_heads().map_err(read_failure)?;
     let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();

@@ -21,10 +21,6 @@ pub struct StoppedNode {
 
 impl StoppedNode {
     /// Opens the home directory of a stopped node.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`open_stopped`].
     pub fn open(home: &Home, config: &Config, now: Timestamp) -> Result<Self, Failure> {
         let charter = charter_file::load(home)?;
         let policy = policy::read(&policy::path(home))?;
@@ -36,10 +32,6 @@ impl StoppedNode {
     }
 
     /// Runs a query.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`Query::run`].
     pub fn query<Q: Query>(&self, request: &Q) -> Result<Q::Response, Failure> {
         self.read(|catalogs| {
             request.run(&Context {
@@ -51,10 +43,6 @@ impl StoppedNode {
     }
 
     /// Starts exporting catalogs as a bundle.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`QueryView::export`].
     pub fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
         self.read(|catalogs| catalogs.export(request, ()))
     }
@@ -75,10 +63,6 @@ impl StoppedNode {
     }
 
     /// Returns the members that could vouch for us, or `None` if we are already a member.
-    ///
-    /// # Errors
-    ///
-    /// `not_initialised`, `store_damaged`.
     pub fn vouchers_to_ask(&self) -> Result<Option<Vec<crate::Voucher>>, Failure> {
         self.read(QueryView::vouchers_to_ask)
     }

@@ -68,10 +68,6 @@ impl Index {
     }
 
     /// Like [`open_or_create`](Self::open_or_create), but creates nothing.
-    ///
-    /// # Errors
-    ///
-    /// See [`OpenError`].
     pub fn open_existing(dir: &Path) -> Result<Self, OpenError> {
         probe_files(dir).map_err(|error| directory_error(dir, &error))?;
         Self::open_read_only(dir)
@@ -80,10 +76,6 @@ impl Index {
     /// Opens an existing index for searching.
     ///
     /// Another process may be writing to the index. Call [`Searcher::reload`] to see later commits.
-    ///
-    /// # Errors
-    ///
-    /// See [`OpenError`].
     pub fn open_read_only(dir: &Path) -> Result<Self, OpenError> {
         if !dir.is_dir() {
             return Err(OpenError::Missing(dir.to_owned()));
@@ -98,10 +90,6 @@ impl Index {
     }
 
     /// Creates an empty in-memory index, for tests and temporary data.
-    ///
-    /// # Errors
-    ///
-    /// Fails only if a thread cannot be spawned.
     pub fn in_memory() -> Result<Self, WriteError> {
         Self::create(builder().create_in_ram()).map_err(WriteError::from)
     }
@@ -116,10 +104,6 @@ impl Index {
     }
 
     /// Opens the writer with two indexing threads. This is faster but needs twice the memory.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`Self::writer`].
     pub fn parallel_writer(&self) -> Result<Writer, WriteError> {
         Writer::open(&self.inner, self.searcher.clone(), 2)
     }
@@ -130,10 +114,6 @@ impl Index {
     }
 
     /// Returns the store position up to which the index has been committed.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`OpenError::Corrupt`] if the index metadata is unreadable.
     pub fn watermark(&self) -> Result<u64, OpenError> {
         let metas = self
             .inner

@@ -93,10 +93,6 @@ impl Searcher {
     /// Returns the publisher and slug of up to `limit` entries that have `link`, in any order.
     ///
     /// `is_admitted` filters by publisher.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`SearchError::Unreadable`] if the index cannot be read.
     pub fn linked(
         &self,
         link: &str,
@@ -149,10 +145,6 @@ impl Searcher {
 
     /// Returns the publisher and slug of the unexpired entries that may match `terms`. `now` is in
     /// Unix seconds.
-    ///
-    /// # Errors
-    ///
-    /// [`SearchError::Unreadable`].
     pub fn candidates(
         &self,
         terms: &KeyTerms,
@@ -167,10 +159,6 @@ impl Searcher {
     /// disk.
     ///
     /// `slug` restricts the lookup to one entry.
-    ///
-    /// # Errors
-    ///
-    /// [`SearchError::Unreadable`].
     pub fn slugs_on_disk(
         &self,
         publisher: &PublisherKey,

@@ -122,10 +122,6 @@ impl Writer {
 
     /// Removes every document. Unless the index was already empty, it is flagged so that the
     /// deleted data is later purged from disk.
-    ///
-    /// # Errors
-    ///
-    /// [`WriteError::Failed`].
     pub fn remove_all(&mut self) -> Result<(), WriteError> {
         self.needs_purge |= self.searcher.num_documents() > 0;
         self.inner.delete_query(Box::new(AllQuery))?;

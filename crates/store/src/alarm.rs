@@ -309,10 +309,6 @@ pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, Stora
 
 impl Reader {
     /// Returns the unacknowledged catalog heads that another machine signed with this node's key.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn foreign_heads(&self) -> Result<ForeignHeads, ReadError> {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }
@@ -322,10 +318,6 @@ impl Reader {
     ///
     /// The leaves are sorted by slug, and their entries are kept in the store. An erased entry is
     /// kept only until its [quarantine](Self::quarantined) ends.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn trusted_leaves(&self) -> Result<Option<Vec<Leaf>>, ReadError> {
         let transaction = self.begin()?;
         if !read(&transaction.open_table(META)?)?.has_trusted {
@@ -338,10 +330,6 @@ impl Reader {
     /// Returns the entries that a merge discarded.
     ///
     /// They stay stored until [`Store::release_lost`](crate::Store::release_lost) is called.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn lost_entries(&self) -> Result<Vec<Leaf>, ReadError> {
         Ok(lost_leaves(&self.begin()?.open_table(LOST)?)?)
     }

@@ -42,19 +42,11 @@ fn read(
 
 impl Reader {
     /// Reads and verifies the evidence that a publisher signed conflicting catalog versions.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn conflict(&self, identity: &Identity) -> Result<Option<Conflict>, ReadError> {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
     }
 
     /// Reads and verifies all stored conflicts.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn conflicts(&self) -> Result<Vec<Conflict>, ReadError> {
         let mut conflicts = Vec::new();
         for row in self.begin()?.open_table(CONFLICTS)?.iter()? {
@@ -66,10 +58,6 @@ impl Reader {
     }
 
     /// Returns the conflict between `head` and a stored head, if any.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn find_conflict(&self, head: &Verified<Head>) -> Result<Option<Conflict>, ReadError> {
         let history = self.begin()?.open_table(HEAD_HISTORY)?;
         let other = history.get((head.publisher.as_bytes(), head.epoch, head.seq))?;

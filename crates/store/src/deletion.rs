@@ -152,10 +152,6 @@ impl Store {
 
 impl Reader {
     /// Whether an entry was deleted by [`Store::inherit_blocks`].
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn has_inherited_block(
         &self,
         publisher: &PublisherId,
@@ -167,10 +163,6 @@ impl Reader {
 
     /// Returns the former identities whose entries were blocked by `Store::inherit_blocks`. Each is
     /// paired with the digest of its catalog head at the time of blocking.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn heads_with_inherited_blocks(
         &self,
     ) -> Result<BTreeSet<(PublisherId, Digest)>, ReadError> {
@@ -186,10 +178,6 @@ impl Reader {
     }
 
     /// Returns the former members with a stored catalog, and when each membership ended.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn former_members(&self) -> Result<BTreeMap<PublisherId, Timestamp>, ReadError> {
         let mut former = BTreeMap::new();
         for row in self.begin()?.open_table(FORMER)?.iter()? {

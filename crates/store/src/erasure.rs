@@ -208,10 +208,6 @@ fn read_quarantined(
 
 impl Reader {
     /// Returns the next time at which the quarantine of an erased entry ends, if any.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn next_quarantine_end(&self) -> Result<Option<Timestamp>, ReadError> {
         let mut ends = Vec::new();
         for row in self.begin()?.open_table(ERASURES)?.iter()? {
@@ -221,10 +217,6 @@ impl Reader {
     }
 
     /// Returns an erased entry that is still in quarantine. Use this only for recovery.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn quarantined(
         &self,
         publisher: &PublisherId,
@@ -235,10 +227,6 @@ impl Reader {
 
     /// Returns the time and head digest of each snapshot of a publisher's catalog, oldest first.
     /// Snapshots preserve the catalog as it was before an erasure.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn snapshots(
         &self,
         publisher: &PublisherId,
@@ -254,10 +242,6 @@ impl Reader {
 
     /// Returns a catalog as it was before an erasure. The result **includes** the erased entries,
     /// so it must never be sent to a peer.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn snapshot(
         &self,
         identity: &Identity,

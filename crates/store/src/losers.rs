@@ -42,10 +42,6 @@ pub(crate) fn expire(
 
 impl Reader {
     /// Returns the heads of the catalog versions that lost a fork.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn losers(&self) -> Result<Vec<Signed<Head>>, ReadError> {
         let mut heads = Vec::new();
         for row in self.begin()?.open_table(LOSERS)?.iter()? {
@@ -57,10 +53,6 @@ impl Reader {
     }
 
     /// Returns a catalog version that lost a fork, without its blocked and erased entries.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn loser(
         &self,
         identity: &Identity,

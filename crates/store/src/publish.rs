@@ -55,10 +55,6 @@ pub enum PublishError {
 }
 
 /// Publishes changes to this node's catalog and purges tombstones older than 180 days.
-///
-/// # Errors
-///
-/// [`PublishError`].
 pub fn publish(
     store: &mut Store,
     signer: &Signer,

@@ -75,10 +75,6 @@ impl Reader {
 
     /// Makes the reader hide data that is blocked but not yet deleted. Use this to read the store
     /// of a stopped node.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn with_hidden(
         mut self,
         entries: BTreeSet<(PublisherId, Slug)>,
@@ -100,20 +96,12 @@ impl Reader {
     }
 
     /// Returns the ID of this node's own publisher, or `None` if it has not been set.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn own_publisher(&self) -> Result<Option<PublisherId>, ReadError> {
         let own_publisher = record::read(&self.begin()?.open_table(META)?, META_OWN)?;
         Ok(own_publisher.map(PublisherId::from_bytes))
     }
 
     /// Returns all publishers with a stored identity, sorted by ID.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn publishers(&self) -> Result<Vec<PublisherId>, ReadError> {
         let identities = self.begin()?.open_table(IDENTITIES)?;
         let rows = identities.iter()?;
@@ -122,10 +110,6 @@ impl Reader {
     }
 
     /// Reads and verifies a publisher's identity.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn identity(&self, publisher: &PublisherId) -> Result<Option<Identity>, ReadError> {
         Ok(identities::read(
             &self.begin()?.open_table(IDENTITIES)?,
@@ -134,10 +118,6 @@ impl Reader {
     }
 
     /// Reads a publisher's newest head and verifies it against the stored identity.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn head(&self, publisher: &PublisherId) -> Result<Option<Verified<Head>>, ReadError> {
         match self.identity(publisher)? {
             Some(identity) => self.head_with_identity(&identity),
@@ -146,10 +126,6 @@ impl Reader {
     }
 
     /// Reads a publisher's newest head and verifies it against the given identity.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn head_with_identity(
         &self,
         identity: &Identity,
@@ -162,10 +138,6 @@ impl Reader {
     }
 
     /// Reads and verifies the newest head of every publisher, sorted by ID. Used at node startup.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn heads(&self) -> Result<Vec<Verified<Head>>, ReadError> {
         let heads = self
             .publishers()?
@@ -176,10 +148,6 @@ impl Reader {
     }
 
     /// Returns up to `limit` encoded heads of a publisher, newest first.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn history(
         &self,
         publisher: &PublisherId,
@@ -195,10 +163,6 @@ impl Reader {
     }
 
     /// Reads and verifies up to `limit` heads of a publisher, newest first.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn verified_history(
         &self,
         identity: &Identity,
@@ -239,19 +203,11 @@ impl Reader {
     /// Returns all leaves of a publisher (up to 20,000), sorted by slug.
     ///
     /// Blocked entries appear as tombstones. Use [`catalog`](Self::catalog) to get the leaves as signed.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn leaves(&self, publisher: &PublisherId) -> Result<Vec<Leaf>, ReadError> {
         self.leaves_matching(publisher, |_| true)
     }
 
     /// Returns a publisher's leaves whose slug matches `is_wanted`, sorted by slug.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn leaves_matching(
         &self,
         publisher: &PublisherId,
@@ -273,10 +229,6 @@ impl Reader {
     }
 
     /// Returns a publisher's catalog exactly as signed, including the leaves of blocked entries.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn catalog(&self, publisher: &PublisherId) -> Result<StoredCatalog, ReadError> {
         let transaction = self.begin()?;
         let heads = transaction.open_table(HEADS)?;
@@ -293,10 +245,6 @@ impl Reader {
     }
 
     /// Returns one leaf. A blocked entry appears as a tombstone.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn leaf(&self, publisher: &PublisherId, slug: &Slug) -> Result<Option<Leaf>, ReadError> {
         let transaction = self.begin()?;
         let leaves = transaction.open_table(LEAVES)?;
@@ -308,10 +256,6 @@ impl Reader {
     }
 
     /// Returns the slugs of a publisher's blocked entries.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn blocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, ReadError> {
         self.blocked_in(&self.begin()?, publisher)
     }
@@ -347,10 +291,6 @@ impl Reader {
     /// Returns the digests of the stored entries that satisfy `predicate`.
     ///
     /// `predicate` sees unverified bytes, including those of erased entries.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn find_entries(
         &self,
         mut predicate: impl FnMut(&[u8]) -> bool,
@@ -366,10 +306,6 @@ impl Reader {
     }
 
     /// Returns whether an entry is stored, without reading or verifying it.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn has_entry(&self, digest: &Digest) -> Result<bool, ReadError> {
         Ok(entries::contains(
             &self.begin()?.open_table(ENTRY_PLACES)?,
@@ -378,10 +314,6 @@ impl Reader {
     }
 
     /// Returns the changes to a publisher's catalog since the version `since`.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn delta(
         &self,
         publisher: &PublisherId,
@@ -396,10 +328,6 @@ impl Reader {
     /// Like [`delta`](Self::delta), but takes an identity that has already been verified.
     ///
     /// If the stored head equals `known_head`, its signatures are not verified again.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn delta_with_identity(
         &self,
         identity: &Identity,
@@ -431,19 +359,11 @@ impl Reader {
 
     /// Returns up to `limit` changes after the sequence number `watermark`. Pass 0 to start at the
     /// beginning.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn changes_since(&self, watermark: u64, limit: usize) -> Result<Changes, ReadError> {
         Ok(changes::since(&self.begin()?, watermark, limit)?)
     }
 
     /// Returns the sequence number of the last change.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn sequence(&self) -> Result<u64, ReadError> {
         Ok(record::read_number(
             &self.begin()?.open_table(META)?,
@@ -452,10 +372,6 @@ impl Reader {
     }
 
     /// Returns the value saved under `name` by [`Store::put_peer_state`](crate::Store::put_peer_state).
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn peer_state(&self, name: &str) -> Result<Option<Vec<u8>>, ReadError> {
         Ok(self
             .begin()?

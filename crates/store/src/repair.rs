@@ -39,10 +39,6 @@ pub struct HeadInspection {
 /// Checks a received catalog head for conflicts with the stored heads.
 ///
 /// Raises an alarm if another machine signed the head with this node's key.
-///
-/// # Errors
-///
-/// [`PublishError::Read`] or [`PublishError::Storage`].
 pub fn inspect_head(
     store: &mut Store,
     signer: &Signer,

@@ -31,10 +31,6 @@ pub struct ReplacedFile {
 
 impl Reader {
     /// Returns whether the file must be [rewritten](Store::rewrite) to destroy deleted data.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn needs_rewrite(&self) -> Result<bool, ReadError> {
         Ok(self.begin()?.open_table(META)?.get(META_REWRITE)?.is_some())
     }
@@ -42,10 +38,6 @@ impl Reader {
 
 impl Store {
     /// Estimates the file size after a rewrite. Reads every page.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
     pub fn used_bytes(&mut self) -> Result<u64, StorageError> {
         let stats = database::begin_write(self.database())?.stats()?;
         Ok(stats.allocated_pages() * stats.page_size() as u64)

@@ -23,10 +23,6 @@ pub struct StoreStats {
 
 impl Reader {
     /// Returns statistics about the store.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
     pub fn stats(&self) -> Result<StoreStats, ReadError> {
         let transaction = self.begin()?;
         let heads = transaction.open_table(HEADS)?;
@@ -47,10 +43,6 @@ impl Reader {
     }
 
     /// Returns [`StoreStats::entries`] without reading every head.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`] if the store cannot be read.
     pub fn entry_count(&self) -> Result<u64, ReadError> {
         count_entries(&self.begin()?)
     }

@@ -54,10 +54,6 @@ impl Store {
     }
 
     /// Creates an empty store on a custom backend.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
     pub fn create_in(backend: impl StorageBackend, network: NetworkId) -> Result<Self, OpenError> {
         let database = database::open_backend(backend)?;
         initialise(&database, network)?;
@@ -74,10 +70,6 @@ impl Store {
     }
 
     /// Like [`open`](Self::open), but uses a custom backend.
-    ///
-    /// # Errors
-    ///
-    /// [`OpenError`].
     pub fn open_in(backend: impl StorageBackend) -> Result<Self, OpenError> {
         Self::from_database(database::open_backend(backend)?)
     }
@@ -131,10 +123,6 @@ impl Store {
 
     /// Like [`put`](Self::put), but faster if the stored catalog is still at `base`, the version
     /// that `update` was verified against.
-    ///
-    /// # Errors
-    ///
-    /// See [`put`](Self::put).
     pub fn put_with_base(
         &mut self,
         update: &VerifiedUpdate,
@@ -150,10 +138,6 @@ impl Store {
     ///
     /// Returns whether anything changed. At most [`PINNED_MAX`](crate::PINNED_MAX) versions are
     /// pinned, and unavailable ones are skipped.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
     pub fn set_pinned(&mut self, versions: &BTreeSet<PinnedVersion>) -> Result<bool, StorageError> {
         let transaction = database::begin_write(&self.database)?;
         let is_changed = pins::replace(&transaction, versions)?;
@@ -183,10 +167,6 @@ impl Store {
     }
 
     /// Begins a batch of changes that are committed together.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
     pub fn batch(&mut self) -> Result<WriteBatch<'_>, StorageError> {
         Ok(WriteBatch::new(
             database::begin_write(&self.database)?,
@@ -287,10 +267,6 @@ impl Store {
     }
 
     /// Sets the ID of this node's own publisher. Call this once.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
     pub fn set_own_publisher(&mut self, publisher: &PublisherId) -> Result<(), StorageError> {
         let transaction = database::begin_write(&self.database)?;
         record::write(
@@ -302,10 +278,6 @@ impl Store {
     }
 
     /// Saves opaque peer state under `name`, replacing any previous value.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails.
     pub fn put_peer_state(&mut self, name: &str, bytes: &[u8]) -> Result<(), StorageError> {
         let transaction = database::begin_write(&self.database)?;
         transaction.open_table(PEER_MEMORY)?.insert(name, bytes)?;

@@ -60,10 +60,6 @@ pub fn edit(
 }
 
 /// Renders the page for a request that the node has rejected.
-///
-/// # Errors
-///
-/// Same as [`edit`].
 pub fn reject(
     source: &dyn Source,
     settings: &Settings,

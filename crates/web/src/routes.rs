@@ -29,10 +29,6 @@ pub fn respond(
 }
 
 /// Renders a response for the public site. `settings.public` must be set.
-///
-/// # Errors
-///
-/// Same as [`respond`].
 pub fn respond_in_public(
     source: &dyn PublicSource,
     settings: &Settings,
@@ -89,10 +85,6 @@ fn split_path(path: &str) -> (Vec<&str>, &str) {
 
 /// Renders the page at or below `/entries/{county}/{slug}/files`. The caller must fetch the file
 /// list first, because that may require contacting peers.
-///
-/// # Errors
-///
-/// Same as [`respond`].
 pub fn respond_with_files(
     source: &dyn Source,
     settings: &Settings,
@@ -103,10 +95,6 @@ pub fn respond_with_files(
 }
 
 /// Renders the page at `/entries/{county}/{slug}/read/{path}`.
-///
-/// # Errors
-///
-/// Same as [`respond`].
 pub fn respond_with_text(
     source: &dyn Source,
     settings: &Settings,

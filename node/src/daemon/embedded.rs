@@ -39,19 +39,11 @@ struct Link {
 
 impl Embedded {
     /// Starts a node, which also dials `extra_contacts`. Blocks until the control API is served.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`run`](super::run) at startup.
     pub fn start(loaded: LoadedConfig, extra_contacts: Vec<Contact>) -> Result<Self, Failure> {
         Self::spawn(loaded, extra_contacts, false).map(|(node, _)| node)
     }
 
     /// Starts a node that also serves the staff pages. Returns the node and the pages' address.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`Self::start`].
     pub fn start_with_web(loaded: LoadedConfig) -> Result<(Self, SocketAddr), Failure> {
         let (node, address) = Self::spawn(loaded, Vec::new(), true)?;
         let address = address.ok_or_else(|| Failure::internal("the pages have no address"))?;

@@ -59,10 +59,6 @@ impl LogControl {
 }
 
 /// Installs the global logger.
-///
-/// # Errors
-///
-/// Returns `config_invalid` if the level is invalid.
 pub(super) fn init(
     settings: &Log,
     verbosity: Verbosity,

@@ -30,10 +30,6 @@ pub(super) struct Signals {
 
 impl Signals {
     /// Installs the handlers, replacing the default actions. Must be called inside a tokio runtime.
-    ///
-    /// # Errors
-    ///
-    /// Returns `internal` if a handler cannot be installed.
     pub(super) fn install() -> Result<Self, Failure> {
         let register = |kind| {
             signal(kind).map_err(|error| {

@@ -68,10 +68,6 @@ macro_rules! messages {
             }
 
             #[doc = concat!("Decodes a message of up to [`", stringify!($limit), "`] bytes.")]
-            ///
-            /// # Errors
-            ///
-            /// Returns [`MessageError`] if the message is malformed or of an unknown type.
             pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
                 match peek(bytes, $limit)? {
                     $($code => {

@@ -39,10 +39,6 @@ const PUBLICATIONS_MAX: u32 = 24;
 const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Measures how the nodes perform during an attack.
-///
-/// # Errors
-///
-/// Fails if a node has exited or the launcher was interrupted.
 pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measurement>, Failure> {
     let (greeted, greetings) = mpsc::channel();
     let newcomers = stage.attack([connect_newcomers(victims.target(0), stage.length, greeted)]);

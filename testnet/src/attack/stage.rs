@@ -23,10 +23,6 @@ pub(crate) struct Stage {
 
 impl Stage {
     /// Builds the node binary and starts the runtime.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the build fails or the runtime cannot start.
     pub(crate) fn new(terminal: Terminal, seconds: u64) -> Result<Self, Failure> {
         let runtime = Builder::new_multi_thread()
             .worker_threads(2)
@@ -59,10 +55,6 @@ impl Stage {
     }
 
     /// Runs a future on the attackers' runtime and blocks until it completes.
-    ///
-    /// # Errors
-    ///
-    /// Propagates the future's error.
     pub(crate) fn wait<T>(&self, doing: impl Future<Output = io::Result<T>>) -> Result<T, Failure> {
         self.runtime.block_on(doing).map_err(Failure::AttackerSetup)
     }

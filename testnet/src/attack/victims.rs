@@ -28,10 +28,6 @@ pub(crate) struct Victims {
 
 impl Victims {
     /// Creates and starts the nodes, and waits until they are connected.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a home cannot be created or a node does not start.
     pub(crate) fn start(stage: &Stage) -> Result<Self, Failure> {
         let mut victims = Self::found(stage, &[])?;
         victims.run()?;
@@ -39,10 +35,6 @@ impl Victims {
     }
 
     /// Sets up a network of the nodes and the `hostile` members, without starting it.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a home cannot be created.
     pub(crate) fn found(stage: &Stage, hostile: &[Publisher]) -> Result<Self, Failure> {
         let folder = tempfile::Builder::new()
             .prefix("kn")
@@ -75,10 +67,6 @@ impl Victims {
     }
 
     /// Changes a node's setting. Takes effect at its next start.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the setting is rejected.
     pub(crate) fn set(&self, node: usize, key: &str, value: &str) -> Result<(), Failure> {
         Ok(home::set_config(
             &self.network.node(&self.network.testnet.nodes[node]),
@@ -88,10 +76,6 @@ impl Victims {
     }
 
     /// Enables a node's HTTPS listener and returns its address. Takes effect at the next start.
-    ///
-    /// # Errors
-    ///
-    /// Fails if no port is free or the setting is rejected.
     pub(crate) fn listen_for_https(&self, node: usize) -> Result<SocketAddr, Failure> {
         let port = ReservedPort::any().map_err(Failure::NoFreePort)?.number();
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
@@ -100,19 +84,11 @@ impl Victims {
     }
 
     /// Starts all nodes and waits until they are connected.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a node does not start or connect in time.
     pub(crate) fn run(&mut self) -> Result<(), Failure> {
         self.run_with(&[])
     }
 
     /// Like `run`, with additional environment variables.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::run`].
     pub(crate) fn run_with(&mut self, variables: &[(&str, &str)]) -> Result<(), Failure> {
         let all: Vec<usize> = (0..NODES).collect();
         self.network.start_with_env(&all, variables)?;
@@ -162,10 +138,6 @@ impl Victims {
     }
 
     /// Reads a file from a node's `keys` directory.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file cannot be read.
     pub(crate) fn key_file(&self, node: usize, name: &str) -> Result<Vec<u8>, Failure> {
         let keys = self.network.testnet.nodes[node].home.join("keys");
         std::fs::read(keys.join(name)).map_err(Failure::AttackerSetup)

@@ -10,10 +10,6 @@ use crate::terminal::Tone;
 use crate::wait::{STALL_MAX, retry};
 
 /// Checks that all nodes are working, and returns the closing text of the demo.
-///
-/// # Errors
-///
-/// Fails if a web page cannot find the demo's entry, or if no link for editing is available.
 pub(super) fn ending(story: &Story) -> Result<String, Failure> {
     let network = &story.network;
     network.for_each(&network.all(), |member, node| {

@@ -14,10 +14,6 @@ const HEADING: [&str; 9] = ["County", "Network", "1", "2", "3", "4", "5", "6", "
 
 /// Prints when each county received the catalogs. Returns the time from the last node's start until
 /// the last catalog arrived.
-///
-/// # Errors
-///
-/// Fails if a node does not respond or is missing a catalog.
 pub(super) fn print(terminal: Terminal, scenario: &Scenario) -> Result<Duration, Failure> {
     let since = |unix_ms: u64| {
         let moment = UNIX_EPOCH + Duration::from_millis(unix_ms);

@@ -14,10 +14,6 @@ pub(super) struct Certificate {
 
 impl Certificate {
     /// Creates a self-signed CA.
-    ///
-    /// # Errors
-    ///
-    /// Fails if OpenSSL fails.
     pub(super) fn authority(folder: &Path, name: &str) -> Result<Self, Failure> {
         Self::generate(
             folder,
@@ -27,10 +23,6 @@ impl Certificate {
     }
 
     /// Issues a server certificate for `host`, signed by this CA.
-    ///
-    /// # Errors
-    ///
-    /// Fails if OpenSSL fails.
     pub(super) fn issue(&self, folder: &Path, host: &str) -> Result<Self, Failure> {
         let (authority, key) = (self.file.display(), self.key.display());
         let extra_args = format!(

@@ -26,10 +26,6 @@ const LARGE_BYTES: u64 = 200_000_000;
 const ADOPT_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// Transfers an asset in each direction through the proxy, optionally restarting the proxy midway.
-///
-/// # Errors
-///
-/// Fails if an asset cannot be published or the proxy does not restart.
 pub(super) fn transfer(
     scenario: &mut Scenario,
     restart_proxy: bool,

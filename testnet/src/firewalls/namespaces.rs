@@ -32,10 +32,6 @@ pub(super) struct Host<'a> {
 }
 
 /// Creates a namespace for each host, with `hosts_file` as the content of `/etc/hosts`.
-///
-/// # Errors
-///
-/// Fails if a command or file operation fails.
 pub(super) fn create(hosts: &[Host<'_>], hosts_file: &str) -> Result<(), Failure> {
     let internet = full_name(INTERNET);
     run_line(&format!("ip netns add {internet}"))?;
@@ -86,10 +82,6 @@ pub(super) fn inside(host: &str, command: &Command) -> Command {
 }
 
 /// Stops all processes in our namespaces and deletes the namespaces.
-///
-/// # Errors
-///
-/// Fails if a process cannot be stopped or a namespace cannot be deleted.
 pub(super) fn remove_all() -> Result<(), Failure> {
     let names = own_entries(NETNS_DIR);
     let mut processes = Vec::new();

@@ -48,10 +48,6 @@ pub(super) fn check_prerequisites(with_web_firewall: bool) -> Result<(), Failure
 }
 
 /// Runs a command to completion and returns its stdout.
-///
-/// # Errors
-///
-/// Fails if the command cannot be spawned or exits unsuccessfully.
 pub(super) fn run(command: &mut Command) -> Result<String, Failure> {
     let output = command.stdin(Stdio::null()).output();
     let failed = |message: String| {
@@ -78,10 +74,6 @@ pub(super) fn run(command: &mut Command) -> Result<String, Failure> {
 }
 
 /// Splits `line` on whitespace and runs it. Quoting is not supported.
-///
-/// # Errors
-///
-/// See [`run`].
 pub(super) fn run_line(line: &str) -> Result<String, Failure> {
     let mut words = line.split_whitespace();
     run(Command::new(words.next().unwrap_or_default()).args(words))

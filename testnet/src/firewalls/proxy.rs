@@ -40,10 +40,6 @@ pub(super) struct Proxy {
 impl Proxy {
     /// Starts Squid on `host`. Squid issues its certificates with the CA `own`, and trusts servers
     /// certified by the CA `trusted`.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a file cannot be written or Squid does not start in time.
     pub(super) fn start(
         host: &'static str,
         folder: PathBuf,
@@ -88,10 +84,6 @@ impl Proxy {
     }
 
     /// Restarts Squid, breaking all connections.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::start`].
     pub(super) fn restart(&mut self) -> Result<(), Failure> {
         ProcessId::stop_all(&[self.process], STOP_TIMEOUT)?;
         self.process = launch(self.host, &self.folder)?;
@@ -99,10 +91,6 @@ impl Proxy {
     }
 
     /// Parses the access log.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the log cannot be read.
     pub(super) fn requests(&self) -> Result<Requests, Failure> {
         let log = self.folder.join("access.log");
         let text = fs::read_to_string(&log).map_err(Failure::at_file(log))?;

@@ -16,10 +16,6 @@ pub(super) const NAME: &str = "kreisnetz.landkreis-x.de";
 pub(super) const UPSTREAM: &str = "127.0.0.1:4481";
 
 /// Starts nginx on `host` and returns once it is listening.
-///
-/// # Errors
-///
-/// Fails if a file cannot be written or nginx rejects its configuration.
 pub(super) fn start(
     host: &str,
     folder: &Path,

@@ -12,10 +12,6 @@ pub(crate) struct Memory(pub(crate) Samples);
 
 impl Memory {
     /// Reads the memory usage of every node.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a node is not running.
     pub(crate) fn sample(network: &Network) -> Result<Self, Failure> {
         let sample = |member: &crate::state::Member| {
             let process = member

@@ -51,10 +51,6 @@ pub(crate) struct Change {
 
 impl Propagation {
     /// Publishes `rounds` changes in sequence, then queries when each node received them.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a change is rejected or does not reach a node in time.
     pub(crate) fn measure(
         network: &Network,
         terminal: Terminal,
@@ -151,10 +147,6 @@ pub(crate) fn publish(
 
 /// Like [`publish`], but also returns how long publishing took. The time does not include
 /// replication to other nodes.
-///
-/// # Errors
-///
-/// See [`publish`].
 pub(crate) fn publish_timed(
     network: &Network,
     member: &Member,
@@ -222,10 +214,6 @@ fn timestamps(response: &Value, seq: u64) -> Result<(u64, u64), String> {
 }
 
 /// Sleeps while showing a progress bar.
-///
-/// # Errors
-///
-/// Fails if the launcher is interrupted.
 pub(crate) fn sleep_with_progress(
     terminal: Terminal,
     phase: &'static str,

@@ -30,10 +30,6 @@ pub(crate) struct Traffic {
 
 impl Traffic {
     /// Reads the current counters.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a node does not respond.
     pub(crate) fn sample(network: &Network) -> Result<Self, Failure> {
         let all: Vec<usize> = (0..network.testnet.nodes.len()).collect();
         let counts = network.for_each(&all, |_, node| {

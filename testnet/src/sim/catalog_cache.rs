@@ -56,10 +56,6 @@ impl CatalogCache {
     }
 
     /// Applies a delta to a node's catalog.
-    ///
-    /// # Errors
-    ///
-    /// [`CatalogError`] if the delta is invalid.
     pub(crate) fn apply(
         &mut self,
         delta: Delta,

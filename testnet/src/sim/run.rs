@@ -59,10 +59,6 @@ pub(crate) enum Broken {
 
 impl Setup {
     /// Creates the scenario's participants and their initial catalogs.
-    ///
-    /// # Errors
-    ///
-    /// [`SetupError`].
     pub(crate) fn new(mut scenario: Scenario) -> Result<Self, SetupError> {
         let cast = Cast::of(&scenario)?;
         let recall = scenario

@@ -418,10 +418,6 @@ pub(crate) enum ScenarioError {
 
 impl Scenario {
     /// Loads a built-in scenario by name, or else a scenario file by path.
-    ///
-    /// # Errors
-    ///
-    /// [`ScenarioError`].
     pub(crate) fn load(wanted: &str) -> Result<Self, ScenarioError> {
         if let Some((name, text)) = BUILT_IN.iter().find(|(name, _)| *name == wanted) {
             return Self::parse(name, &format!("testnet/scenarios/{name}.toml"), text);

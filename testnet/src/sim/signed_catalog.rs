@@ -35,10 +35,6 @@ pub(crate) struct Draft {
 
 impl SignedCatalog {
     /// Signs the next state of a publisher's catalog.
-    ///
-    /// # Errors
-    ///
-    /// [`RevisionError`].
     pub(crate) fn sign(
         signer: &Signer,
         before: Option<&Self>,
@@ -51,10 +47,6 @@ impl SignedCatalog {
     }
 
     /// Signs the same content with a new signing key. The sequence number restarts at 1.
-    ///
-    /// # Errors
-    ///
-    /// [`RevisionError`].
     pub(crate) fn recovered(
         &self,
         signer: &Signer,

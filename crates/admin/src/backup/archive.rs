@@ -63,10 +63,6 @@ impl<W: Write> Writer<W> {
     }
 
     /// Appends the checksums and returns the underlying writer.
-    ///
-    /// # Errors
-    ///
-    /// Fails if writing fails.
     pub(super) fn finish(mut self) -> io::Result<W> {
         let sums = std::mem::take(&mut self.sums);
         self.append(SUMS, sums.len() as u64, sums.as_bytes())?;
@@ -101,10 +97,6 @@ pub(super) enum ArchiveError {
 
 /// Calls `visit` for each file in the archive, then verifies and returns the checksums. `visit`
 /// sees the contents before they are verified.
-///
-/// # Errors
-///
-/// An [`ArchiveError`], or the error returned by `visit`.
 pub(super) fn walk<E: From<ArchiveError>>(
     file: &File,
     mut visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,

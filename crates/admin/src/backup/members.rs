@@ -27,10 +27,6 @@ pub(super) struct Members {
 }
 
 /// Lists the files to back up, such as settings and drafts. Symlinks are skipped.
-///
-/// # Errors
-///
-/// Fails if a directory cannot be read.
 pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     let (home, node) = (loaded.home(), &loaded.config.node);
     let mut members = Members::default();

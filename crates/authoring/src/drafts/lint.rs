@@ -12,10 +12,6 @@ use crate::{FileLister, problem};
 use kreisnetz_home::system::clock::moment_of;
 
 /// Validates drafts and returns their problems. References are only checked if the node is stopped.
-///
-/// # Errors
-///
-/// Fails if a file cannot be read.
 pub fn lint(
     workspace: &DraftsFolder<'_>,
     request: &LintRequest,

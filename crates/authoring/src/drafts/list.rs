@@ -16,10 +16,6 @@ use kreisnetz_home::system::clock::moment_of;
 ///
 /// If a running node has locked the store, all valid drafts are reported as new. The caller must
 /// then ask the node for their actual state.
-///
-/// # Errors
-///
-/// Fails if the drafts cannot be read or the store is damaged.
 pub fn list(workspace: &DraftsFolder<'_>) -> Result<ApiResponse<DraftListData>, Failure> {
     let files = folder::read(&workspace.home(), &workspace.drafts(), &[])?;
     let texts: Vec<(&str, &str)> = files

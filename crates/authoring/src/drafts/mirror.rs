@@ -161,10 +161,6 @@ pub fn import(
 ///
 /// `before` is the state of our catalog before the withdrawal. If an entry was already withdrawn at
 /// that point, its draft is kept so that a later import does not bring the entry back.
-///
-/// # Errors
-///
-/// Fails if the drafts cannot be read or written.
 pub fn delete_drafts(
     workspace: &DraftsFolder<'_>,
     source: &str,

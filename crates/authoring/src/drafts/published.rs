@@ -27,10 +27,6 @@ const ENTRY_PREFIX: &str = "# entry ";
 const UNKNOWN: &str = "?";
 
 /// Reads all drafts in `folder`, sorted by slug. A missing folder counts as empty.
-///
-/// # Errors
-///
-/// Fails if a draft cannot be read.
 pub fn read_drafts(home: &Path, folder: &Path) -> Result<Vec<DraftText>, Failure> {
     let full = home.join(folder);
     let published = PublishedDrafts::load(&full);
@@ -121,10 +117,6 @@ impl PublishedDrafts {
     ///
     /// The entries' digests are taken from `published`, the node's response. If it is `None`, they
     /// are recorded as unknown.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the list cannot be written.
     pub fn record(
         mut self,
         folder: &Path,
@@ -172,10 +164,6 @@ impl PublishedDrafts {
 
     /// Forgets which published entry each draft in `named` is based on, so that an interrupted
     /// `publish` leaves no stale record. An empty `named` selects all edited drafts.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the checksum list cannot be written.
     pub fn invalidate_entries(
         &self,
         folder: &Path,
@@ -232,10 +220,6 @@ impl PublishedDrafts {
     }
 
     /// Writes the checksum list. Does nothing if the drafts folder does not exist.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file cannot be written.
     pub fn write(&self, folder: &Path) -> Result<(), Failure> {
         if !folder.is_dir() {
             return Ok(());

@@ -15,10 +15,6 @@ impl Proposals {
     /// A proposal that contains a copy of such an entry is deleted. If a proposal or log record
     /// only refers to the entry, its comments are removed and the entry's title is replaced by the
     /// slug.
-    ///
-    /// # Errors
-    ///
-    /// `store_damaged`, or an I/O failure.
     pub fn erase(&self, view: &QueryView, now: Moment) -> Result<(), Failure> {
         let mut result = Ok(());
         for id in self.ids()? {

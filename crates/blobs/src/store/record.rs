@@ -93,10 +93,6 @@ const fn is_zero(number: &u64) -> bool {
 
 /// Reads a manifest from the store in `folder` without opening the store. Returns `None` if the
 /// manifest is missing or invalid.
-///
-/// # Errors
-///
-/// Fails if the record cannot be read.
 pub fn read_manifest(folder: &Path, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
     let document = read(&record_path(folder, digest))?
         .filter(|record| record.valid != Some(false))

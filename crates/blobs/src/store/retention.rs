@@ -114,10 +114,6 @@ impl BlobStore {
 
     /// Removes `reason` from the reasons for keeping an asset. Once none is left, the asset is
     /// garbage collected.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be updated.
     pub fn release(&self, manifest: &Digest, reason: RetentionReason) -> Result<(), WriteError> {
         let mut retained = lock(&self.retained);
         let Some(mut next) = retained.get(manifest).cloned() else {
@@ -148,10 +144,6 @@ impl BlobStore {
     ///
     /// The files of an invalid manifest are garbage collected and not fetched again. The manifest
     /// still counts against the quota.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be written.
     pub fn set_valid(&self, manifest: &Manifest, valid: bool) -> Result<(), WriteError> {
         let digest = manifest.digest();
         if let Some(retained) = lock(&self.retained).get_mut(&digest) {
@@ -180,10 +172,6 @@ impl BlobStore {
     }
 
     /// Returns the manifest of a retained asset, or `None` if it is missing or corrupt.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be read.
     pub fn manifest(&self, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
         if !lock(&self.retained).contains_key(digest) {
             return Ok(None);

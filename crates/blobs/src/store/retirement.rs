@@ -12,10 +12,6 @@ use crate::WriteError;
 impl BlobStore {
     /// Records that `manifest` belongs to the given catalog entry, and marks the asset as not
     /// erased.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be updated.
     pub fn set_entry(
         &self,
         manifest: &Digest,
@@ -30,10 +26,6 @@ impl BlobStore {
     }
 
     /// Records that the publisher has asked for the asset to be erased.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be updated.
     pub fn mark_erased(&self, manifest: &Digest) -> Result<(), WriteError> {
         self.update(manifest, |asset| asset.is_erased = true)
     }
@@ -44,10 +36,6 @@ impl BlobStore {
     /// If a quota is full, discards retired assets of the same publisher that arrived later. A key
     /// thief therefore cannot displace the owner's files, in whatever order entries are removed.
     /// Returns `false` if that would not free enough space.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be updated.
     pub fn retire(&self, manifest: &Digest, now: u64) -> Result<bool, WriteError> {
         let Some(displaced) = self.displaced_by(manifest) else {
             return Ok(false);
@@ -64,10 +52,6 @@ impl BlobStore {
 
     /// Cancels the scheduled deletion of an asset that is in use again. If there is no other reason
     /// to keep the asset, marks it as [`RetentionReason::Wanted`].
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be updated.
     pub fn reinstate(&self, manifest: &Digest) -> Result<(), WriteError> {
         self.update(manifest, |asset| {
             asset.retired = None;
@@ -80,10 +64,6 @@ impl BlobStore {
 
     /// Stops retaining an asset if its record satisfies `condition`. Returns whether the record was
     /// removed.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the record cannot be removed.
     pub fn discard_if(
         &self,
         manifest: &Digest,

@@ -26,20 +26,12 @@ pub trait Context {
     /// preserved.
     ///
     /// `kinds` lists the allowed kinds. An empty list allows all kinds.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`RefError`] if the reference cannot be resolved.
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError>;
 
     /// Lists the file or folder at `path` for the manifest of the entry `slug`.
     ///
     /// The returned paths start with `path`. Inside a folder, names that match
     /// [`is_excluded`](super::is_excluded) are skipped.
-    ///
-    /// # Errors
-    ///
-    /// Returns [`FilesError`] if the files cannot be listed.
     fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
 
     /// Returns the visible files in the entry's folder that the draft does not list, sorted by

@@ -54,10 +54,6 @@ const MODE: ParseMode = ParseMode {
 };
 
 /// Returns the canonical spelling of an SPDX expression.
-///
-/// # Errors
-///
-/// Returns [`LicenceError`] if the expression is malformed or names an unknown licence.
 pub fn canonical(text: &str) -> Result<String, LicenceError> {
     let error = || LicenceError {
         nearest: nearest(text),

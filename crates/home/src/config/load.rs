@@ -88,10 +88,6 @@ pub fn load(sources: Sources) -> Result<LoadedConfig, Failure> {
 }
 
 /// Loads the settings from the defaults and the environment only.
-///
-/// # Errors
-///
-/// Same as [`load`], for environment variables.
 pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
     let mut layers = Layers::default();
     layers.apply_environment(&sources.variables);
@@ -219,10 +215,6 @@ impl LoadedConfig {
 
     /// Checks that an enabled public page has a legal notice and a privacy statement. The law
     /// requires both.
-    ///
-    /// # Errors
-    ///
-    /// `config_invalid`.
     pub fn require_public_links(&self) -> Result<(), Failure> {
         let web = &self.config.web;
         let links = [
@@ -261,10 +253,6 @@ impl LoadedConfig {
     }
 
     /// Checks that no two listeners share an address or socket path.
-    ///
-    /// # Errors
-    ///
-    /// `config_invalid`.
     pub fn require_distinct_listeners(&self) -> Result<(), Failure> {
         let conflict = |key: &str, value: String| {
             let failure = Failure::new(ErrorCode::ConfigInvalid).detail("value");

@@ -13,10 +13,6 @@ const SEED_VARIABLE: &str = "KREISNETZ_TEST_SEED";
 const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
 
 /// Returns 128 random bits from the operating system as 32 hexadecimal digits.
-///
-/// # Errors
-///
-/// `internal` if the system source is unavailable.
 pub fn token() -> Result<String, Failure> {
     let mut bytes = [0; 16];
     getrandom::fill(&mut bytes).map_err(Failure::internal)?;
@@ -44,10 +40,6 @@ impl Entropy {
     /// Returns the operating system's random source, unless a test has set a seed.
     ///
     /// `label` is mixed into the seed, so that each test node gets different keys.
-    ///
-    /// # Errors
-    ///
-    /// `internal` if the system source is unavailable.
     pub fn from_env(label: &str) -> Result<Self, Failure> {
         let seed = if cfg!(debug_assertions) {
             std::env::var_os(SEED_VARIABLE)
@@ -61,10 +53,6 @@ impl Entropy {
     }
 
     /// Returns the operating system's random number generator, after checking that it works.
-    ///
-    /// # Errors
-    ///
-    /// `internal` if it is unavailable.
     pub fn system() -> Result<Self, Failure> {
         let mut probe = [0; 1];
         let result = getrandom::fill(&mut probe);

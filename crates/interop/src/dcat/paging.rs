@@ -71,10 +71,6 @@ impl<'a> Page<'a> {
     }
 
     /// Serializes the page.
-    ///
-    /// # Errors
-    ///
-    /// See [`super::export`].
     pub fn write(&self, format: Format) -> Result<Vec<u8>, ExportError> {
         let mut graph = Graph::new(format, EXPORT_BYTES_MAX);
         agent::add(&mut graph, &self.catalog);

@@ -48,10 +48,6 @@ impl Streams {
     /// Starts opening a stream to a connected peer.
     ///
     /// The result arrives as [`StreamEvent::Opened`] or [`StreamEvent::OpenFailed`].
-    ///
-    /// # Errors
-    ///
-    /// [`OpenError::NotConnected`] or [`OpenError::TooMany`].
     pub fn open(&mut self, peer: PeerId) -> Result<OpenId, OpenError> {
         let newest = self.connections.get(&peer).and_then(|all| all.last());
         let connection = *newest.ok_or(OpenError::NotConnected)?;

@@ -32,10 +32,6 @@ const BULLETS: usize = 2;
 
 impl Paper {
     /// Renders the paper as an A4 `.docx` document.
-    ///
-    /// # Errors
-    ///
-    /// `internal` if the archive cannot be written.
     pub fn docx(&self) -> Result<Vec<u8>, Failure> {
         let mut docx = blank(self.language)
             .add_paragraph(paragraph("Body", &self.letterhead))

@@ -110,10 +110,6 @@ impl<'a> Importer<'a> {
     }
 
     /// Imports the entire bundle. If reading fails, the catalogs verified so far are still stored.
-    ///
-    /// # Errors
-    ///
-    /// Read errors and storage errors.
     pub fn run(mut self, mut reader: Reader<impl Read>) -> Result<ImportData, Failure> {
         if self.data.check {
             let charter = self.charter.insert(Chain::clone(&self.membership.charter));

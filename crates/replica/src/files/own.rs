@@ -40,10 +40,6 @@ impl OwnFiles {
     }
 
     /// Imports an asset's files from `folder`. Blocking.
-    ///
-    /// # Errors
-    ///
-    /// Same as [`Self::import`].
     pub fn import_from(
         &self,
         own: PublisherId,

@@ -136,20 +136,12 @@ impl IndexView {
     }
 
     /// Runs a search. May block for up to one second while pending changes are indexed.
-    ///
-    /// # Errors
-    ///
-    /// See [`Searcher::search`].
     pub fn search(&self, query: &Query) -> Result<SearchResults, SearchError> {
         self.with_searcher(|searcher| searcher.search(query))
     }
 
     /// Returns up to `limit` entries that contain `link`, at most one per publisher. Only
     /// publishers that pass `filter` are included.
-    ///
-    /// # Errors
-    ///
-    /// See [`Searcher::linked`].
     pub fn linked(
         &self,
         link: &str,
@@ -161,10 +153,6 @@ impl IndexView {
     }
 
     /// Returns up to `limit` entries for each of `links`, from publishers that pass `filter`.
-    ///
-    /// # Errors
-    ///
-    /// See [`Searcher::linked`].
     pub fn all_linked(
         &self,
         links: impl IntoIterator<Item = impl AsRef<str>>,
@@ -187,10 +175,6 @@ impl IndexView {
 
     /// Returns the entries that may match `terms`. Only publishers accepted by `filter` are
     /// considered.
-    ///
-    /// # Errors
-    ///
-    /// See [`Searcher::candidates`].
     pub fn candidates(
         &self,
         terms: &KeyTerms,

@@ -41,10 +41,6 @@ impl Storage {
 
     /// Starts the storage and index threads. They exit cleanly when the last handle is dropped, or
     /// with an error if the disk fails.
-    ///
-    /// # Errors
-    ///
-    /// Returns `internal` if a thread cannot be spawned.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
         let (handle, queue) = StorageHandle::new(self.store.reader().clone(), self.own());
         let storage = handle.downgrade();

@@ -23,10 +23,6 @@ pub(crate) struct Gossip {
 
 impl Gossip {
     /// Opens the stream and subscribes to the heads topic.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the stream cannot be opened.
     pub(crate) async fn join(connection: &Connection, network: &Id) -> io::Result<Self> {
         let mut gossip = Self {
             stream: connection.stream(GOSSIP).await?,
@@ -39,10 +35,6 @@ impl Gossip {
     }
 
     /// Sends `messages` in one packet. Nodes accept up to 32 messages and 64 KiB per packet.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the node has closed the stream.
     pub(crate) async fn publish(&mut self, topic: Topic, messages: &[Vec<u8>]) -> io::Result<()> {
         let topic = match topic {
             Topic::Heads => self.topic.as_bytes(),

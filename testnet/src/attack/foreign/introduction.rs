@@ -21,10 +21,6 @@ const READ_WITHIN: Duration = Duration::from_millis(100);
 /// Announces `publishers` to a node. Returns how many of their identities the node requested.
 ///
 /// Use a new `seq` for each call, because nodes ignore repeated announcements.
-///
-/// # Errors
-///
-/// Fails if the node closes the connection.
 pub(crate) async fn introduce(
     target: &Target,
     visitor: &Visitor,
@@ -45,10 +41,6 @@ pub(crate) async fn introduce(
 /// Announces `publishers` to a node without waiting for it to react.
 ///
 /// Returns the connection and a counter of the node's identity requests.
-///
-/// # Errors
-///
-/// Fails if the node closes the connection.
 pub(crate) async fn announce(
     target: &Target,
     visitor: &Visitor,
