@@ -76,7 +76,6 @@ pub(crate) trait Handler: Endpoint {
     fn handle(self, node: &Node) -> impl Future<Output = Result<Self::Response, Failure>> + Send;
 }
 
-/// A snapshot of the settings.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
     pub(crate) loaded: LoadedConfig,

@@ -18,7 +18,6 @@ use tokio_util::task::TaskTracker;
 
 /// Initial restart delay. Doubles with each consecutive failure.
 const RESTART_MIN: Duration = Duration::from_millis(250);
-/// Maximum restart delay.
 const RESTART_MAX: Duration = Duration::from_secs(5 * 60);
 /// How long a restarted task must run before it counts as healthy.
 const STEADY_AFTER: Duration = Duration::from_secs(if cfg!(test) { 2 } else { 60 });

@@ -13,7 +13,6 @@ const BYTES: usize = BUCKETS / 8;
 pub struct Buckets([u8; BYTES]);
 
 impl Buckets {
-    /// Returns the number of buckets in the set.
     pub fn count(&self) -> u32 {
         self.0.iter().map(|byte| byte.count_ones()).sum()
     }

@@ -104,7 +104,6 @@ pub struct Engine<P> {
     loser_pulls: LoserPulls<P>,
     startup: Startup,
     syncing: syncing::Syncing<P>,
-    /// Whether pulling catalogs is enabled.
     is_pulling_enabled: bool,
     requests: Requests<P>,
     entropy: ChaCha8Rng,

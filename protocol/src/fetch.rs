@@ -76,7 +76,6 @@ pub(crate) struct Start<P> {
     pub(crate) kind: FetchKind,
 }
 
-/// Kind of fetch request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum FetchKind {
     Identity,

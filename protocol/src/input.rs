@@ -45,7 +45,6 @@ pub enum Input<P> {
     /// A peer opened a stream and sent its request.
     Requested {
         peer: P,
-        /// The stream to respond on.
         stream: StreamToken,
         /// The encoded request.
         request: Vec<u8>,

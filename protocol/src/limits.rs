@@ -29,7 +29,6 @@ pub const RELAY_DELAY_MS_MAX: u64 = 250;
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
 /// Maximum size of a request. It must leave room for one signed catalog head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
-/// Maximum number of catalogs in a batch.
 pub const BATCH_CATALOGS_MAX: usize = 64;
 /// Maximum size of one catalog in a batch, counting head, leaves and entries.
 pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
@@ -85,7 +84,6 @@ pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
 pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 /// Maximum number of leaves in a frame.
 pub const LEAVES_PER_FRAME: usize = 1_000;
-/// Maximum size of one leaf.
 pub const LEAF_BYTES_MAX: usize = kreisnetz_catalog::LEAF_BYTES_MAX;
 /// Target size of a response frame. The frame is sent once its entries add up to this many bytes.
 pub const ENTRY_BYTES_PER_FRAME: usize = 192 * 1024;

@@ -20,7 +20,6 @@ pub struct Pull {
 pub enum Progress {
     /// More frames are expected.
     More,
-    /// The delta is complete.
     Complete(Box<Delta>),
     /// The frame is unexpected or exceeds the sizes declared in the head.
     Invalid,

@@ -56,12 +56,10 @@ impl ResponseFrames {
         ]
     }
 
-    /// Returns a single `Absent` frame.
     pub fn absent() -> Vec<Vec<u8>> {
         vec![Response::Absent.encode()]
     }
 
-    /// Returns a single `Busy` frame.
     pub fn busy(millis: u64) -> Vec<Vec<u8>> {
         vec![Response::Busy(millis).encode()]
     }
@@ -90,7 +88,6 @@ impl DeltaFrames {
         [head].into_iter().chain(leaves).collect()
     }
 
-    /// Creates an encoder for the entry frames.
     pub const fn entries() -> Self {
         Self {
             pending: Vec::new(),

@@ -9,7 +9,6 @@ use kreisnetz_identity::{Identity, NetworkId, PublisherId};
 
 const NAME: &str = "testnet";
 
-/// Returns the id of the network with this seed.
 pub(crate) fn network_id(seed: u64) -> NetworkId {
     NetworkId::derive(NAME, &u128::from(seed).to_be_bytes())
 }

@@ -57,7 +57,6 @@ pub(crate) fn run(terminal: Terminal, arguments: &Measure) -> Result<(), Failure
     Ok(())
 }
 
-/// Measures the traffic of the idle network.
 fn measure_idle(network: &Network, terminal: Terminal, seconds: u64) -> Result<Idle, Failure> {
     let duration = Duration::from_secs(seconds);
     propagation::sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;

@@ -17,7 +17,6 @@ use crate::state::{Folder, Member, Testnet};
 use crate::wait::{STALL_MAX, retry};
 use crate::{binary, conditions, parallel, ports};
 
-/// Timeout for one publication.
 pub(crate) const PUBLISH_TIMEOUT: Duration = Duration::from_secs(120);
 /// Extra timeout per node in the network.
 const TIMEOUT_PER_NODE: Duration = Duration::from_secs(2);

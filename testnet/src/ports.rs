@@ -25,7 +25,6 @@ pub(crate) struct ReservedPort {
 }
 
 impl ReservedPort {
-    /// Reserves a port.
     pub(crate) fn any() -> io::Result<Self> {
         let mut last = Self::try_next();
         for _ in 1..ATTEMPTS_MAX {

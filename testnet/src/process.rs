@@ -87,7 +87,6 @@ impl ProcessId {
         self.pid
     }
 
-    /// Returns whether the process is still running.
     pub(crate) fn is_running(self) -> bool {
         stat(self.pid).is_some_and(|stat| stat.start_time == self.start_time && !stat.is_zombie)
     }

@@ -14,7 +14,6 @@ const LINE_INTERVAL: Duration = Duration::from_secs(10);
 /// Delay before progress is first shown.
 const INITIAL_DELAY: Duration = Duration::from_millis(300);
 
-/// The progress of one phase.
 #[derive(Debug)]
 pub(crate) struct Progress {
     terminal: Terminal,
@@ -26,7 +25,6 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    /// Starts a phase of `total` steps.
     pub(crate) fn start(terminal: Terminal, phase: &'static str, total: u64) -> Self {
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden());
         let template = "{prefix:10} {bar:24} {percent:>3} %  {pos}/{len}  {elapsed}  {wide_msg}";

@@ -55,7 +55,6 @@ use self::scenario::{Scenario, ScenarioError};
 /// Scenario name that selects all built-in scenarios.
 const ALL: &str = "all";
 
-/// Error of the `sim` command.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum SimError {
     #[error(transparent)]

@@ -64,7 +64,6 @@ pub(crate) struct Member {
     pub(crate) process: Option<ProcessId>,
 }
 
-/// The directory of one testnet.
 #[derive(Clone, Debug)]
 pub(crate) struct Folder(PathBuf);
 

@@ -30,7 +30,6 @@ const METADATA: &str = "backup.json";
 const CATALOG: &str = "catalog.bundle";
 /// Name of the checksum file in the archive.
 const SUMS: &str = "SHA256SUMS";
-/// Schema of [`Metadata`].
 const SCHEMA: &str = "kreisnetz.backup-file/1";
 /// Maximum size of an archived file that is read into memory.
 const IN_MEMORY_BYTES_MAX: u64 = 4 * 1024 * 1024;
@@ -39,7 +38,6 @@ const MEMBERS_MAX: usize = 100_000;
 /// Maximum size of `SHA256SUMS`.
 const SUMS_BYTES_MAX: u64 = 16 * 1024 * 1024;
 
-/// Metadata of a backup.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 struct Metadata {
     schema: String,

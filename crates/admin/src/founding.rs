@@ -19,7 +19,6 @@ use kreisnetz_net::invitation::is_local;
 use kreisnetz_net::peer_address::Contact;
 
 const FILE_BYTES_MAX: u64 = 64 * 1024;
-/// Default port of a node.
 pub const DEFAULT_PORT: u16 = 4480;
 const HTTPS_PORT: u16 = 443;
 /// Default value of the setting `network.https_listen`.

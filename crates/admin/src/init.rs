@@ -39,7 +39,6 @@ use kreisnetz_home::{
 };
 use plan::Plan;
 
-/// The result of `init`.
 #[derive(Debug)]
 pub struct InitOutcome {
     /// The command's output. Contains no secrets.

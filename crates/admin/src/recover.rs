@@ -37,7 +37,6 @@ use local::{LocalState, SourceFile};
 use remote::{Fetched, Peers};
 use selection::Selection;
 
-/// Parameters of `recover`.
 #[derive(Debug, Default)]
 pub struct RecoverRequest {
     /// Recovery sheets read from files. The operator is prompted for any missing keys.

@@ -179,7 +179,6 @@ pub struct Cbor(pub Vec<u8>);
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Yaml(pub Vec<u8>);
 
-/// An RDF response.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Rdf {
     pub bytes: Vec<u8>,

@@ -28,7 +28,6 @@ pub const MIN_ADOPTERS: &str = "min_adopters";
 /// A search facet, which can be filtered with `--where`.
 #[derive(Debug)]
 pub struct Facet {
-    /// Parameter name.
     pub name: &'static str,
     values: Values,
 }
@@ -161,7 +160,6 @@ impl Facet {
         }
     }
 
-    /// Whether `word` matches `code` or one of its translations.
     fn matches_code(&self, code: &str, word: &str) -> bool {
         let wanted = slugify(word);
         let keys = [code.to_owned(), format!("{}-{code}", self.name)];

@@ -97,7 +97,6 @@ impl Failure {
         self.code
     }
 
-    /// Returns the exit code of the process.
     pub const fn exit_code(&self) -> u8 {
         self.code.exit()
     }

@@ -134,7 +134,6 @@ impl CheckId {
 pub enum Component {
     /// The thread that stores and signs catalogs.
     Storage,
-    /// The search index.
     Index,
     /// The sockets of the control API.
     Control,
@@ -152,7 +151,6 @@ pub enum Component {
     PeerMemory,
     /// Keeps a reserve of disk space.
     Disk,
-    /// Reloads the settings.
     Settings,
     /// Periodically logs how many repeated log lines were suppressed.
     Log,

@@ -20,7 +20,6 @@ use std::str::FromStr;
 
 use thiserror::Error;
 
-/// A supported language.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub enum Language {
     #[default]

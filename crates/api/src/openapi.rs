@@ -235,7 +235,6 @@ fn error_description(class: u16) -> String {
     )
 }
 
-/// Applies `transform` to a schema and its subschemas.
 fn apply(schema: &mut Value, transform: fn(&mut Schema)) {
     if let Ok(schema) = <&mut Schema>::try_from(schema) {
         RecursiveTransform(transform).transform(schema);

@@ -104,7 +104,6 @@ pub struct ApiResponse<T> {
 pub type ApiResult<T> = Result<ApiResponse<T>, Failure>;
 
 impl Warning {
-    /// Creates the warning with the identifier `slug`.
     pub fn new(slug: &str, place: Option<String>) -> Self {
         Self {
             slug: slug.to_owned(),

@@ -84,7 +84,6 @@ fn is_safe(character: char) -> bool {
     is_space || matches!(character, '"' | '\'' | '\\') || is_printable(character)
 }
 
-/// Whether `character` has a glyph.
 fn is_printable(character: char) -> bool {
     character.escape_debug().len() == 1
 }

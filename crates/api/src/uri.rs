@@ -120,7 +120,6 @@ pub(crate) fn parse<R: Serialize + DeserializeOwned>(
     })
 }
 
-/// Validates and normalises a query string.
 fn normalise(
     path: &[(String, String)],
     query: &str,

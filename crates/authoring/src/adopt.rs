@@ -30,7 +30,6 @@ use kreisnetz_replica::storage::PublishedHead;
 
 /// Prefix of adoption slugs.
 const PREFIX: &str = "nachnutzung";
-/// Maximum slug length.
 const SLUG_BYTES_MAX: usize = 64;
 /// Default language for showing an asset's requirements.
 const LANGUAGE: &str = "de";

@@ -69,7 +69,6 @@ impl ChangeSet {
         });
     }
 
-    /// Records a new or changed entry.
     pub(super) fn put(
         &mut self,
         county: &str,

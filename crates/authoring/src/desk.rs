@@ -63,7 +63,6 @@ pub const OWNER: &str = "kreisnetz web --edit";
 /// A signed-in editor or approver.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct User {
-    /// The login name.
     pub name: String,
     pub is_approver: bool,
     /// Whether the user needs a second person to approve their own changes.
@@ -138,7 +137,6 @@ pub struct Comment {
 #[derive(Clone, Debug)]
 pub struct Proposal {
     pub summary: Summary,
-    /// Whether the proposal is stored.
     pub is_saved: bool,
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
@@ -157,7 +155,6 @@ pub struct Proposal {
 pub struct ProposalFile {
     pub path: String,
     pub size_bytes: u64,
-    /// Whether the file was uploaded with this proposal.
     pub is_upload: bool,
 }
 
@@ -172,7 +169,6 @@ pub struct Conflict {
 #[derive(Clone, Debug)]
 pub struct Edit {
     pub id: String,
-    /// The action to propose.
     pub action: Action,
     /// The [`Summary::kind`] that the form was rendered for.
     pub kind: String,
@@ -230,7 +226,6 @@ pub struct Preview {
     pub may_approve: bool,
 }
 
-/// The change to one entry.
 #[derive(Clone, Debug)]
 pub struct EntryChange {
     pub op: Operation,
@@ -240,7 +235,6 @@ pub struct EntryChange {
     pub before: Option<Entry>,
     /// The entry to be signed. `None` for a withdrawal.
     pub after: Option<Entry>,
-    /// The entry before the change, as form values.
     pub values_before: Values,
     pub values_after: Values,
     /// Added, changed and removed files.

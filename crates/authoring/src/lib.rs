@@ -82,7 +82,6 @@ pub struct Authoring<N> {
 /// The read-only data needed to plan a publication.
 #[derive(Clone, Debug)]
 pub(crate) struct PlanSources {
-    /// Path of the drafts folder.
     pub drafts: PathBuf,
     pub store_view: StoreView,
     pub clock: Clock,

@@ -36,7 +36,6 @@ impl IdentityOwner {
         }
     }
 
-    /// Whether `identity` belongs to this owner.
     pub fn owns(&self, identity: &Identity) -> bool {
         Self::from_identity(identity).as_ref() == Some(self)
     }
@@ -65,7 +64,6 @@ impl IdentityOwner {
         }
     }
 
-    /// Returns the owner's full name.
     pub fn full_name(&self) -> String {
         match self {
             Self::County(county) => county.full_name(),

@@ -126,7 +126,6 @@ pub(crate) fn is_internal(url: &str, own_domain: Option<&str>) -> bool {
         || (rest.split(['/', '.', '?', '#'])).any(|page| is_in(LOGIN_PAGES, page))
 }
 
-/// Whether `text` contains the words of `slug`.
 pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
     format!("-{}-", slugify(text)).contains(&format!("-{slug}-"))
 }

@@ -73,7 +73,6 @@ impl<'a> SkippedDrafts<'a> {
         }
     }
 
-    /// Whether this run may skip drafts.
     pub(super) const fn may_skip(&self) -> bool {
         self.may_skip
     }

@@ -133,7 +133,6 @@ impl TestNode {
         fs::write(self.drafts().join(format!("{slug}.toml")), text).unwrap();
     }
 
-    /// Returns a request to publish all drafts.
     fn request(&self) -> PublishRequest {
         let mut drafts: Vec<DraftText> = fs::read_dir(self.drafts())
             .unwrap()

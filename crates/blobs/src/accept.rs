@@ -13,7 +13,6 @@ pub struct ManifestSummary {
     pub digest: Digest,
     /// Total size of the files.
     pub bytes: u64,
-    /// Number of files.
     pub files: u64,
 }
 
@@ -23,7 +22,6 @@ pub enum InvalidManifest {
     /// The manifest does not match the signed digest. The peer that sent it is at fault.
     #[error("manifest does not match the signed digest")]
     Digest,
-    /// The manifest is malformed.
     #[error(transparent)]
     Document(#[from] ManifestDecodeError),
     /// The manifest's total size differs from the signed value.
@@ -34,14 +32,10 @@ pub enum InvalidManifest {
     Files { listed: u64, signed: u64 },
     /// A file has an impossible size, for example two different sizes for one hash.
     #[error("{path}: size is inconsistent with the hash")]
-    Size {
-        /// Path of the file in the manifest.
-        path: String,
-    },
+    Size { path: String },
 }
 
 impl InvalidManifest {
-    /// Returns the error code.
     pub const fn code(&self) -> &'static str {
         use ManifestDecodeError as D;
         match self {

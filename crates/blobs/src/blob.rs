@@ -34,7 +34,6 @@ impl Blob {
         &self.root
     }
 
-    /// Returns the size in bytes.
     pub const fn size(&self) -> u64 {
         self.size
     }

@@ -29,7 +29,6 @@ const TEMP_FILE: &str = ".kreisnetz-unfinished";
 const CHECKSUM_FILE_BYTES_MAX: u64 = 10_000 * (64 + 2 + 800 + 1);
 const BUFFER_BYTES: usize = 256 * 1024;
 
-/// Error exporting a file.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
     /// The target file exists and must not be overwritten. Only unmodified files from an earlier
@@ -145,7 +144,6 @@ impl<'m> Export<'m> {
             .map_err(|error| fail(error.into()))
     }
 
-    /// Returns the folder path as given by the caller.
     pub fn folder(&self) -> &Path {
         &self.folder
     }

@@ -26,7 +26,6 @@ impl Sha256 {
     }
 }
 
-/// Size and digests of a file.
 pub(crate) struct FileDigests {
     pub(crate) bytes: u64,
     pub(crate) sha256: [u8; 32],

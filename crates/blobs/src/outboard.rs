@@ -29,7 +29,6 @@ impl<'f> OutboardFile<'f> {
         }
     }
 
-    /// Returns the size of the outboard file.
     pub(crate) fn size(blob: &Blob) -> u64 {
         blob.tree().outboard_size()
     }

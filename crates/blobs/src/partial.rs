@@ -23,7 +23,6 @@ pub(crate) struct SharedState {
 }
 
 impl SharedState {
-    /// Creates the state of a complete file.
     pub(crate) fn complete(blob: &Blob) -> Self {
         Self {
             stored_groups: Mutex::new(Some(blob.groups().end)),
@@ -47,7 +46,6 @@ pub enum ReceiveError {
     /// The slice does not match the hash. The sender is at fault.
     #[error("a group failed verification")]
     Invalid,
-    /// Writing failed.
     #[error(transparent)]
     Write(#[from] WriteError),
 }

@@ -15,7 +15,6 @@ pub struct ScannedFile {
     blake3: [u8; 32],
 }
 
-/// Progress of a scan.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Progress {
     /// Bytes read.
@@ -103,7 +102,6 @@ impl ScannedFile {
         &self.path
     }
 
-    /// Returns the size in bytes.
     pub const fn size(&self) -> u64 {
         self.size
     }

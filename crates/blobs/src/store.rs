@@ -61,7 +61,6 @@ pub enum SliceError {
     Io(#[from] io::Error),
 }
 
-/// Error importing a file.
 #[derive(Debug, thiserror::Error)]
 pub enum ImportError {
     /// The source has changed since it was hashed.

@@ -27,7 +27,6 @@ use kreisnetz_protocol::limits::FRAME_BYTES_MAX;
 pub const MAGIC: &[u8] = b"kreisnetz bundle ";
 /// The supported format version, as it appears after the magic bytes.
 pub const VERSION: &[u8] = b"1\n";
-/// Maximum size of a record.
 pub const RECORD_BYTES_MAX: usize = FRAME_BYTES_MAX;
 /// Maximum size of an imported bundle, enough for about a million entries.
 pub const BUNDLE_BYTES_MAX: u64 = 8 * 1024 * 1024 * 1024;

@@ -34,11 +34,9 @@ impl RunningDigest {
 
 /// Result of reading a frame.
 pub(crate) enum Frame {
-    /// A complete record.
     Record(Vec<u8>),
     /// End of file, possibly in the middle of a record.
     Eof,
-    /// The length prefix is invalid.
     InvalidLength,
 }
 

@@ -81,7 +81,6 @@ pub enum Integrity {
     Altered,
 }
 
-/// Error opening a bundle.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     #[error("file is not a bundle")]
@@ -162,7 +161,6 @@ impl<R: Read> Reader<R> {
         self.network
     }
 
-    /// Returns the number of bytes read.
     pub const fn bytes(&self) -> u64 {
         self.checksum.bytes()
     }

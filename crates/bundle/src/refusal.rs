@@ -32,7 +32,6 @@ pub enum Refusal {
     Truncated,
 }
 
-/// A refused catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RefusedCatalog {
     /// The publisher that the catalog claims to be from, if known. The claim is not verified.

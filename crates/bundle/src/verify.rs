@@ -20,7 +20,6 @@ pub struct BundleReport {
     pub network: NetworkId,
     /// Valid catalogs, sorted by publisher.
     pub catalogs: Vec<CatalogReport>,
-    /// Invalid catalogs.
     pub refused: Vec<RefusedCatalog>,
     pub integrity: Integrity,
     /// Bytes read.

@@ -22,13 +22,11 @@ pub struct Conflict {
     heads: [Verified<Head>; 2],
 }
 
-/// Error verifying a conflict.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ConflictError {
     /// The input is not a sorted pair of conflicting heads.
     #[error("not a pair of conflicting heads")]
     Malformed,
-    /// A head is malformed.
     #[error(transparent)]
     Head(#[from] HeadError),
     /// One of the heads does not have a valid signature of the publisher.
@@ -74,13 +72,11 @@ impl Conflict {
         (self.position(), Reverse(self.id())) > (other.position(), Reverse(other.id()))
     }
 
-    /// Returns the encoded conflict.
     pub fn encode(&self) -> Vec<u8> {
         let [a, b] = &self.heads;
         kreisnetz_canonical::encode(&(Bytes::new(a.bytes()), Bytes::new(b.bytes())))
     }
 
-    /// Returns the digest of the encoded conflict.
     pub fn id(&self) -> Digest {
         Digest::of(&self.encode())
     }

@@ -218,12 +218,10 @@ impl VerifiedUpdate {
         &self.changed
     }
 
-    /// Returns the slugs that the update removes from the catalog.
     pub fn removed(&self) -> &[Slug] {
         &self.removed
     }
 
-    /// Returns the entries from the delta, by digest.
     pub const fn entries(&self) -> &BTreeMap<Digest, Vec<u8>> {
         &self.entries
     }

@@ -21,7 +21,6 @@ pub struct FrontierItem {
 }
 
 impl FrontierItem {
-    /// Creates the item for `head`.
     pub fn from_head(head: &Verified<Head>) -> Self {
         Self {
             publisher: head.publisher,

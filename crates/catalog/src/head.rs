@@ -119,7 +119,6 @@ impl Ranked for Signed<Head> {
     }
 }
 
-/// Error parsing a head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadError {
     /// The bytes are not a head in a `COSE_Sign1` envelope.
@@ -128,7 +127,6 @@ pub enum HeadError {
     /// The head's format is too new for this software. The sender is not at fault.
     #[error("head with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] cose::Unsupported),
-    /// The named field is invalid.
     #[error("invalid field `{0}`")]
     InvalidField(&'static str),
 }
@@ -142,7 +140,6 @@ pub enum HeadVerifyError {
     /// The signing key is not authorised by the publisher.
     #[error(transparent)]
     Delegation(#[from] DelegationError),
-    /// The head's signature is invalid.
     #[error("invalid head signature")]
     Signature,
 }

@@ -66,7 +66,6 @@ pub enum Content {
 }
 
 impl Leaf {
-    /// Creates the leaf of a published entry.
     pub fn live(slug: Slug, kind: String, rev: u64, entry: &[u8]) -> Self {
         let content = Content::Live {
             digest: Digest::of(entry),

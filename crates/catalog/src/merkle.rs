@@ -34,12 +34,10 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
         .fold(last, |right, (_, left)| node_hash(left, right))
 }
 
-/// Returns the hash of a leaf.
 pub(crate) fn leaf_hash(leaf: &[u8]) -> Digest {
     Digest::of_parts(&[LEAF_PREFIX, leaf])
 }
 
-/// Returns the hash of an inner node.
 fn node_hash(left: Digest, right: Digest) -> Digest {
     Digest::of_parts(&[NODE_PREFIX, left.as_bytes(), right.as_bytes()])
 }

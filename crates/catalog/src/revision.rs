@@ -21,11 +21,7 @@ pub enum Change {
         entry: Vec<u8>,
     },
     /// Withdraws an entry, or makes an existing withdrawal [permanent](Leaf::is_permanent).
-    Withdraw {
-        slug: Slug,
-        /// The reason code.
-        reason: String,
-    },
+    Withdraw { slug: Slug, reason: String },
 }
 
 impl Change {
@@ -36,7 +32,6 @@ impl Change {
     }
 }
 
-/// Error building a revision.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RevisionError {
     #[error("entry {slug} is too large ({actual} bytes, limit {ENTRY_BYTES_MAX})")]

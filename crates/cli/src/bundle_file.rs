@@ -13,7 +13,6 @@ use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 /// Buffer size for copying a bundle to its file.
 const BUFFER_BYTES: usize = 64 * 1024;
 
-/// A complete and verified bundle.
 pub(crate) struct VerifiedBundle {
     pub(crate) bytes: u64,
     pub(crate) catalogs: u64,

@@ -223,7 +223,6 @@ fn flag_with_value<'a>(command: &'a clap::Command, word: &str) -> Option<&'a cla
     })
 }
 
-/// Returns the names of all commands.
 fn command_names() -> Vec<&'static str> {
     GRAMMAR
         .get_subcommands()

@@ -41,7 +41,6 @@ pub(super) struct Output<'a> {
     pub(super) stderr: &'a mut dyn Write,
     pub(super) format: OutputFormat,
     pub(super) language: Language,
-    /// Whether stdout is a terminal.
     pub(super) is_terminal: bool,
     /// Shell-quoted value of `--home`, which is added to suggested commands.
     pub(super) home: Option<String>,
@@ -276,7 +275,6 @@ pub(super) fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) 
 /// Result of writing output. If the error is a broken pipe, the program exits silently.
 pub(super) type WriteResult = Result<(), Failure>;
 
-/// Returns whether `failure` is a broken pipe.
 pub(super) fn is_broken_pipe(failure: &Failure) -> bool {
     failure.code() == ErrorCode::Internal && failure.context().contains_key(BROKEN_PIPE_KEY)
 }

@@ -244,7 +244,6 @@ fn actions(command: &str) -> Vec<String> {
         .unwrap_or_default()
 }
 
-/// Returns the names and aliases of the subcommands.
 fn subcommand_names(command: &clap::Command) -> Vec<String> {
     command
         .get_subcommands()

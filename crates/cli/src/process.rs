@@ -53,7 +53,6 @@ impl Terminals {
 }
 
 impl Process<'_> {
-    /// Returns a copy of this `Process` that writes to `stdout`.
     pub(super) fn with_stdout<'b>(&'b mut self, stdout: &'b mut dyn Write) -> Process<'b> {
         Process {
             args: self.args.clone(),

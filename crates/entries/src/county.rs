@@ -72,12 +72,10 @@ pub enum ListError {
     /// The first line is not `#` followed by the date of the list.
     #[error("first line must be the date of the list, such as `# 2026-07-01`")]
     MissingDate,
-    /// A line is malformed.
     #[error("line {line}: {reason}")]
     Line {
         /// Line number, starting at 1.
         line: u64,
-        /// Description of the error.
         reason: String,
     },
     /// The same county code appears in more than one row.

@@ -30,7 +30,6 @@ use crate::{
 };
 use lower::{Lowered, Lowering};
 
-/// Maximum size of a draft in bytes.
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
 
 /// Entry kinds whose references can reveal which software version the author runs.
@@ -39,7 +38,6 @@ const STATES_USE: [Kind; 3] = [Kind::Adoption, Kind::Service, Kind::Pilot];
 /// A diagnostic for a draft, with its location and message arguments.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Problem {
-    /// Severity.
     pub level: Level,
     /// File name, as passed by the caller.
     pub file: String,
@@ -72,7 +70,6 @@ pub struct Resolved {
 }
 
 impl Resolved {
-    /// Returns the resulting entry.
     pub const fn entry(&self) -> &Entry {
         &self.entry
     }

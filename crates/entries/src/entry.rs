@@ -111,7 +111,6 @@ impl Entry {
         &self.bytes
     }
 
-    /// Returns the digest of the encoded entry.
     pub fn digest(&self) -> Digest {
         Digest::of(&self.bytes)
     }
@@ -177,7 +176,6 @@ impl Entry {
         self.root.get("title").and_then(LangMap::from_tree)
     }
 
-    /// Returns the one-sentence summary.
     pub fn summary(&self) -> Option<LangMap<'_>> {
         self.root.get("summary").and_then(LangMap::from_tree)
     }
@@ -287,7 +285,6 @@ impl Entry {
         })
     }
 
-    /// Returns references to the entry's documents.
     pub fn documents(&self) -> Vec<EntryRef> {
         let field = self.schema().and_then(|schema| schema.documents);
         let values = self

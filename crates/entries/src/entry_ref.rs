@@ -22,7 +22,6 @@ pub struct EntryRef {
 }
 
 impl EntryRef {
-    /// Creates a reference to the entry version with the given `seq` and `digest`.
     pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
         Self {
             publisher,

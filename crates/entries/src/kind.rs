@@ -11,7 +11,6 @@ pub use crate::schema::Kind;
 use crate::text::slugify;
 use crate::vocabulary::nearest;
 
-/// Error parsing a kind.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum KindError {
     /// The kind is unknown to this version.

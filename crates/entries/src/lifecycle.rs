@@ -29,7 +29,6 @@ impl Lifecycle {
         self.forward.iter().chain(self.from_any).copied()
     }
 
-    /// Returns whether `state` belongs to this lifecycle.
     pub fn has(&self, state: &str) -> bool {
         self.states().any(|known| known == state)
     }

@@ -45,7 +45,6 @@ pub struct ManifestFile {
 }
 
 impl ManifestFile {
-    /// Creates the description of one file.
     pub const fn new(path: SafePath, size: u64, sha256: [u8; 32], blake3: [u8; 32]) -> Self {
         Self {
             path,
@@ -60,7 +59,6 @@ impl ManifestFile {
         &self.path
     }
 
-    /// Returns the size in bytes.
     pub const fn size(&self) -> u64 {
         self.size
     }
@@ -85,7 +83,6 @@ pub struct Manifest {
     extended: Option<Vec<u8>>,
 }
 
-/// Error building a manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestError {
     /// There are no files.
@@ -113,7 +110,6 @@ pub enum ManifestError {
     DocumentTooLarge(usize),
 }
 
-/// Error decoding a manifest.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ManifestDecodeError {
     /// The input is too long, is not deterministic CBOR, or has the wrong structure.

@@ -19,7 +19,6 @@ pub const PATH_PARTS_MAX: usize = 16;
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct SafePath(String);
 
-/// Error parsing a path.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum SafePathError {
     /// The path is empty or has a leading, trailing or doubled `/`.

@@ -29,7 +29,6 @@ pub struct Reference {
 pub struct Pin(Version);
 
 impl Pin {
-    /// Returns the pin as a version name.
     pub fn version(&self) -> &str {
         self.0.as_str()
     }
@@ -46,13 +45,11 @@ impl Pin {
     }
 }
 
-/// Error parsing a reference.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ReferenceError {
     /// The text before `/` is empty, too long or contains forbidden characters.
     #[error("invalid publisher before `/`")]
     Publisher,
-    /// The slug is invalid.
     #[error("slug must be 1 to 64 characters: a-z, 0-9 and single inner hyphens")]
     Slug,
     /// The text after `@` is neither a version nor a number.

@@ -66,7 +66,6 @@ macro_rules! kinds {
             pub const ALL: &'static [Self] = &[$(Self::$kind),*];
         }
 
-        /// Returns the schema of a kind.
         pub const fn of(kind: Kind) -> &'static Schema {
             match kind {
                 $(Kind::$kind => &$schema,)*

@@ -130,7 +130,6 @@ impl Distance {
         self.population <= 2_f64.ln() && self.density <= 3_f64.ln()
     }
 
-    /// Returns the total distance.
     pub fn sum(&self) -> f64 {
         self.population + self.density + self.land + self.rural_type.unwrap_or_default()
     }

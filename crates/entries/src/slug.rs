@@ -15,7 +15,6 @@ const SLUG_LENGTH_MAX: usize = 64;
 #[serde(transparent)]
 pub struct Slug(String);
 
-/// Error parsing a slug.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum SlugError {
     /// Empty, or longer than 64 characters.

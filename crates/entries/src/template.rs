@@ -37,7 +37,6 @@ impl Template {
         self
     }
 
-    /// Sets a field to a string.
     pub fn with_text(self, key: &str, text: &str) -> Self {
         let toml = toml::Value::String(text.to_owned()).to_string();
         self.with(key, &toml)

@@ -13,16 +13,13 @@ pub const BYTES_PER_CLUSTER: usize = 4;
 /// Whether a text is one line or has paragraphs and lists.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum TextFormat {
-    /// One line.
     Line,
     /// Paragraphs and lists in Markdown; no HTML, no image.
     Markdown,
 }
 
-/// Error validating a text.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum TextError {
-    /// A line break in a single-line text.
     #[error("line break in single-line text")]
     LineBreak,
     /// Leading or trailing whitespace.
@@ -37,7 +34,6 @@ pub enum TextError {
     /// Something that looks like an HTML element.
     #[error("HTML is not allowed")]
     Html,
-    /// A Markdown image.
     #[error("images are not allowed")]
     Image,
 }

@@ -11,7 +11,6 @@ use kreisnetz_canonical::DecodeError;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A value in an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Tree {
     /// A non-negative integer.
@@ -160,7 +159,6 @@ impl TreeMap {
         }
     }
 
-    /// Removes `key` and returns its value.
     pub fn remove(&mut self, key: &str) -> Option<Tree> {
         self.search(key).ok().map(|index| self.0.remove(index).1)
     }

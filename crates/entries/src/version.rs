@@ -9,7 +9,6 @@ pub const VERSION_CHARS_MAX: usize = 40;
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Version(String);
 
-/// Error parsing a version.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("version must have 1 to {VERSION_CHARS_MAX} characters, without spaces, @, # or /")]
 pub struct VersionError;

@@ -13,7 +13,6 @@ pub use tables::*;
 use crate::text::slugify;
 use synonyms::SYNONYMS;
 
-/// One value of a vocabulary.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Term {
     /// The identifier used in drafts, encoded entries and JSON.

@@ -43,12 +43,10 @@ impl Vouch {
         Some(Self::new(publisher, class, ags))
     }
 
-    /// Returns the publisher that is vouched for.
     pub const fn publisher(&self) -> PublisherId {
         self.publisher
     }
 
-    /// Returns the class of the publisher that is vouched for.
     pub const fn class(&self) -> Class {
         self.class
     }

@@ -45,12 +45,10 @@ impl AtomicFile {
         })
     }
 
-    /// Returns the file to write to.
     pub fn file(&mut self) -> Option<&mut File> {
         self.file.as_mut()
     }
 
-    /// Returns the temporary path.
     pub fn path(&self) -> &Path {
         &self.path
     }

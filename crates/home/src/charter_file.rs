@@ -11,7 +11,6 @@ use kreisnetz_identity::{Digest, NetworkId};
 
 use crate::{Home, PLAIN_MODE, io_failure, read_file, replace};
 
-/// File name of the charter.
 pub const FILE_NAME: &str = "charter.cbor";
 
 /// Reads a charter from a user-supplied path.

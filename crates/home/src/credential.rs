@@ -13,7 +13,6 @@ use kreisnetz_identity::{KeyRole, SecretKey};
 use super::key::{read_key, read_key_with_mask};
 use super::{Home, SECRET_MODE, io_failure, write_new};
 
-/// Name of the credential.
 const NAME: &str = "signing.key";
 /// Permission bits that must not be set on the credential file. Read access for the group is
 /// allowed, because systemd's ACL sets that bit.

@@ -33,7 +33,6 @@ pub enum SpaceLevel {
     Plenty,
     /// There is only enough space for our own publications.
     Low,
-    /// The disk is full.
     Full,
 }
 

@@ -13,7 +13,6 @@ use rustix::process::{Signal, getpid, kill_process};
 
 use crate::read_text;
 
-/// Maximum size of the control file.
 const CONTROL_FILE_BYTES_MAX: u64 = 128;
 /// Environment variable with the path of the control file.
 const FILE_VARIABLE: &str = "KREISNETZ_TEST_KILL";
@@ -34,7 +33,6 @@ pub enum Failpoint {
     Publication,
     /// A transaction that stores other publishers' catalogs and identities.
     Replication,
-    /// A commit of the search index.
     IndexCommit,
 }
 

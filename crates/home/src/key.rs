@@ -13,7 +13,6 @@ use zeroize::Zeroizing;
 
 use super::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, replace};
 
-/// Permission bits for group and others.
 const GROUP_OTHER_BITS: u32 = 0o077;
 
 /// Reads a key file for the given role.

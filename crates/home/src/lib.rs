@@ -94,7 +94,6 @@ impl Home {
             .to_string()
     }
 
-    /// Path of the config file.
     pub fn config(&self) -> PathBuf {
         self.root.join("config.toml")
     }
@@ -114,7 +113,6 @@ impl Home {
         self.root.join("mail.json")
     }
 
-    /// Path of the current charter.
     pub fn charter(&self) -> PathBuf {
         self.root.join(charter_file::FILE_NAME)
     }
@@ -149,7 +147,6 @@ impl Home {
         self.root.join("conflicts")
     }
 
-    /// Path of the database.
     pub fn store(&self) -> PathBuf {
         self.root.join("store.redb")
     }

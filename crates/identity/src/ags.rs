@@ -15,7 +15,6 @@ pub struct Ags {
     length: usize,
 }
 
-/// Error parsing an AGS.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum AgsError {
     /// The length is neither five nor eight.

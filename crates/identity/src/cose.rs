@@ -146,7 +146,6 @@ pub trait Payload: Serialize + DeserializeOwned {
     const BYTES_MAX: usize;
 }
 
-/// Signs a payload with one key.
 pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
     let payload = kreisnetz_canonical::encode(payload);
     let signature = key.sign(&sign1_structure(T::DOMAIN, &payload));
@@ -181,7 +180,6 @@ pub fn sign1_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
 }
 
 impl<T: Payload> Signed<T> {
-    /// Verifies the signature with `key`.
     pub fn verify(self, key: &PublicKey) -> Result<Verified<T>, BadSignature> {
         let (payload, signature) =
             split_sign1(self.bytes(), T::BYTES_MAX).map_err(|_| BadSignature)?;

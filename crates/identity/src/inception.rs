@@ -82,7 +82,6 @@ pub enum IdentityError {
     /// The document's format is too new for this software.
     #[error("inception with {0} needs a newer kreisnetz")]
     UnknownVersion(#[from] Unsupported),
-    /// The named field is invalid.
     #[error("invalid field `{0}`")]
     InvalidField(&'static str),
     /// The identity belongs to a different network.

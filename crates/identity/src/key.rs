@@ -14,7 +14,6 @@ pub(crate) const COSE_ED25519: i64 = -19;
 #[derive(Clone, Copy, Eq, PartialEq)]
 pub struct PublicKey(VerifyingKey);
 
-/// Error parsing a public key.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum PublicKeyError {
     /// Not a valid encoding of a curve point.
@@ -115,7 +114,6 @@ impl SecretKey {
         zeroize::Zeroizing::new(self.0.to_bytes())
     }
 
-    /// Returns the public key.
     pub fn public(&self) -> PublicKey {
         PublicKey(self.0.verifying_key())
     }

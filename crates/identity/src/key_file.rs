@@ -11,11 +11,9 @@ use zeroize::Zeroizing;
 
 use crate::SecretKey;
 
-/// Maximum size of a key file.
 pub const KEY_FILE_BYTES_MAX: usize = 4096;
 const FORMAT: &str = "kreisnetz-key/1";
 
-/// The purpose of a key.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq)]
 #[serde(rename_all = "lowercase")]
 pub enum KeyRole {
@@ -46,7 +44,6 @@ struct KeyFile {
 /// Error parsing a key file. Messages never include the file's content.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum KeyFileError {
-    /// Not a key file of this format.
     #[error("not a kreisnetz key file")]
     Format,
     /// The file contains a key for a different purpose.
@@ -57,7 +54,6 @@ pub enum KeyFileError {
     Mismatch,
 }
 
-/// Returns the text of a key file.
 pub fn encode_key_file(role: KeyRole, key: &SecretKey) -> Zeroizing<String> {
     let public = hex::encode(key.public().as_bytes());
     let seed = Zeroizing::new(hex::encode(key.seed().as_slice()));

@@ -35,7 +35,6 @@ impl RecoveryKey {
     /// Number of character groups in a recovery key.
     pub const GROUPS: usize = 8;
 
-    /// Generates a random key.
     pub fn generate(entropy: &mut impl CryptoRng) -> Self {
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
         let symbols = groups.as_flattened_mut();

@@ -67,7 +67,6 @@ impl<T> Verified<T> {
         self.signed.bytes()
     }
 
-    /// Returns the digest of the bytes.
     pub const fn digest(&self) -> Digest {
         self.digest
     }

@@ -39,7 +39,6 @@ pub struct Catalog<'a> {
     pub class: Class,
     /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
-    /// Official name.
     pub name: &'a str,
     /// Public base URL of the publisher's exports, from its `node` entry.
     pub export_url: Option<&'a str>,
@@ -65,7 +64,6 @@ pub struct Item<'a> {
 pub struct Document {
     /// Reference to the asset. Its `part` is the file path.
     pub target: EntryRef,
-    /// The asset's licence.
     pub licence: Option<String>,
     /// Public base URL under which the asset's publisher serves its exports.
     pub export_url: Option<String>,
@@ -104,7 +102,6 @@ impl Format {
         }
     }
 
-    /// Returns the file extension.
     pub const fn extension(self) -> &'static str {
         match self {
             Self::Turtle => "ttl",

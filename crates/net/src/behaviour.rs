@@ -60,9 +60,7 @@ pub enum Event {
     /// A peer was just banned for misbehaviour.
     Refused(NewlyBanned),
     Gossip(Box<gossipsub::Event>),
-    /// An event on a catalog stream.
     Stream(StreamEvent),
-    /// An event on a file stream.
     Files(StreamEvent),
     /// A peer identified itself. The information is untrusted.
     Identify(Box<identify::Event>),
@@ -86,7 +84,6 @@ pub enum Announced {
 }
 
 impl Behaviour {
-    /// Creates the behaviour.
     pub fn new(settings: BehaviourSettings<'_>) -> Result<Self, GossipError> {
         let monotonic = Clock::monotonic();
         let traffic = Traffic::default();
@@ -146,7 +143,6 @@ impl Behaviour {
         self.score(peer);
     }
 
-    /// Publishes on a topic.
     pub fn announce(&mut self, topic: &gossipsub::IdentTopic, message: Vec<u8>) -> Announced {
         let bytes = message.len();
         match self.gossip.gossip_mut().publish(topic.hash(), message) {

@@ -54,7 +54,6 @@ pub struct NewlyBanned {
     pub until: Duration,
 }
 
-/// An established connection.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Connection {
     peer: PeerId,
@@ -71,7 +70,6 @@ pub struct ConnectionLimits {
     outbound_max: usize,
     memory: memory_connection_limits::Behaviour,
     rules: DialRules,
-    /// Reputation of all peers.
     pub(super) standing: Reputation,
     members: Arc<BTreeSet<PeerId>>,
     anchors: BTreeSet<PeerId>,

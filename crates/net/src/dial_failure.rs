@@ -97,7 +97,6 @@ impl DialFailure {
     }
 }
 
-/// Outcome of an unsuccessful dial.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum DialOutcome {
     /// Every address failed.

@@ -142,7 +142,6 @@ impl DialRules {
         [address.clone()].into_iter().chain(through_proxy)
     }
 
-    /// Returns whether `address` is dialled through the proxy.
     pub fn is_through_proxy(&self, address: &Multiaddr) -> bool {
         match Destination::of(address) {
             Ok(Destination::Http(_)) => true,
@@ -170,7 +169,6 @@ impl DialRules {
         Ok(())
     }
 
-    /// Returns whether `ip` is in a configured private range.
     pub fn is_private_range(&self, ip: IpAddr) -> bool {
         self.private_ranges.iter().any(|range| range.contains(&ip))
     }

@@ -276,7 +276,6 @@ impl Dialler {
         self.links.entry(peer).or_insert(Link::Dialling);
     }
 
-    /// Records a failed dial.
     pub fn failed(
         &mut self,
         now: Duration,
@@ -424,12 +423,10 @@ impl Dialler {
             .unwrap_or_default()
     }
 
-    /// Returns whether `address` is dialled through the proxy.
     pub fn is_through_proxy(&self, address: &Multiaddr) -> bool {
         self.rules.is_through_proxy(address)
     }
 
-    /// Returns the addresses learned from `source`, by peer.
     pub fn learned(&self, source: AddressSource) -> impl Iterator<Item = (PeerId, &[Multiaddr])> {
         self.contacts
             .iter()

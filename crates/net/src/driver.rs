@@ -77,7 +77,6 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 pub struct DriverSettings {
     pub network: NetworkSettings,
     pub engine: Config,
-    /// The current charter.
     pub charter: Arc<Chain>,
     /// The publishers that are currently members of the network.
     pub admission: Arc<Admission>,
@@ -93,7 +92,6 @@ pub struct DriverSettings {
     pub wall: Clock,
     /// Randomness for jitter. Need not be cryptographically secure.
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
-    /// Queue of jobs for the store.
     pub store: mpsc::Sender<StoreJob>,
     /// The source of the catalogs served to peers.
     pub source: Arc<dyn Source>,
@@ -151,7 +149,6 @@ pub struct Driver {
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
     /// Callers waiting for a sync stream to open, so that they can send their own request.
     opening_direct: BTreeMap<OpenId, files::Waiting>,
-    /// Outbound requests in flight.
     in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,

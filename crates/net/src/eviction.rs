@@ -18,7 +18,6 @@ const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration
 /// evicted and cannot evict others.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
-/// An inbound connection from a member.
 #[derive(Clone, Copy, Debug)]
 pub struct InboundConnection<C> {
     pub connection: C,

@@ -35,7 +35,6 @@ pub enum TaskEvent {
     Requested {
         peer: PeerId,
         request: Vec<u8>,
-        /// The stream to respond on.
         stream: SyncStream,
     },
     /// A peer misbehaved.

@@ -14,7 +14,6 @@ use libp2p::gossipsub::{
     TopicScoreParams, ValidationMode, WhitelistSubscriptionFilter,
 };
 
-/// Maximum size of a gossip message.
 pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_RECEIVED_BYTES_MAX;
 
 /// Maximum protobuf overhead per message: topic name and lengths.

@@ -123,7 +123,6 @@ pub(super) enum Command {
     },
 }
 
-/// The state of a sync.
 #[derive(Clone, Debug)]
 pub struct SyncReport {
     pub status: SyncStatus,
@@ -173,7 +172,6 @@ pub enum Link {
         carrier: Carrier,
         /// Whether the connection goes through the local proxy.
         is_proxied: bool,
-        /// The remote address.
         address: Multiaddr,
         since: Timestamp,
     },
@@ -189,7 +187,6 @@ pub enum Link {
     Refused,
 }
 
-/// Status of one peer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PeerReport {
     pub peer: PeerId,

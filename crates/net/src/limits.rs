@@ -143,12 +143,10 @@ pub fn reserved_for_guests(inbound_max: usize) -> usize {
 pub struct Rate {
     /// Bucket capacity.
     pub burst: u32,
-    /// Refill rate.
     pub per_second: u32,
 }
 
 impl Rate {
-    /// Returns a full bucket.
     pub const fn bucket(self, now_millis: u64) -> Bucket {
         Bucket::full(self.burst, 1_000 / self.per_second as u64, now_millis)
     }
@@ -189,7 +187,6 @@ impl GossipRate {
 /// The count resets when the block's token bucket has refilled.
 pub const FLOOD_BAN_AFTER: u32 = 1_000;
 
-/// Duration of a ban for flooding gossip.
 pub const FLOOD_BAN_DURATION: Duration = Duration::from_secs(60);
 
 /// Idle time after which a non-member's connection may be evicted.

@@ -18,7 +18,6 @@ pub struct Contact {
     addresses: Vec<Multiaddr>,
 }
 
-/// Error parsing a contact.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ContactError {
     /// Invalid multiaddress.

@@ -22,7 +22,6 @@ const HALF_LIFE: Duration = Duration::from_secs(600);
 /// Duration of the first ban. Doubles with each further ban.
 const BAN_MIN: Duration = Duration::from_secs(12 * 3600);
 
-/// Maximum duration of a ban.
 const BAN_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
 /// Time after a peer's last ban at which its ban count resets.
@@ -34,7 +33,6 @@ const PEERS_MAX: usize = 2_048;
 /// A score that is closer to zero than this counts as zero.
 const POINTS_NEGLIGIBLE: f64 = 0.5;
 
-/// Outcome of a penalty.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Penalty {
     /// The peer may stay connected.
@@ -116,7 +114,6 @@ pub struct Reputation {
 }
 
 impl Reputation {
-    /// Deducts points from a peer.
     pub fn penalise(&mut self, now: Duration, peer: PeerId, points: u32) -> Penalty {
         let score = self.score(now, peer);
         score.points = (score.points - f64::from(points)).max(POINTS_MIN);
@@ -153,7 +150,6 @@ impl Reputation {
             .map_or(0.0, |score| score.points_at(now))
     }
 
-    /// Returns the records to persist.
     pub fn records(&self, now: Duration) -> Vec<ReputationRecord> {
         self.peers
             .iter()

@@ -17,7 +17,6 @@ use super::streams::SyncStream;
 /// catalog.
 #[derive(Debug)]
 pub enum StoreJob {
-    /// Store a new identity.
     Identity {
         /// The publisher's verified identity document.
         identity: Arc<Identity>,

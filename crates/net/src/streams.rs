@@ -71,7 +71,6 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin> Duplex for S {}
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct OpenId(u64);
 
-/// Error opening a stream.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum OpenError {
     /// The peer is not connected, or the connection closed.
@@ -91,14 +90,23 @@ pub enum OpenError {
 /// A stream event. Each stream should be handled in its own task.
 #[derive(Debug)]
 pub enum StreamEvent {
-    /// A peer opened a stream.
-    Arrived { peer: PeerId, stream: SyncStream },
+    Arrived {
+        peer: PeerId,
+        stream: SyncStream,
+    },
     /// A peer opened more streams than allowed. The stream should be passed to [`refuse`].
-    Excess { stream: SyncStream },
+    Excess {
+        stream: SyncStream,
+    },
     /// An outbound stream is ready.
-    Opened { id: OpenId, stream: SyncStream },
-    /// Opening an outbound stream failed.
-    OpenFailed { id: OpenId, error: OpenError },
+    Opened {
+        id: OpenId,
+        stream: SyncStream,
+    },
+    OpenFailed {
+        id: OpenId,
+        error: OpenError,
+    },
 }
 
 /// A stream that counts against its connection's limit until it is dropped.

@@ -49,7 +49,6 @@ pub struct NetworkSettings {
     pub connections_out: u32,
     /// New connections are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
-    /// Gossip topic of the network.
     pub topic: Topic,
 }
 
@@ -61,7 +60,6 @@ pub struct HttpsSettings {
     pub servers: WebServers,
 }
 
-/// Error starting the network.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     /// The transport key is not a valid Ed25519 secret key.
@@ -82,7 +80,6 @@ pub enum DialRefused {
     /// The dial rules forbid all of the addresses.
     #[error("no address may be dialled: {0}")]
     Addresses(Refusal),
-    /// No address was given.
     #[error("no address")]
     NoAddress,
     /// libp2p refused the dial: the peer is already connected or banned, or a limit was reached.
@@ -90,7 +87,6 @@ pub enum DialRefused {
     Swarm(#[from] libp2p::swarm::DialError),
 }
 
-/// Formats a dial error with its cause.
 fn with_cause(error: &libp2p::swarm::DialError) -> String {
     match error {
         libp2p::swarm::DialError::Denied { cause } => cause.to_string(),

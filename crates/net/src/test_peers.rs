@@ -8,7 +8,6 @@ pub(crate) const UELZEN: &str = "Uelzen";
 /// A county in North Rhine-Westphalia.
 pub(crate) const COESFELD: &str = "Coesfeld";
 
-/// Derives a peer ID from a name.
 pub(crate) fn peer(name: &str) -> PeerId {
     let mut seed = [0_u8; 32];
     for (slot, byte) in seed.iter_mut().zip(name.bytes()) {
@@ -17,7 +16,6 @@ pub(crate) fn peer(name: &str) -> PeerId {
     from_seed(seed)
 }
 
-/// Derives a peer ID from a number.
 pub(crate) fn numbered(number: u64) -> PeerId {
     // Short keys are inlined in the peer ID, and these need not be valid.
     let mut bytes = [0_u8; 38];

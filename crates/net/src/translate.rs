@@ -10,7 +10,6 @@ use libp2p::multiaddr::Protocol;
 use super::frames::FrameError;
 use super::streams::OpenError;
 
-/// The direction of a connection.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Direction {
     /// The peer dialled us.

@@ -203,7 +203,6 @@ fn total_bytes(upstream: &ResolvedEntry<'_>) -> Option<u64> {
     Some(upstream.entry.asset()?.manifest()?.bytes())
 }
 
-/// Returns the costs reported in an adoption.
 pub(super) fn cost(effort: &Effort) -> AdoptionCost {
     AdoptionCost {
         once_cents: effort.once_cents(),

@@ -35,7 +35,6 @@ struct ExportedEntry {
     is_recalled: bool,
 }
 
-/// Parses the `--format` value.
 fn parse_format(text: Option<&str>) -> Result<Format, Failure> {
     let Some(text) = text else {
         return Ok(Format::default());

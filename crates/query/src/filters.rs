@@ -198,7 +198,6 @@ impl QueryView {
     }
 }
 
-/// Resolves `word` to a value of `facet`.
 fn resolve_value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
     facet.value(word).map_or_else(
         || match facet.invalid_value_error(flag, word) {
@@ -211,7 +210,6 @@ fn resolve_value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failur
     )
 }
 
-/// A parsed licence filter.
 enum LicenceFilter {
     Family(Family),
     Expression(String),
@@ -250,7 +248,6 @@ impl LicenceFilter {
     }
 }
 
-/// Checks that `value` is in `allowed`.
 fn require_one_of<'a>(
     flag: &str,
     value: &str,
@@ -282,7 +279,6 @@ fn with_nearest(failure: Failure, nearest: Option<&str>) -> Failure {
     }
 }
 
-/// Parses the `--sort` value.
 pub(super) fn parse_sort(text: Option<&str>) -> Result<Sort, Failure> {
     match text {
         None | Some("relevance") => Ok(Sort::Relevance),

@@ -94,7 +94,6 @@ impl QueryView {
     }
 }
 
-/// Returns `word` as it is spelled in `entry`.
 fn display_spelling(word: &str, entry: &Entry, hit: &Hit) -> UntrustedText {
     if word.starts_with(char::is_uppercase) {
         return word.into();

@@ -59,7 +59,6 @@ fn text_language(language: &str) -> Language {
 }
 
 impl QueryView {
-    /// Returns the title to display for an entry.
     pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and

@@ -190,7 +190,6 @@ impl QueryView {
     }
 }
 
-/// Summarises the evaluations in `infos`.
 pub(super) fn evaluations(infos: &[JudgementInfo]) -> Vec<EvaluationInfo> {
     let is_evaluation = |info: &&JudgementInfo| info.kind == Kind::Evaluation.name();
     let short = |info: &JudgementInfo| EvaluationInfo {

@@ -12,7 +12,6 @@ use kreisnetz_search::PublisherKey;
 use super::QueryView;
 use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Subject};
 
-/// Maximum number of similar counties.
 const SIMILAR_MAX: usize = 10;
 /// Number of closest counties to use as a fallback if no county is similar enough.
 const CLOSEST_MAX: usize = 3;

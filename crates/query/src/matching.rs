@@ -21,7 +21,6 @@ use super::resolve::ResolvedEntry;
 const CANDIDATES_MAX: usize = 30;
 /// Maximum number of matches of one kind.
 const PER_KIND_MAX: usize = 10;
-/// Maximum number of matches from one county.
 const PER_COUNTY_MAX: usize = 3;
 /// The default topic of a request. It is ignored when topics are compared.
 const ANY_TOPIC: &str = "cross-cutting";

@@ -28,7 +28,6 @@ pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
 }
 
 impl QueryView {
-    /// Returns the notices for one of our adoptions.
     pub(super) fn notices(
         &self,
         subject: &Subject,

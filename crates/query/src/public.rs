@@ -40,7 +40,6 @@ const WARNINGS: [&str; 9] = [
 
 type State = (Arc<Derived>, Arc<MembershipView>);
 
-/// Creates and caches public views.
 #[derive(Debug, Default)]
 pub struct PublicViews {
     /// Cache of the last call: the local state, the public state derived from it, and the number of

@@ -41,7 +41,6 @@ struct Found {
 }
 
 impl QueryView {
-    /// Whether this version of the entry is recalled.
     pub(super) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
         let mut recalls = self.derived.recalls_of(&found.subject(), &self.membership);
         found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))

@@ -85,14 +85,12 @@ impl QueryView {
             .map_err(|error| naming_failure(name, error))
     }
 
-    /// Returns the node's own publisher.
     pub(super) fn own(&self) -> Result<&KnownPublisher, Failure> {
         self.derived
             .publisher(&self.membership.own)
             .ok_or_else(kreisnetz_home::store::needs_identity)
     }
 
-    /// Parses a reference and finds its publisher.
     pub(super) fn parse_reference(
         &self,
         text: &str,

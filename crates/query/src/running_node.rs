@@ -21,7 +21,6 @@ use kreisnetz_replica::files::NamedAsset;
 pub trait RunningNode: fmt::Debug + Sync {
     /// Returns the state of the node and its connections.
     fn status(&self) -> Result<RuntimeStatus, Failure>;
-    /// Returns the known peers.
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
     /// Returns the arrival times of a publisher's catalog updates since startup.
     fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
@@ -57,7 +56,6 @@ pub struct RuntimeStatus {
 pub struct ChangedSettings {
     /// Settings that take effect on reload.
     pub to_reload: Vec<&'static str>,
-    /// Settings that require a restart.
     pub to_restart: Vec<&'static str>,
 }
 

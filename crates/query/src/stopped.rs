@@ -111,7 +111,6 @@ fn open_current_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>
         .then(|| index.searcher().with_synonyms(load_synonyms(folder))))
 }
 
-/// Returns a file's modification time.
 pub(super) fn modified_time(file: &Path) -> Option<Moment> {
     let written = std::fs::metadata(file)
         .ok()?

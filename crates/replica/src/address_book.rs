@@ -55,7 +55,6 @@ pub struct ForwardingGuard<'a> {
     _guard: tokio::sync::MutexGuard<'a, Option<EntryDigests>>,
 }
 
-/// The cached nodes of one publisher.
 #[derive(Debug)]
 struct CachedNodes {
     rank: Rank,
@@ -285,7 +284,6 @@ impl AddressBook {
     }
 }
 
-/// Returns a trustee's dialable contacts.
 fn contacts_of(trustee: &Trustee) -> Vec<Contact> {
     let addresses = trustee.addresses.iter();
     dialable(&Contact::merged(

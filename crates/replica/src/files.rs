@@ -18,7 +18,6 @@ use crate::derived::Subject;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 
-/// Identifies the files of an asset.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
     pub subject: Subject,
@@ -81,7 +80,6 @@ impl NamedAsset {
     }
 }
 
-/// Opens the blob store in `home`.
 pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {
     let limits = Limits {
         quota_per_publisher: settings.quota_per_publisher.bytes(),

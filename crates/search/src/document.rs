@@ -18,7 +18,6 @@ pub struct Document {
     pub family: Family,
     /// Entry kind. Also indexed as a value of the `kind` facet.
     pub kind: String,
-    /// Texts by language.
     pub texts: Vec<LocalText>,
     /// Facet values by facet name. Names containing U+001F are ignored.
     pub facets: BTreeMap<String, Vec<String>>,

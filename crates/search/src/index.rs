@@ -14,7 +14,6 @@ use crate::searcher::Searcher;
 use crate::text_index::TextPlugin;
 use crate::writer::{PAYLOAD_MARKER, WriteError, Writer, payload};
 
-/// Error opening an index.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// The directory or one of its files is inaccessible.

@@ -72,7 +72,6 @@ pub struct Query {
     pub lang: Option<String>,
 }
 
-/// The result of a search.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SearchResults {
     /// The stems that were searched, in query order.
@@ -133,9 +132,7 @@ pub struct Substitute {
 /// How a replacement word relates to the query word.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Relation {
-    /// A listed synonym.
     Synonym,
-    /// A spelling correction.
     Correction,
     /// A component of a compound word in the query.
     Part,
@@ -148,7 +145,6 @@ pub enum Relation {
 /// The text is untrusted and must be escaped for display.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Snippet {
-    /// One line of text.
     pub text: String,
     /// Byte ranges of the matching words, ascending, on character boundaries.
     pub matches: Vec<Range<usize>>,
@@ -157,19 +153,15 @@ pub struct Snippet {
 /// Error executing a query.
 #[derive(Debug, thiserror::Error)]
 pub enum SearchError {
-    /// The text is too long.
     #[error("query too long: {bytes} bytes, limit is {QUERY_BYTES_MAX}")]
     TooLong { bytes: usize },
-    /// The text has too many words.
     #[error("too many query words: {words}, limit is {QUERY_WORDS_MAX}")]
     TooManyWords { words: usize },
-    /// Too many values in the filters.
     #[error("too many filter values: {values}, limit is {FILTER_VALUES_MAX}")]
     TooManyFilters {
         /// Total number of filter values.
         values: usize,
     },
-    /// The offset is too large.
     #[error("offset too large: {offset}, limit is {OFFSET_MAX}")]
     OffsetTooLarge { offset: usize },
     /// The index cannot be read.

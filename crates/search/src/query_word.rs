@@ -55,7 +55,6 @@ pub(crate) struct QueryWord {
     pub(crate) readings: Vec<Reading>,
     /// Score per document, or 0 if it does not match.
     pub(crate) scores: Vec<f32>,
-    /// The highest of the scores.
     pub(crate) best_score: f32,
     /// For each matching document, the index of the interpretation in `readings` that matches it
     /// best.

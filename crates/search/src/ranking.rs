@@ -20,7 +20,6 @@ const ADOPTER_BOOST_MAX: f64 = 2.0;
 /// the boost for one confirmed adopter.
 const UNCONFIRMED_USE_BOOST: f64 = 0.6;
 
-/// Boost for an independent evaluation.
 const EVALUATION_BOOST: f64 = 0.1;
 
 /// Boost for a just-updated entry. Decays to zero over [`RECENCY_WINDOW_SECONDS`].

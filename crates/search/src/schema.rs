@@ -27,7 +27,6 @@ pub(crate) struct TextClass {
 pub(crate) struct ClassMask(u8);
 
 impl ClassMask {
-    /// Number of possible masks.
     pub(crate) const COUNT: usize = 1 << CLASSES;
 
     /// Returns a mask with only one text class set. `index` is its position in [`Fields::classes`].
@@ -103,7 +102,6 @@ impl Fields {
         Term::from_field_text(self.key, &key(publisher, slug))
     }
 
-    /// Returns the term of one facet value.
     pub(crate) fn facet_term(&self, name: &str, value: &str) -> Term {
         Term::from_field_text(self.facet, &facet(name, value))
     }

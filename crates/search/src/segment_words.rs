@@ -58,7 +58,6 @@ impl SegmentWords {
         })
     }
 
-    /// Returns the words that start with `prefix`.
     pub(crate) fn with_prefix<'a>(
         &'a self,
         prefix: &'a str,

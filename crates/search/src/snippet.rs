@@ -37,7 +37,6 @@ pub(crate) fn build(
     }
 }
 
-/// Collapses runs of whitespace.
 fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }

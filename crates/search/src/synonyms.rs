@@ -15,7 +15,6 @@ const GROUP_WORDS_MAX: usize = 12;
 const NO_COMPOUNDS_PREFIX: char = '=';
 const BUILT_IN: &str = include_str!("synonyms.txt");
 
-/// A set of synonym groups.
 #[derive(Clone, Debug, Default)]
 pub struct Synonyms {
     /// Maps a word's German stem to its synonyms.
@@ -39,7 +38,6 @@ pub struct SynonymsError {
 }
 
 impl Synonyms {
-    /// Returns the built-in synonyms.
     pub fn built_in() -> Self {
         Self::parse(BUILT_IN).0
     }
@@ -95,13 +93,11 @@ impl Synonyms {
         self
     }
 
-    /// Returns the synonyms for a German stem.
     pub(crate) fn get(&self, stem: &str) -> &[Synonym] {
         self.groups.get(stem).map(Vec::as_slice).unwrap_or_default()
     }
 }
 
-/// Parses one line.
 fn parse_group(line: &str) -> Result<Vec<Synonym>, &'static str> {
     let words: Vec<&str> = line.split(',').map(str::trim).collect();
     if !(2..=GROUP_WORDS_MAX).contains(&words.len()) {

@@ -54,7 +54,6 @@ impl Snapshot {
         Ok(distinct_stems(shortest.collect(), Language::German))
     }
 
-    /// Returns spelling corrections for a word.
     pub(crate) fn corrections_of(
         &self,
         word: &Word,

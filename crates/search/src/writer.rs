@@ -114,7 +114,6 @@ impl Writer {
             .delete_term(self.fields.key_term(publisher, slug));
     }
 
-    /// Removes all entries of a publisher.
     pub fn remove_publisher(&mut self, publisher: &PublisherKey) {
         self.inner
             .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));

@@ -91,7 +91,6 @@ fn require_file(path: &Path) -> Result<(), OpenError> {
     }
 }
 
-/// Opens or creates a database on a custom backend.
 pub(crate) fn open_backend(backend: impl StorageBackend) -> Result<Database, OpenError> {
     Ok(builder().create_with_backend(backend)?)
 }

@@ -16,7 +16,6 @@ use crate::tables::LEAVES;
 pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
-    /// Slugs removed from the catalog.
     pub(crate) removed: Vec<Slug>,
     /// Slugs whose live entry is replaced or removed by the update.
     pub(crate) replaced: BTreeSet<Slug>,

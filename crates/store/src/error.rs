@@ -14,7 +14,6 @@ pub enum StorageError {
     /// Any other I/O error.
     #[error("I/O error: {0}")]
     Io(#[source] io::Error),
-    /// The file is corrupt.
     #[error("the file is corrupt: {0}")]
     Corrupt(String),
 }
@@ -69,7 +68,6 @@ from_redb!(
     redb::SetDurabilityError
 );
 
-/// Error reading from the store.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
     /// Stored data is malformed or has an invalid digest or signature.

@@ -14,7 +14,6 @@ use crate::alarm::{self, MergeOutcome};
 use crate::publish::OwnUpdate;
 use crate::{ApplyOutcome, Base, PublishError, Rejection, Store};
 
-/// Result of [`repair`].
 #[derive(Debug)]
 pub enum RepairOutcome {
     /// The stored catalog is unchanged.

@@ -34,7 +34,6 @@ pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> 
     Arc::new(Identity::create(network, class, ags, name, &[root], 1).expect("valid inception"))
 }
 
-/// Creates a signer for `key`, authorised by `root`.
 pub fn signer(identity: &Arc<Identity>, root: &SecretKey, key: SecretKey, epoch: u64) -> Signer {
     Signer::delegate(Arc::clone(identity), &[root], key, epoch).expect("valid delegation")
 }

@@ -269,7 +269,6 @@ pub fn kuubu_maintained_by(contractor: &EntryRef) -> Change {
     put_tree("kuubu", root)
 }
 
-/// Returns a strategy with one measure.
 pub fn strategy_with(
     slug: &str,
     root: &Value,

@@ -44,7 +44,6 @@ impl TextFile {
     }
 }
 
-/// Settings of the public page.
 #[derive(Clone, Debug, Default)]
 pub struct PublicSettings {
     /// Scheme, host and port for absolute URLs. The `Host` header is never trusted for this.
@@ -76,7 +75,6 @@ pub struct Settings {
     pub public: Option<PublicSettings>,
 }
 
-/// A GET request.
 #[derive(Clone, Debug, Default)]
 pub struct Request {
     /// The path, still percent-encoded.

@@ -296,7 +296,6 @@ impl<'a> Ui<'a> {
         }
     }
 
-    /// Returns the publisher's profile entry.
     pub(crate) fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
         // Check for existence first: `show` on a missing entry would scan all catalogs for
         // suggestions.

@@ -46,7 +46,6 @@ impl FileSelection {
     }
 }
 
-/// Result of a fetch.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchOutcome {
     pub(crate) manifest: Manifest,

@@ -197,7 +197,6 @@ impl Assets {
         members.into_iter().filter_map(candidate).collect()
     }
 
-    /// Returns the nodes of all members.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         let mut nodes = self.book.member_nodes();
         for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {

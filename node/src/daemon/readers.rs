@@ -11,7 +11,6 @@ use kreisnetz_home::{EmbeddedMark, Home, HomeLock};
 
 /// How long to wait for another writer to exit.
 const WRITER_TIMEOUT: Duration = Duration::from_secs(3);
-/// Retry interval.
 const RETRY_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Calls `open`, retrying briefly while the home is in use.

@@ -12,7 +12,6 @@ use super::log::LogControl;
 use super::notify::Notifier;
 use kreisnetz_home::config::{LoadedConfig, ReloadOutcome};
 
-/// Creates the channel with the initial settings.
 pub(super) fn channel(loaded: LoadedConfig) -> SharedSettings {
     Arc::new(watch::Sender::new(Arc::new(Settings { loaded })))
 }

@@ -11,7 +11,6 @@ use crate::service::Node;
 
 /// Initial update interval. Doubles after each update.
 const UPDATE_MIN: Duration = Duration::from_secs(1);
-/// Maximum update interval.
 const UPDATE_MAX: Duration = Duration::from_secs(60);
 
 /// Periodically updates the status line that `systemctl status` shows. Never returns.

@@ -14,7 +14,6 @@ use kreisnetz_home::config::{LoadedConfig, find};
 /// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";
 
-/// Renders the report.
 pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> String {
     let version = VersionData::current();
     let system = format!("{} {}", std::env::consts::OS, std::env::consts::ARCH);

@@ -63,7 +63,6 @@ impl Route {
     }
 }
 
-/// Results of all probes.
 #[derive(Debug, Default)]
 pub(super) struct ProbeResults {
     /// Host and port of the proxy.

@@ -201,7 +201,6 @@ impl Composer {
     }
 }
 
-/// Renders the body of a message.
 pub(super) fn body(message: &Message) -> String {
     let mut lines = Vec::new();
     for section in &message.sections {

@@ -57,7 +57,6 @@ pub(super) struct Section {
 pub(super) enum Origin {
     /// The id of an inbox item.
     Inbox(String),
-    /// A reference to an entry.
     Entry(String),
 }
 

@@ -72,7 +72,6 @@ impl Relay {
         Ok(Self { from, transport })
     }
 
-    /// Sends `message` to `mailbox`, with the timeout `limit`.
     pub(super) async fn send(
         &self,
         message: &Message,

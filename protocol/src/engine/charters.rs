@@ -85,7 +85,6 @@ impl<P: Ord> Charters<P> {
         }
     }
 
-    /// Pauses a queue of charter requests.
     pub(super) fn pause(&mut self, queue: usize, now: u64) {
         let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
         self.queues[queue].paused_until = now + pause;

@@ -62,7 +62,6 @@ fn pull(all: &[Output<usize>]) -> Option<(usize, RequestId)> {
     })
 }
 
-/// Returns the ID of the first request among the outputs.
 fn first_request(all: &[Output<usize>]) -> RequestId {
     let request = all.iter().find_map(|output| match output {
         Output::Request { request, .. } => Some(*request),

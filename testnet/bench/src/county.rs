@@ -43,7 +43,6 @@ type JoinDriver = tokio::task::JoinHandle<Result<NetworkMemory, driver::DriverEr
 pub(crate) enum Index {
     /// The index is updated as entries are stored, as in the daemon.
     Follows,
-    /// Indexing is paused.
     Paused,
 }
 

@@ -52,7 +52,6 @@ impl Node {
         Ok(())
     }
 
-    /// Returns the PID of the node.
     pub(crate) fn id(&self) -> anyhow::Result<u32> {
         self.process
             .as_ref()

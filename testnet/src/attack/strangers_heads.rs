@@ -13,7 +13,6 @@ use crate::measurement::Measurement;
 const CONNECTIONS: u16 = 10;
 const HEADS_MAX: u64 = 1 << 32;
 
-/// Number of heads per packet.
 const HEADS_PER_PACKET: u64 = 8;
 
 #[derive(Clone, Copy)]

@@ -143,7 +143,6 @@ impl Victims {
         std::fs::read(keys.join(name)).map_err(Failure::AttackerSetup)
     }
 
-    /// Returns a node's publisher id.
     pub(crate) fn publisher(&self, node: usize) -> Id {
         let mut id = Id::default();
         // The id was reported by the node itself, so it is valid hex.

@@ -8,7 +8,6 @@ use super::scenario::Scenario;
 use crate::failure::Failure;
 use crate::terminal::Terminal;
 
-/// Timeout for a query to a node.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(30);
 const HEADING: [&str; 9] = ["County", "Network", "1", "2", "3", "4", "5", "6", "7"];
 

@@ -20,7 +20,6 @@ use crate::{binary, parallel, up};
 /// The working directory. Only root can write there, which prevents symlink attacks.
 const FOLDER: &str = "/var/lib/kreisnetz-firewalls";
 const SEED: u64 = 24;
-/// The namespace of the proxy.
 const PROXY_HOST: &str = "proxy";
 
 /// A running scenario. Dropping it removes everything.

@@ -44,7 +44,6 @@ impl Report {
         }
     }
 
-    /// Returns the `--json` output.
     pub(crate) fn to_json(&self) -> Value {
         json!({"schema": "kreisnetz.measure/1", "data": {
             "nodes": self.nodes,

@@ -302,7 +302,6 @@ impl Part {
         delegate(self.number, &self.identity, epoch)
     }
 
-    /// Returns the publisher's root key.
     pub(crate) fn root_key(&self) -> SecretKey {
         numbered_key(self.number, ROOT)
     }

@@ -42,7 +42,6 @@ struct Applied {
 #[derive(Clone, Debug)]
 pub(crate) struct DeltaResponse {
     pub(crate) frames: Frames,
-    /// Number of entries in the response.
     pub(crate) entries: u64,
 }
 

@@ -10,11 +10,12 @@ use super::cast::NodeId;
 use super::messages::MessageId;
 use super::traffic::Kind;
 
-/// A scheduled event.
 #[derive(Debug)]
 pub(crate) enum Event {
     /// A node starts for the first time.
-    Join { node: NodeId },
+    Join {
+        node: NodeId,
+    },
     /// A node dials a peer.
     Dial {
         node: NodeId,
@@ -22,14 +23,16 @@ pub(crate) enum Event {
         run: u32,
     },
     /// A node looks for more peers.
-    Seek { node: NodeId, run: u32 },
+    Seek {
+        node: NodeId,
+        run: u32,
+    },
     /// A gossip message arrives.
     Gossip {
         to: NodeId,
         from: NodeId,
         message: MessageId,
     },
-    /// A request arrives.
     Request {
         to: NodeId,
         from: NodeId,
@@ -43,7 +46,9 @@ pub(crate) enum Event {
         part: Part,
     },
     /// An engine's timer fires.
-    Deadline { node: NodeId },
+    Deadline {
+        node: NodeId,
+    },
     /// A node's store finishes processing a fetched catalog, either committing or rejecting it.
     Commit {
         node: NodeId,
@@ -77,9 +82,14 @@ pub(crate) enum Event {
         measured: bool,
     },
     /// A partition begins or ends.
-    Cut { number: usize, active: bool },
+    Cut {
+        number: usize,
+        active: bool,
+    },
     /// Connections that cross a network partition time out.
-    CutNoticed { number: usize },
+    CutNoticed {
+        number: usize,
+    },
     /// A node stops or crashes.
     Stop {
         node: NodeId,
@@ -87,26 +97,47 @@ pub(crate) enum Event {
         crash: bool,
     },
     /// A node stops, and will restart from an older snapshot.
-    StopForRestore { node: NodeId, away: u64 },
+    StopForRestore {
+        node: NodeId,
+        away: u64,
+    },
     /// A node publishes changes that reach only one peer. The node is then restored from a
     /// snapshot.
-    Strand { node: NodeId, away: u64 },
+    Strand {
+        node: NodeId,
+        away: u64,
+    },
     /// A county replaces its signing key with the `recover` command.
-    Recover { node: NodeId },
+    Recover {
+        node: NodeId,
+    },
     /// A new node has had enough time to catch up and must now be up to date.
-    Informed { node: NodeId },
+    Informed {
+        node: NodeId,
+    },
     /// A county recalls one of its entries.
-    Recall { node: NodeId },
-    /// A node restarts.
-    Back { node: NodeId },
+    Recall {
+        node: NodeId,
+    },
+    Back {
+        node: NodeId,
+    },
     /// A periodic tick on which a hostile node may send messages.
-    Action { node: NodeId },
+    Action {
+        node: NodeId,
+    },
     /// A running node is cloned and the copy starts.
-    Copy { copy: NodeId },
+    Copy {
+        copy: NodeId,
+    },
     /// A cloned node is shut down permanently.
-    Retire { copy: NodeId },
+    Retire {
+        copy: NodeId,
+    },
     /// A node recomputes membership from its stored data.
-    Admit { node: NodeId },
+    Admit {
+        node: NodeId,
+    },
     /// A node stores the charter versions that its engine received.
     Charter {
         node: NodeId,

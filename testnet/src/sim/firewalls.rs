@@ -103,7 +103,6 @@ impl Connector {
     }
 }
 
-/// Connectivity statistics.
 #[derive(Debug, Default)]
 pub(crate) struct Connectivity {
     short: BTreeMap<NodeId, Micros>,
@@ -125,7 +124,6 @@ impl Connectivity {
         }
     }
 
-    /// Records an eviction.
     pub(crate) fn record_eviction(&mut self, now: Micros) {
         (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
     }

@@ -74,7 +74,6 @@ pub(crate) trait Adversary: Debug + Send {
     /// Observes an incoming gossip message.
     fn on_gossip(&mut self, _bytes: &[u8]) {}
 
-    /// Returns whether to withhold a message from a peer.
     fn withholds(&self, _peer: NodeId, _bytes: &[u8]) -> bool {
         false
     }

@@ -49,7 +49,6 @@ pub(crate) struct Node {
     pub(crate) disk_free: Micros,
     pub(crate) uplink_free: Micros,
     pub(crate) kbit: u64,
-    /// Snapshots of the store.
     pub(crate) snapshots: Vec<Store>,
     /// Whether the next start restores a snapshot.
     pub(crate) restores_snapshot: bool,

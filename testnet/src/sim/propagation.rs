@@ -28,7 +28,6 @@ impl Propagation {
         self.published.insert((publisher, seq), now);
     }
 
-    /// Records that a node received a head.
     pub(crate) fn head_received(&mut self, publisher: NodeId, seq: u64, now: Micros) {
         if let Some(at) = self.published.get(&(publisher, seq)) {
             self.heads.push(waited(now - at));

@@ -26,7 +26,6 @@ impl<E> Queue<E> {
         }
     }
 
-    /// Schedules an event.
     pub(crate) fn plan(&mut self, at: Micros, event: E) {
         self.next += 1;
         self.planned.push(Reverse(Planned {

@@ -6,7 +6,6 @@ use super::control_run::Difference;
 use super::report::Report;
 use super::world::World;
 
-/// An unmet requirement.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub(crate) enum Unmet {
     #[error("{behind} catalogs have not converged; {first}")]

@@ -10,7 +10,6 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 pub(crate) struct SimRng(ChaCha8Rng);
 
 impl SimRng {
-    /// Creates the generator for a seed and purpose.
     pub(crate) fn of(seed: u64, purpose: &str) -> Self {
         let digest = Digest::of_parts(&[&seed.to_be_bytes(), purpose.as_bytes()]);
         Self(ChaCha8Rng::from_seed(*digest.as_bytes()))

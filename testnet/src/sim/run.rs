@@ -159,7 +159,6 @@ impl Setup {
         }
     }
 
-    /// Creates the initial world for a seed.
     pub(crate) fn world(&self, seed: u64, side: Side) -> World {
         let initial_state = if self.scenario.vouching.is_some() {
             initial_state(&self.cast, &self.scenario, seed)

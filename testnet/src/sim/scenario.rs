@@ -260,7 +260,6 @@ pub(crate) struct Clocks {
     pub(crate) seconds: u32,
 }
 
-/// A series of publications.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Publications {
@@ -396,7 +395,6 @@ pub(crate) struct Requirements {
     pub(crate) informed_s: u64,
 }
 
-/// Error loading a scenario.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ScenarioError {
     #[error("no scenario {wanted:?}; there are {}, and any file", BUILT_IN.map(|(name, _)| name).join(", "))]
@@ -433,7 +431,6 @@ impl Scenario {
         Self::parse(wanted, wanted, &text)
     }
 
-    /// Returns the names of the built-in scenarios.
     pub(crate) fn names() -> impl Iterator<Item = &'static str> {
         BUILT_IN.iter().map(|(name, _)| *name)
     }

@@ -37,7 +37,6 @@ pub(crate) struct Worst {
     pub(crate) lonely_s: f64,
 }
 
-/// Message from a worker thread.
 enum WorkerMessage {
     /// The run with this seed has made progress.
     Part(u64),

@@ -132,7 +132,6 @@ impl Store {
         was_held
     }
 
-    /// Returns the slugs that the charter blocks for a publisher.
     pub(crate) fn blocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
         let blocked = self.charter.iter().flat_map(|chain| &chain.blocked_entries);
         blocked
@@ -141,7 +140,6 @@ impl Store {
             .collect()
     }
 
-    /// Deletes the bytes of a publisher's blocked entries.
     pub(crate) fn delete_blocked_entries(&mut self, publisher: NodeId) {
         if let Some(held) = self.catalog(publisher) {
             let rest = Arc::new(held.without(&self.blocked_slugs(&held.head.publisher)));
@@ -265,7 +263,6 @@ impl Store {
             .filter_map(|(publisher, kept)| Some((*publisher, kept.back()?)))
     }
 
-    /// Returns a digest of the durable state.
     pub(crate) fn state(&self) -> Digest {
         let mut bytes = self.initial_state.digest.as_bytes().to_vec();
         for (publisher, held) in self.stored_during_run() {

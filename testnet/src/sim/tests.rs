@@ -195,7 +195,6 @@ fn new_network_stays_within_request_limits() {
     }
 }
 
-/// Returns a small Sybil scenario.
 fn small_sybil() -> Scenario {
     let mut scenario = Scenario::load("sybil").unwrap();
     scenario.publishers = 44;
@@ -350,7 +349,6 @@ fn simulation_fails_if_a_requirement_is_not_met() {
     assert!(matches!(failed.what, Broken::Demand(_)), "{}", failed.what);
 }
 
-/// Returns the invariant that is violated when `injected_bug` is injected.
 fn violated_by(injected_bug: InjectedBug, scenario: &str) -> Invariant {
     let mut world = setup(scenario, None).world(3, Side::Hostile);
     world.injected_bug = Some(injected_bug);

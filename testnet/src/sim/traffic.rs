@@ -15,7 +15,6 @@ const TOPIC: u64 = 34;
 /// Size of the length prefix of each request and frame.
 const FRAME_LENGTH: u64 = 4;
 
-/// Kinds of traffic.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Kind {
     /// Announcements, including duplicates.
@@ -44,7 +43,6 @@ pub(crate) struct Sums {
     pub(crate) frames: Sum,
 }
 
-/// One node's traffic.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Traffic {
     pub(crate) sent: Sums,
@@ -75,7 +73,6 @@ impl Sums {
         }
     }
 
-    /// Returns the average per node.
     pub(crate) fn per(&self, nodes: u64) -> Self {
         let of = |sum: Sum| Sum {
             messages: sum.messages / nodes,

@@ -26,7 +26,6 @@ struct Body<'a> {
     publisher: PublisherId,
 }
 
-/// Returns a valid vouch for `subject`.
 pub(crate) fn of(cast: &Cast, subject: NodeId) -> Vouch {
     let identity = &cast.part(subject).identity;
     Vouch::new(identity.publisher(), identity.class(), identity.ags())

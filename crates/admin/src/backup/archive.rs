@@ -85,7 +85,6 @@ pub(super) enum ArchiveError {
     /// The file is not a tar archive or has unexpected contents.
     #[error("{0}")]
     Malformed(String),
-    /// The archive is incomplete.
     #[error("the archive is truncated")]
     Truncated,
     /// A file does not match its checksum.

@@ -24,7 +24,6 @@ pub struct InitRequest {
     pub contact: String,
     /// Output file for the recovery sheet. If `None`, the sheet is displayed instead.
     pub sheet: Option<PathBuf>,
-    /// Language of the sheet.
     pub language: Language,
     /// Charter file. Not needed if the home already has a charter.
     pub network: Option<PathBuf>,
@@ -45,7 +44,6 @@ pub struct RootKeys {
     pub(super) count: usize,
 }
 
-/// Error parsing [`RootKeys`].
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("expected a value such as 2/3: more than half of at most {ROOT_KEYS_MAX} keys")]
 pub struct RootKeysError;

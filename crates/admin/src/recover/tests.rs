@@ -14,7 +14,6 @@ use crate::init::{self, InitRequest, NonInteractive, test_home};
 use kreisnetz_home::config::{Sources, find_home, load};
 use kreisnetz_home::store;
 
-/// An operator with scripted answers.
 struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
 impl Operator for ScriptedOperator {

@@ -213,7 +213,6 @@ fn referenced_entry(
     Ok(readable.map(|read| (subject.0 == view.own(), read.entry)))
 }
 
-/// Loads the entry of `leaf` if it is an adoption.
 fn load_adoption(reader: &Reader, leaf: &Leaf) -> Result<Option<Entry>, Failure> {
     let Some((digest, _)) = leaf
         .entry()

@@ -167,7 +167,6 @@ pub fn imported_images(draft: &DraftData) -> impl Iterator<Item = &str> {
         .filter_map(move |path| path.strip_prefix(&asset_folder))
 }
 
-/// The files that an import writes.
 struct ImportFiles {
     draft: (PathBuf, Vec<u8>),
     base: (PathBuf, Vec<u8>),

@@ -41,7 +41,6 @@ use kreisnetz_replica::derived::Repository;
 /// every node download the entry again.
 const REDATE_AFTER_DAYS: i32 = 90;
 
-/// Parameters of a mirror import.
 #[derive(Clone, Copy, Debug)]
 pub struct MirrorImport<'a> {
     /// Path of a folder, or of a tar, tar.gz or zip archive.

@@ -91,7 +91,6 @@ pub fn create(
     })
 }
 
-/// Fills in the template for `kind` from `request`.
 fn fill_template(kind: Kind, request: &DraftNewRequest, today: Date) -> Result<Template, Failure> {
     let mut template = Template::new(kind);
     let mut topics = Vec::new();

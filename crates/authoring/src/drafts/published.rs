@@ -193,7 +193,6 @@ impl PublishedDrafts {
         self.entries.insert(slug.to_owned(), entry.to_string());
     }
 
-    /// Whether the draft `slug` is based on the given entry version.
     pub(crate) fn is_based_on(&self, slug: &str, entry: Digest) -> bool {
         self.entries.get(slug) == Some(&entry.to_string())
     }
@@ -206,7 +205,6 @@ impl PublishedDrafts {
         }
     }
 
-    /// Returns the slugs of all published drafts.
     pub fn slugs(&self) -> impl Iterator<Item = &str> {
         self.drafts
             .keys()

@@ -84,7 +84,6 @@ pub fn read(
     Inventory::parse(file, bytes, map, &OfflineContext::new(workspace))
 }
 
-/// Parameters of a table import.
 #[derive(Clone, Copy, Debug)]
 pub struct TableImport<'a> {
     pub inventory: &'a Inventory,

@@ -85,7 +85,6 @@ pub fn expire(folder: &Path, now: Timestamp) -> Result<(), Failure> {
         .try_for_each(|dir| remove(dir))
 }
 
-/// Returns the slugs that have a file or folder in `folder`.
 pub fn slugs(folder: &Path) -> Result<Vec<Slug>, Failure> {
     Ok(list(folder)?
         .iter()

@@ -27,7 +27,6 @@ use crate::drafts::table::PlannedImport;
 use crate::lost_entries::to_draft;
 use crate::plan::Plan;
 
-/// Creates an in-memory draft with the given slug and text.
 pub(super) fn named(slug: &str, text: String) -> DraftText {
     DraftText {
         path: format!("{slug}.toml"),

@@ -33,7 +33,6 @@ pub(super) fn clean_all(values: &Values) -> Values {
     values.filter(|(_, value)| !value.is_empty()).collect()
 }
 
-/// Returns the fields that differ.
 fn changed_fields(one: &Values, other: &Values) -> BTreeSet<String> {
     let names = one.keys().chain(other.keys());
     let changed = names.filter(|name| one.get(*name) != other.get(*name));

@@ -342,7 +342,6 @@ pub(super) fn changed_since_preview() -> Failure {
     Failure::new(ErrorCode::ExpectationFailed).detail("preview")
 }
 
-/// Returns a preview that shows `failure`.
 pub(super) fn rejected(failure: Failure) -> Preview {
     if !failure.problems().is_empty() {
         return Preview {

@@ -22,7 +22,6 @@ use serde::{Deserialize, Serialize};
 
 use super::upload::{self, ReceivedFile};
 
-/// Maximum number of proposals.
 const COUNT_MAX: usize = 200;
 /// Maximum number of proposals by one author. This keeps one author from locking the others out.
 const COUNT_PER_AUTHOR_MAX: usize = 50;

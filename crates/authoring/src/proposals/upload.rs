@@ -17,7 +17,6 @@ use kreisnetz_home::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, sync_p
 const MIB: u64 = 1024 * 1024;
 /// Maximum total size of the files in one request.
 const REQUEST_BYTES_MAX: u64 = 256 * MIB;
-/// Maximum number of files in one request.
 const REQUEST_FILES_MAX: usize = 32;
 /// Maximum total size of the uploads of all proposals.
 const TOTAL_BYTES_MAX: u64 = 2048 * MIB;

@@ -48,7 +48,6 @@ pub enum ReadError {
     /// The content matches the BLAKE3 in the manifest, but not the SHA-256.
     #[error("file does not match the SHA-256 in the manifest")]
     ChecksumMismatch,
-    /// Reading failed.
     #[error("failed to read file: {0}")]
     Io(#[from] io::Error),
 }

@@ -17,7 +17,6 @@ use crate::{Blob, WriteError};
 /// How long the files of an unfinished download are kept.
 const UNFINISHED_FETCH_TTL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
-/// Storage limits.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Limits {
     /// Maximum bytes per publisher.
@@ -38,7 +37,6 @@ impl Default for Limits {
     }
 }
 
-/// Error retaining an asset.
 #[derive(Debug, thiserror::Error)]
 pub enum RetainError {
     /// The publisher's quota would be exceeded.

@@ -26,7 +26,6 @@ impl TestStore {
         }
     }
 
-    /// Creates a store that contains `files`.
     pub(crate) fn with_files(files: &[&[u8]]) -> Self {
         let fixture = Self::empty();
         for bytes in files {

@@ -51,12 +51,10 @@ impl Policy {
         self.allow.iter().copied()
     }
 
-    /// Whether `publisher` is on the allowlist.
     pub fn allows(&self, publisher: &PublisherId) -> bool {
         self.allow.contains(publisher)
     }
 
-    /// Whether `publisher` is on the blocklist.
     pub fn blocks(&self, publisher: &PublisherId) -> bool {
         self.block.contains(publisher)
     }

@@ -38,7 +38,6 @@ pub enum VouchStatus {
 #[derive(Clone, Debug, Default)]
 pub struct Register {
     starting_points: BTreeSet<PublisherId>,
-    /// Publishers that the charter blocks.
     blocked: BTreeSet<PublisherId>,
     policy: Policy,
     profiles: BTreeMap<PublisherId, Profile>,
@@ -47,7 +46,6 @@ pub struct Register {
 }
 
 impl Register {
-    /// Creates a register from a charter.
     pub fn new(charter: &Terms) -> Self {
         let mut register = Self::default();
         register.set_charter(charter);
@@ -78,7 +76,6 @@ impl Register {
         self.profiles.insert(publisher, profile);
     }
 
-    /// Removes the profile of a publisher.
     pub fn remove_identity(&mut self, publisher: &PublisherId) {
         self.profiles.remove(publisher);
     }

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Ags, Identity, PublisherId};
 
-/// Maximum number of trustees.
 pub const TRUSTEES_MAX: usize = 32;
 /// Maximum number of addresses of one trustee.
 pub const ADDRESSES_MAX: usize = 8;
@@ -66,7 +65,6 @@ impl Terms {
             && self.blocked_entries.contains(&(*publisher, slug.clone()))
     }
 
-    /// Adds or replaces a trustee.
     pub fn add_trustee(&mut self, trustee: Trustee) {
         self.remove_trustee(&trustee.publisher());
         self.former_trustees.remove(&trustee.publisher());

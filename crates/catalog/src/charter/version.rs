@@ -35,7 +35,6 @@ pub enum CharterError {
     /// The charter format is too new for this software. The sender is not at fault.
     #[error("charter format {0} needs a newer kreisnetz")]
     UnknownVersion(u64),
-    /// The named field is invalid.
     #[error("invalid charter field `{0}`")]
     InvalidField(&'static str),
     /// The identity document of a trustee is invalid.

@@ -244,7 +244,6 @@ fn print(
     session.print(&response, text).map(|()| 0)
 }
 
-/// Renders the result of creating a backup.
 fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let data = &response.data;
     if data.dry_run {

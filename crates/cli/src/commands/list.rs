@@ -27,7 +27,6 @@ use crate::session::Session;
 
 /// Number of entries in each section of the overview.
 const OVERVIEW_ROWS: u64 = 3;
-/// Number of topics in the overview.
 const OVERVIEW_TOPICS: usize = 6;
 
 #[derive(clap::Parser, Debug)]

@@ -137,7 +137,6 @@ fn render_item(item: &PendingItem, screen: &Screen) -> String {
     }
 }
 
-/// Describes an unmet admission requirement.
 pub(super) fn describe_requirement(note: &UnmetCondition, screen: &Screen) -> String {
     let key = match note.what {
         AdmissionCondition::Counties => "lack-counties",

@@ -300,7 +300,6 @@ fn fit_overview(
     facts
 }
 
-/// Renders the full entry.
 pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let (data, language) = (&response.data, screen.language);
     let mut text = heading(data, screen) + &introduction(data, screen);

@@ -195,7 +195,6 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
     Ok(())
 }
 
-/// Returns the URL of the web interface.
 fn url(web: &Web) -> String {
     match (web.listen.parse::<SocketAddr>(), web.allowed_hosts.first()) {
         (Ok(address), _) if address.ip().is_unspecified() => {

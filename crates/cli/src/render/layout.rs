@@ -31,7 +31,6 @@ impl Fact {
         }
     }
 
-    /// Creates a value with the untranslated label `name`.
     pub(crate) fn with_label(name: &str, value: impl AsRef<str>) -> Self {
         Self {
             name: name.to_owned(),

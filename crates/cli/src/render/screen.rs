@@ -13,7 +13,6 @@ pub struct Screen {
     pub width: usize,
     /// Terminal height in rows. `None` if the output is not a terminal or its size is unknown.
     pub height: Option<usize>,
-    /// Whether stdout is a terminal.
     pub is_terminal: bool,
     /// Whether colour may be used.
     pub color: bool,
@@ -23,7 +22,6 @@ pub struct Screen {
     pub now: Moment,
 }
 
-/// Output layout.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Layout {
     /// Aligned columns, symbols and hints.

@@ -16,7 +16,6 @@ const TEXT_MAX: usize = 48;
 /// Minimum width to which a text column is shrunk.
 const TEXT_MIN: usize = 8;
 
-/// Content type of a column.
 #[derive(Clone, Copy, Eq, PartialEq)]
 enum ColumnKind {
     Reference,
@@ -50,7 +49,6 @@ impl Column {
         Self::new(screen, key, ColumnKind::Reference)
     }
 
-    /// Creates a text column.
     pub(crate) fn text(screen: &Screen, key: &str) -> Self {
         Self::new(screen, key, ColumnKind::Text)
     }

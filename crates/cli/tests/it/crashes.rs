@@ -444,7 +444,6 @@ impl Harness {
         }
     }
 
-    /// Returns the number of services in the node's index.
     fn indexed_services(&self, node: usize) -> u64 {
         let request = SearchRequest {
             kind: vec!["service".to_owned()],

@@ -21,7 +21,6 @@ use crate::town::{CommandOutput, Node, Town, free_port, service, wait_for, wrap_
 /// A peer id that no running node uses.
 const UNUSED_PEER_ID: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
 
-/// Behaviour of the test proxy.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum ProxyBehaviour {
     Forward,

@@ -13,7 +13,6 @@ fn finds_entry(node: &Node) -> bool {
     node.run(&["search", WORD, "--json"]).code == 0 && node.search(WORD) == ["uelzen/landraeume"]
 }
 
-/// Returns the index files with the given extension.
 fn files(index: &Path, wanted_extension: &str) -> Vec<std::path::PathBuf> {
     let files = fs::read_dir(index)
         .unwrap()

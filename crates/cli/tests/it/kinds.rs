@@ -11,7 +11,6 @@ struct Example {
     filled: &'static [(&'static str, &'static str)],
     /// Name of the kind in German and English.
     label: [&'static str; 2],
-    /// A search term unique to this example.
     search_term: &'static str,
 }
 

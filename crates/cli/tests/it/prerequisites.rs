@@ -38,7 +38,6 @@ pub(crate) fn publiccode_files() -> PathBuf {
     test_data("publiccode")
 }
 
-/// Returns a folder of the test data.
 pub(crate) fn test_data(name: &str) -> PathBuf {
     let data = std::env::var_os("TEST_DATA_DIR")
         .map_or_else(|| in_checkout("../shared/data"), PathBuf::from);

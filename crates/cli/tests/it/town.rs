@@ -20,7 +20,6 @@ use tempfile::TempDir;
 pub(crate) const STALL_TIMEOUT: Duration = Duration::from_secs(400);
 /// `STALL_TIMEOUT` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
-/// Minimum polling interval.
 const POLL_MIN: Duration = Duration::from_millis(50);
 const POLL_MAX: Duration = Duration::from_secs(1);
 /// The uid of `nobody`.
@@ -274,7 +273,6 @@ impl Node {
         command.output().unwrap().into()
     }
 
-    /// Returns the `init` command for this node.
     pub(crate) fn init_command(&self, ags: &str, network: &Path) -> Command {
         let contact = format!("digital@{}.example", self.slug);
         let mut command = self.command(&["init", "--county", ags, "--contact", &contact]);
@@ -309,7 +307,6 @@ impl Node {
         copy_home(snapshot, &self.home);
     }
 
-    /// Returns the node's status as JSON.
     pub(crate) fn status(&self) -> Value {
         self.run(&["status", "--json"]).json()["data"].take()
     }
@@ -429,7 +426,6 @@ impl Node {
         self.user = Some(user);
     }
 
-    /// Runs a command to completion.
     pub(crate) fn run(&self, arguments: &[&str]) -> CommandOutput {
         self.command(arguments).output().unwrap().into()
     }

@@ -50,7 +50,6 @@ pub trait Context {
     }
 }
 
-/// Error resolving a reference.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum RefError {
     /// The publisher has no such entry.
@@ -86,7 +85,6 @@ pub enum RefError {
 /// The files found under a path given in a draft.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct FileListing {
-    /// The files to add to the manifest.
     pub files: Vec<ManifestFile>,
     /// Paths of skipped files and folders.
     pub skipped: Vec<String>,

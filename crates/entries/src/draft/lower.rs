@@ -38,7 +38,6 @@ pub(super) struct Lowered {
     pub(super) failed: Vec<Path>,
 }
 
-/// The result of converting one value.
 enum Converted {
     Tree(Tree),
     /// An empty string, list or table.

@@ -30,12 +30,10 @@ impl<'a> EvaluationView<'a> {
         body.get("limitations").map(|_| Self(body))
     }
 
-    /// Returns a reference to the organisation that commissioned the evaluation.
     pub fn commissioned_by(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("commissioned_by")?.map("ref")?)
     }
 
-    /// Returns the name of the organisation that commissioned the evaluation.
     pub fn commissioned_by_name(&self) -> Option<&'a str> {
         self.0.map("commissioned_by")?.text("name")
     }
@@ -53,9 +51,7 @@ impl<'a> EvaluationView<'a> {
     getters! {
         /// Returns the evaluated entries.
         about: refs;
-        /// Returns the lessons learned.
         lessons: langs;
-        /// Returns the limitations of the findings.
         limitations: lang;
     }
 }
@@ -112,11 +108,9 @@ impl<'a> FeedbackView<'a> {
     getters! {
         /// Returns the entry that the feedback is about, or `None` for a reply.
         about: reference;
-        /// Returns the feedback or evaluation that this replies to.
         reply_to: reference;
         /// Returns the group of respondents (vocabulary `audience`).
         audience: text;
-        /// Returns the number of responses.
         responses: uint;
         /// Returns the feedback text, which is either a summary of the responses or a reply.
         text: lang;

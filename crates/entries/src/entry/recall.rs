@@ -11,7 +11,6 @@ pub struct RecallView<'a>(pub(super) &'a TreeMap);
 
 impl<'a> RecallView<'a> {
     getters! {
-        /// Returns the recalled entry.
         about: reference;
         /// Returns the affected versions. An empty list means all versions.
         versions: texts;

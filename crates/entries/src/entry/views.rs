@@ -90,14 +90,11 @@ impl<'a> Link<'a> {
     getters! {
         /// Returns the link relation (vocabulary `rel`).
         rel: text;
-        /// Returns the URL.
         url: text;
-        /// Returns the label.
         label: lang;
     }
 }
 
-/// A cost item.
 #[derive(Clone, Copy, Debug)]
 pub struct Cost<'a>(&'a TreeMap);
 
@@ -107,11 +104,9 @@ impl<'a> Cost<'a> {
     }
 
     getters! {
-        /// Returns what the cost is for.
         what: lang;
         /// Returns the billing basis (vocabulary `cost-basis`).
         basis: text;
-        /// Returns the year.
         year: uint;
         /// Returns the reliability of the amount (vocabulary `cost-confidence`).
         confidence: text;
@@ -208,7 +203,6 @@ impl<'a> NodeView<'a> {
     }
 
     getters! {
-        /// Returns the URL of the public exports.
         export_url: text;
     }
 
@@ -253,7 +247,6 @@ impl<'a> ServiceView<'a> {
     }
 
     getters! {
-        /// Returns the launch date.
         since: date;
         /// Returns the last day of operation.
         until: date;
@@ -261,7 +254,6 @@ impl<'a> ServiceView<'a> {
         audience: texts;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
-        /// Returns the assets that the service uses.
         uses: refs;
         /// Returns the fees charged to users.
         fees: costs;
@@ -303,17 +295,13 @@ impl<'a> AssetView<'a> {
     getters! {
         /// Returns the licence, an SPDX expression.
         licence: text;
-        /// Returns the copyright holder.
         copyright: text;
         /// Returns the version. Versions are opaque and have no order.
         version: text;
-        /// Returns the release date of this version.
         released: date;
         /// Returns the URL of the source repository.
         repository: text;
-        /// Returns the features.
         features: langs;
-        /// Returns the standards.
         standards: texts;
         /// Returns the related keys in LeiKa, the German catalog of public services.
         leika: texts;
@@ -323,7 +311,6 @@ impl<'a> AssetView<'a> {
         operating_models: texts;
         /// Returns the accessibility level (vocabulary `accessibility`).
         accessibility: text;
-        /// Returns the costs for adopters.
         costs: costs;
         /// Returns the category of personal data processed (vocabulary `privacy`).
         privacy: text;
@@ -358,7 +345,6 @@ impl<'a> AssetView<'a> {
         ))
     }
 
-    /// Returns the maintainer, if it is given as a reference to an entry.
     pub fn maintainer(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.0.map("maintenance")?.map("by")?.map("ref")?)
     }
@@ -389,11 +375,9 @@ impl<'a> AssetView<'a> {
 
 impl<'a> FileView<'a> {
     getters! {
-        /// Returns the path of the file or folder.
         path: text;
         /// Returns the purpose of the file (vocabulary `file-role`).
         role: text;
-        /// Returns the label.
         label: lang;
     }
 }
@@ -408,7 +392,6 @@ impl ManifestSummary {
         })
     }
 
-    /// Returns the digest of the manifest's bytes.
     pub const fn digest(&self) -> Digest {
         self.digest
     }
@@ -418,7 +401,6 @@ impl ManifestSummary {
         self.bytes
     }
 
-    /// Returns the number of files.
     pub const fn files(&self) -> u64 {
         self.files
     }
@@ -500,13 +482,11 @@ impl<'a> AdoptionView<'a> {
         ended_reason: text;
         /// Returns the entry that replaced the adopted one.
         replaced_by: reference;
-        /// Returns the adopter's costs.
         costs: costs;
         /// Returns the effort in person-days.
         effort_days: uint;
         /// Returns the adopter's free-text note.
         note: lang;
-        /// Returns the lessons learned.
         lessons: lang;
     }
 }

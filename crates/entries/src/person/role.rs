@@ -1,6 +1,5 @@
 //! Words that only occur in the names of offices, organisations and roles.
 
-/// Words for an office or a role.
 const ROLE_WORDS: &[&str] = &[
     "abfall",
     "abt",

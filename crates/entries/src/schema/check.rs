@@ -131,7 +131,6 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Checks that the date fields `first` and `last` of `table` are in order.
     pub(super) fn require_date_order(
         &mut self,
         table: &TreeMap,

@@ -22,7 +22,6 @@ enum Source {
     Computed(&'static [&'static str], fn(&TreeMap) -> Vec<String>),
 }
 
-/// The values that a facet can have.
 #[derive(Clone, Copy, Debug)]
 pub enum FacetValues {
     Terms(&'static Vocabulary),
@@ -75,7 +74,6 @@ impl Facet {
         schema.shape_at(self.path()?)
     }
 
-    /// Returns the possible values of this facet for `schema`.
     pub fn values(&self, schema: &Schema) -> FacetValues {
         match (self.source, self.shape(schema)) {
             (Source::IfOpen, _) => FacetValues::Codes(&["yes"]),

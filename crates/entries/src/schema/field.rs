@@ -9,7 +9,6 @@ use crate::vocabulary::Vocabulary;
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
     pub name: &'static str,
-    /// Type of the value.
     pub shape: Shape,
     /// Whether the field is required.
     pub presence: Presence,
@@ -101,9 +100,7 @@ pub enum Shape {
     /// The date of a past event. It may be at most one day after the entry's modification date.
     PastDate,
     Bool,
-    /// A term from a vocabulary.
     Term(&'static Vocabulary),
-    /// A lifecycle state.
     State(&'static Lifecycle),
     /// A reference to an entry (`ref(k)`).
     Ref(Targets),
@@ -144,12 +141,10 @@ pub enum Shape {
     Signature,
     /// A list without duplicates (`[T;max]`).
     List {
-        /// Type of the items.
         element: &'static Shape,
         /// Maximum number of items.
         max: usize,
     },
-    /// A nested table with the given fields.
     Table(&'static [Field]),
     /// A map whose keys are vocabulary terms and whose values are past dates.
     DateOf(&'static Vocabulary),

@@ -5,10 +5,8 @@ use std::fmt;
 
 use super::slugs::{self, Level, problem_args};
 
-/// One segment of a path.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum PathStep {
-    /// A table key.
     Key(String),
     /// A zero-based list index.
     Index(usize),
@@ -24,12 +22,10 @@ impl Path {
         Self::default().key(key)
     }
 
-    /// Returns this path extended by `key`.
     pub fn key(&self, key: &str) -> Self {
         self.step(PathStep::Key(key.to_owned()))
     }
 
-    /// Returns this path extended by `index`.
     pub fn index(&self, index: usize) -> Self {
         self.step(PathStep::Index(index))
     }
@@ -98,7 +94,6 @@ impl Issue {
         }
     }
 
-    /// Returns the severity.
     pub const fn level(&self) -> Level {
         self.level
     }

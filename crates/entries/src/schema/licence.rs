@@ -108,7 +108,6 @@ fn nearest(text: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(&wanted, names()))
 }
 
-/// Returns whether the expression contains a custom licence.
 pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }

@@ -103,7 +103,6 @@ pub(crate) fn prune(
     }
 }
 
-/// Returns the path of the value to remove because of `issue`.
 fn path_to_remove(issue: &Issue) -> Option<Path> {
     if issue.slug() == slug::MISSING {
         issue.path().parent()

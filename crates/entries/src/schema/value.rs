@@ -11,7 +11,6 @@ use crate::text::{self, TextError, TextFormat};
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::{Term, Vocabulary};
 
-/// The keys of a resolved reference.
 pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "seq", "digest", "part"];
 
 /// A score from 1 (weak) to 5 (strong).
@@ -34,7 +33,6 @@ pub(crate) const ORGANISATION: &[Field] = &[
 ];
 
 impl<'a> Check<'a> {
-    /// Checks a value against its shape.
     pub(super) fn value(&mut self, value: &'a Tree, shape: &Shape) {
         match (shape, value) {
             (Shape::Uint { min, max }, Tree::Uint(number)) => self.number(*number, *min, *max),
@@ -256,7 +254,6 @@ impl<'a> Check<'a> {
         }
     }
 
-    /// Reports that the value at `path` contains personal data.
     pub(super) fn report_person_at(&mut self, path: Path, error: PersonalDataError) {
         let steps = path.steps().to_vec();
         let Some(PathStep::Key(key)) = steps.first() else {

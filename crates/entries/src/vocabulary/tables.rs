@@ -399,7 +399,6 @@ pub const EVALUATION_TYPE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Stages of an adoption.
 pub const STAGE: Vocabulary = Vocabulary {
     name: "stage",
     terms: &[
@@ -412,7 +411,6 @@ pub const STAGE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Reasons for ending an adoption.
 pub const ENDED_REASON: Vocabulary = Vocabulary {
     name: "ended-reason",
     terms: &[
@@ -482,7 +480,6 @@ pub const COMPETENCE: Vocabulary = Vocabulary {
     ],
 };
 
-/// Types of funder.
 pub const FUNDER_LEVEL: Vocabulary = Vocabulary {
     name: "funder-level",
     terms: &[
@@ -504,7 +501,6 @@ pub const DUTY: Vocabulary = Vocabulary {
     ],
 };
 
-/// Roles of a county in a programme.
 pub const PROGRAMME_ROLE: Vocabulary = Vocabulary {
     name: "role",
     terms: &[
@@ -535,7 +531,6 @@ pub const TARGET: Vocabulary = Vocabulary {
     ],
 };
 
-/// Reasons for withdrawing an entry.
 pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     name: "withdraw-reason",
     terms: &[
@@ -589,7 +584,6 @@ pub const STATE: Vocabulary = Vocabulary {
     ],
 };
 
-/// States of a measure in a strategy.
 pub const MEASURE_STATE: Vocabulary = Vocabulary {
     name: "measure-state",
     terms: &[

@@ -64,7 +64,6 @@ pub struct LoadedConfig {
     pub(super) sources: Sources,
 }
 
-/// Result of a reload.
 #[derive(Clone, Debug)]
 pub struct ReloadOutcome {
     /// The new effective settings.

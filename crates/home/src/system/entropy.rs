@@ -61,7 +61,6 @@ impl Entropy {
             .map_err(|error| Failure::new(ErrorCode::Internal).with("what", error))
     }
 
-    /// Generates a secret key.
     pub fn secret_key(&mut self) -> SecretKey {
         let mut seed = Zeroizing::new([0; 32]);
         self.fill_bytes(seed.as_mut_slice());

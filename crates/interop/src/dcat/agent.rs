@@ -9,7 +9,6 @@ use super::names::{self, dct, foaf, skos};
 /// ADMS publisher type for counties, cities and municipalities.
 const LOCAL_AUTHORITY: &str = "http://purl.org/adms/publishertype/LocalAuthority";
 
-/// Adds the publisher to the graph.
 pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     let agent = names::agent(catalog);
     graph.add_type(&agent, foaf::AGENT);

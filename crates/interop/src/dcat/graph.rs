@@ -28,7 +28,6 @@ impl Graph {
         }
     }
 
-    /// Returns the serialized graph.
     pub(super) fn finish(self) -> Result<Vec<u8>, ExportError> {
         let written = self.writer.and_then(Writer::finish);
         written.map_err(|error| match error.kind() {

@@ -81,7 +81,6 @@ pub fn entry(publisher: &PublisherId, export_url: Option<&str>, slug: &str) -> S
     }
 }
 
-/// Returns the IRI of an entry of this catalogue.
 pub(super) fn entry_in(catalogue: &Catalog<'_>, slug: &str) -> String {
     entry(&catalogue.id, catalogue.export_url, slug)
 }
@@ -99,7 +98,6 @@ pub(super) fn agent(catalogue: &Catalog<'_>) -> String {
     format!("{}#publisher", catalog(catalogue))
 }
 
-/// Returns the IRI of a file of an asset.
 pub(super) fn file(asset: &str, path: &str) -> String {
     format!("{asset}#{}", utf8_percent_encode(path, PATH))
 }

@@ -16,7 +16,6 @@ pub struct ParseError {
     pub reason: ParseErrorKind,
 }
 
-/// Cause of a parse error.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum ParseErrorKind {
     /// More than [`BYTES_MAX`] bytes.

@@ -27,7 +27,6 @@ pub struct ExportContext<'a> {
     pub id: PublisherId,
     /// Official municipality code, or `None` for a partner organisation.
     pub ags: Option<Ags>,
-    /// The publisher's name.
     pub name: &'a str,
     /// The contact to use if the entry has no contact of its own.
     pub contact: Option<Contact<'a>>,
@@ -53,7 +52,6 @@ pub enum ExportError {
     /// The maintenance type is `contract`, but the contractor or the end date is missing.
     #[error("maintenance contract lacks a contractor or an end date")]
     NoContractor,
-    /// No contact is available.
     #[error("entry has no contact")]
     NoContact,
     /// None of the listed languages is a valid language tag.
@@ -285,7 +283,6 @@ fn status(state: Option<&str>) -> &'static str {
     }
 }
 
-/// Returns the paths of files with the given role and one of the given extensions.
 fn files_with_role<'a>(
     entry: &'a Entry,
     role: &'static str,

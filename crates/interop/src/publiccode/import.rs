@@ -93,7 +93,6 @@ fn to_local_file(file: &File) -> LocalFile {
     }
 }
 
-/// Derives the slug for the draft.
 fn derive_slug(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
     let suggested = context.slug.as_deref().and_then(|slug| slug.parse().ok());
     let repository = mapped

@@ -35,7 +35,6 @@ pub(crate) enum Tag {
     Known(Language, bool),
     /// A well-formed tag for an unsupported language.
     Unsupported,
-    /// A malformed tag.
     Invalid,
 }
 

@@ -136,7 +136,6 @@ pub(crate) fn map(
     }
 }
 
-/// Adds a scalar value as a keyword.
 pub(crate) fn add_keyword(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
     if let Some(word) = reader.line(entry, KEYWORD) {
         draft.keywords.push(word);

@@ -83,7 +83,6 @@ impl PersonalData {
         personal_data
     }
 
-    /// Replaces personal data in `text` with `marker`.
     pub(crate) fn scrub(&self, text: &str, marker: &str) -> Scrubbed {
         let mut removed = 0;
         let mut text = text.to_owned();

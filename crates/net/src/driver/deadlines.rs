@@ -10,7 +10,6 @@ use libp2p::PeerId;
 pub(super) struct Deadlines(BTreeMap<PeerId, Duration>);
 
 impl Deadlines {
-    /// Sets or replaces a peer's deadline.
     pub(super) fn set(&mut self, peer: PeerId, until: Duration) {
         self.0.insert(peer, until);
     }

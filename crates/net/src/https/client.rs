@@ -85,7 +85,6 @@ pub enum HttpsError {
         name: String,
         untrusted: Untrusted,
     },
-    /// Unexpected HTTP status.
     #[error("the server responded with status {0}")]
     Status(StatusCode),
     /// The server responded, but is not a node.

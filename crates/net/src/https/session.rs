@@ -86,7 +86,6 @@ impl AsyncWrite for SessionStream {
     }
 }
 
-/// All sessions, by ID.
 #[derive(Debug, Default)]
 pub(super) struct Sessions(Mutex<BTreeMap<u128, Arc<Session>>>);
 
@@ -306,7 +305,6 @@ impl Sessions {
         Ok((session, Some(connection)))
     }
 
-    /// Returns an existing session.
     pub(super) fn find(&self, number: u128) -> Option<Arc<Session>> {
         self.lock().get(&number).cloned()
     }

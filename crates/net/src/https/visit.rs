@@ -9,7 +9,6 @@ use super::client::{Hello, Web, form, hello, request};
 use super::{BODY_MAX, HELD, PATH};
 use crate::web_address::WebAddress;
 
-/// The kind of test request.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum TestRequest {
     /// A request that only asks for the node's peer ID.
@@ -30,7 +29,6 @@ pub struct Visit {
     pub date: Option<String>,
 }
 
-/// Sends a test request.
 pub(crate) async fn visit(web: &Web, address: &WebAddress, test: TestRequest) -> io::Result<Visit> {
     let (mut requests, issuer) = web.connect_with_issuer(address).await?;
     let held = format!("{PATH}?held={}", HELD.as_secs());

@@ -246,7 +246,6 @@ async fn backs_off_from_offline_peer() {
     tokio::time::timeout(PATIENCE, waiting).await.unwrap();
 }
 
-/// A hostile node that is connected to a county.
 async fn hostile(county: &County) -> Node {
     let mut hostile = Node::tcp("Hostile");
     let contact = county.contact().await;

@@ -104,7 +104,6 @@ pub(super) async fn until<T>(
     timeout(PATIENCE, running).await.unwrap()
 }
 
-/// Runs the nodes for a while.
 pub(super) async fn run_for(
     nodes: &mut [&mut Node],
     time: Duration,

@@ -29,7 +29,6 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     join_nonempty(parts, ", ")
 }
 
-/// Returns the label of an asset's type.
 pub fn asset_type(language: Language, data: &ShowData) -> Option<String> {
     let term = ASSET_TYPE.term(data.body.get("type")?.as_str()?)?;
     Some(term.label(language.tag()).to_owned())

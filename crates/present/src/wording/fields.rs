@@ -147,7 +147,6 @@ pub(super) fn phrase(language: Language, path: &str, field: &Field, raw: &Value)
         .unwrap_or(text)
 }
 
-/// Whether values of this shape may contain commas.
 const fn may_contain_commas(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(_) | Shape::LangLine { .. })
 }

@@ -22,7 +22,6 @@ pub fn kind(language: Language, value: &str) -> String {
     )
 }
 
-/// Returns the label of a licence.
 pub fn licence(language: Language, value: &str) -> String {
     match value {
         PROPRIETARY => language.say("licence-proprietary"),
@@ -30,7 +29,6 @@ pub fn licence(language: Language, value: &str) -> String {
     }
 }
 
-/// Returns the label of a topic.
 pub fn topic(language: Language, value: &str) -> String {
     term(&TOPIC, language, value)
 }

@@ -74,7 +74,6 @@ pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     Some(language.text("inbox-held-back", &args))
 }
 
-/// Returns the badges to show on a search hit.
 pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
     let entry = &hit.entry;
     let is_adopted = entry.adopters != AdoptionCounts::default();

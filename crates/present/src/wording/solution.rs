@@ -12,7 +12,6 @@ const NAMES_MAX: usize = 3;
 /// Maximum number of related entries listed below a search hit.
 const HIT_ENTRIES_MAX: usize = 3;
 
-/// Returns the label of an entry's kind.
 pub fn kind(language: Language, entry: &Entry) -> String {
     match entry.product {
         Some(_) => language.say("solution-product"),

@@ -21,7 +21,6 @@ const CHUNKS_MAX: usize = 8;
 /// Idle timeout for sending or receiving a chunk.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Creates a bounded channel of chunks.
 pub fn channel() -> (mpsc::Sender<Chunk>, mpsc::Receiver<Chunk>) {
     mpsc::channel(CHUNKS_MAX)
 }

@@ -26,19 +26,16 @@ pub struct ExportPlan {
     /// single publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,
-    /// Number of catalogs.
     pub catalogs: u64,
     /// Requested publishers for which this node has no catalog.
     pub skipped: Vec<SkippedPublisher>,
 }
 
-/// An export in progress.
 #[derive(Debug)]
 pub struct Export {
     pub plan: ExportPlan,
     /// The bytes of the bundle.
     pub chunks: mpsc::Receiver<Chunk>,
-    /// Source of the data.
     pub source: Source,
     /// The export reflects the node's state at this time.
     pub as_of: Moment,

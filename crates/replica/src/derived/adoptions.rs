@@ -99,7 +99,6 @@ impl Adoption {
         self.target.0 == self.adopter
     }
 
-    /// Classifies the adoption as of `today`.
     pub fn class(&self, today: Date) -> AdoptionClass {
         let is_fresh = |confirmed: Date| {
             confirmed
@@ -185,7 +184,6 @@ impl AdoptionIndex {
         self.by_entry.contains_key(entry)
     }
 
-    /// Returns the publishers that have an adoption.
     pub fn adopters(&self) -> BTreeSet<PublisherId> {
         self.by_entry.keys().map(|(adopter, _)| *adopter).collect()
     }

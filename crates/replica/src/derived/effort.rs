@@ -69,7 +69,6 @@ impl Effort {
             .map(|year| year.cents)
     }
 
-    /// Returns the costs for a county with this population.
     pub fn costs(&self, population: Option<u64>) -> Costs {
         let [per_inhabitant, per_user, per_site] = self.per_unit;
         let scaled = per_inhabitant

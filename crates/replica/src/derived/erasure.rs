@@ -74,7 +74,6 @@ impl MembershipView {
             || self.replacement(publisher).as_ref().is_some_and(is_named)
     }
 
-    /// Whether all entries of a publisher are blocked.
     pub fn blocks_catalog(&self, publisher: &PublisherId) -> bool {
         *publisher != self.own && self.is_blocked(publisher)
     }

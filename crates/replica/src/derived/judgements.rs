@@ -183,14 +183,12 @@ impl Judgements {
         self.by_entry.values()
     }
 
-    /// Returns all judgements by `author`.
     pub fn by_author(&self, author: PublisherId) -> impl Iterator<Item = &Judgement> {
         self.by_entry
             .values()
             .filter(move |judgement| judgement.author == author)
     }
 
-    /// Returns all entries that have a judgement.
     pub fn subjects(&self) -> impl Iterator<Item = &Subject> {
         self.by_subject.keys()
     }

@@ -142,7 +142,6 @@ impl KnownPublisher {
         self.silent_since(now).is_some()
     }
 
-    /// Returns the county that the publisher belongs to.
     pub fn county(&self) -> Option<&'static County> {
         self.identity.ags().and_then(county::by_ags)
     }

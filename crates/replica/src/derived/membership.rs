@@ -18,7 +18,6 @@ pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
 pub struct MembershipView {
     /// Our own publisher, or [`NOBODY`].
     pub own: PublisherId,
-    /// The current charter.
     pub charter: Arc<Chain>,
     /// The membership status of each publisher.
     pub admission: Admission,

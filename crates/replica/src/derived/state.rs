@@ -33,7 +33,6 @@ pub struct Derived {
     /// Private record of which software versions this county uses. It is loaded from a file rather
     /// than derived from the store.
     pub versions: Arc<PrivateVersions>,
-    /// All live vouches.
     pub vouches: Vouches,
     /// The groups of entries that describe the same product.
     pub solutions: Solutions,

@@ -8,7 +8,6 @@ use kreisnetz_identity::PublisherId;
 
 use super::Subject;
 
-/// One author's vouches, by entry slug.
 type AuthorVouches = BTreeMap<EntrySlug, Vouch>;
 
 /// All live vouches; cheap to clone.
@@ -34,7 +33,6 @@ impl Vouches {
         }
     }
 
-    /// Returns the vouch contained in `entry`.
     pub fn by_entry(&self, entry: &Subject) -> Option<&Vouch> {
         self.by_author.get(&entry.0)?.get(&entry.1)
     }

@@ -21,7 +21,6 @@ use crate::derived::Derived;
 use crate::storage::StorageHandle;
 use kreisnetz_home::store::read_failure;
 
-/// Store key for the list of sightings.
 const STORE_KEY: &str = "file_sightings_1";
 
 /// Records the last key epoch in which an asset's files were seen in the publisher's catalog.

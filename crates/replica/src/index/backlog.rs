@@ -62,7 +62,6 @@ struct State {
     recount: bool,
     /// Whether adopters must be recounted with the next flush.
     deferred_recount: bool,
-    /// Duration of the last commit.
     commit_duration: Duration,
     /// Callbacks to run once the entries in `touched` are indexed.
     waiters: Vec<Callback>,
@@ -75,7 +74,6 @@ struct State {
     paused: bool,
     /// Whether the index is temporarily unavailable.
     suspended: bool,
-    /// Error from a failed search.
     search_error: Option<String>,
     failure: Option<Failure>,
 }
@@ -186,7 +184,6 @@ impl Backlog {
         self.lock().visible
     }
 
-    /// Records the duration of an index commit.
     pub(crate) fn record_commit(&self, duration: Duration) {
         self.lock().commit_duration = duration.min(COMMIT_DURATION_MAX);
     }

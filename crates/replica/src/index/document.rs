@@ -45,7 +45,6 @@ pub mod hidden {
 /// An entry's adoption and evaluation data for the search index.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AdoptionSummary {
-    /// Number of counties with a confirmed adoption.
     pub confirmed: u64,
     /// Whether some county has not confirmed its adoption for over a year.
     pub has_unconfirmed: bool,
@@ -327,7 +326,6 @@ fn fields_of_use(entry: &Entry) -> Option<LocalText> {
     })
 }
 
-/// Returns the searchable description text of an entry.
 fn description_text(entry: &Entry, language: &str) -> String {
     let texts = entry.description().into_iter().chain(entry.body_texts());
     texts

@@ -36,7 +36,6 @@ const BATCH_SIZE: usize = 256;
 /// Maximum number of funded entries to reindex when their funding programme changes.
 const FUNDED_MAX: usize = 4_096;
 
-/// Error updating the index.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum IndexError {
     /// The store is unreadable. Rebuilding the index would not help.
@@ -247,7 +246,6 @@ impl IndexUpdater {
         self.uncommitted
     }
 
-    /// Starts rebuilding the whole index.
     fn start_rebuild(&mut self, sequence: u64, context: &IndexContext<'_>) {
         tracing::info!(
             event = "index_rebuild",

@@ -18,7 +18,6 @@ pub(crate) struct Put {
     pub reply: oneshot::Sender<StoreOutcome>,
 }
 
-/// An identity to be stored.
 #[derive(Debug)]
 pub(crate) struct PutIdentity {
     pub identity: Arc<Identity>,

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 /// Ratio of pause to work time. Limits the work to 5% of one CPU.
 const PAUSE_FACTOR: u32 = 19;
-/// Maximum pause.
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
 /// Returns how long to pause after work that took `elapsed`. The pause is at least `min`.

@@ -15,7 +15,6 @@ use crate::index::IndexView;
 #[derive(Clone, Debug)]
 pub struct StoreView {
     pub reader: Reader,
-    /// Folder of the blob store.
     pub blobs: Arc<Path>,
     pub index: watch::Receiver<IndexView>,
     pub derived: watch::Receiver<Arc<Derived>>,
@@ -42,12 +41,10 @@ impl StoreView {
         self.derived.borrow().clone()
     }
 
-    /// Returns the current membership view.
     pub fn membership(&self) -> Arc<MembershipView> {
         self.membership.borrow().clone()
     }
 
-    /// Subscribes to changes of the membership view.
     pub fn membership_changes(&self) -> watch::Receiver<Arc<MembershipView>> {
         self.membership.clone()
     }

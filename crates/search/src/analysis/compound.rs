@@ -62,7 +62,6 @@ pub(crate) const PREFIX_LETTERS: usize = 5;
 
 /// The set of words that can be parts of compounds.
 pub(crate) trait Lexicon {
-    /// Whether `word` is in the lexicon.
     fn contains(&self, word: &str) -> bool;
 
     /// Fast check whether `text` starts with a known word of at least [`PREFIX_LETTERS`] letters.
@@ -115,7 +114,6 @@ pub(crate) struct Matcher<'a> {
     prefix_cache: RefCell<HashMap<&'a str, bool>>,
     /// For each suffix seen so far, whether it can be split into known words.
     suffix_cache: RefCell<HashMap<&'a str, bool>>,
-    /// Cached results of `is_other_word`.
     other_word_cache: RefCell<HashMap<(&'a str, &'static str), bool>>,
 }
 

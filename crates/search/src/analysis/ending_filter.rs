@@ -30,7 +30,6 @@ impl EndingFilter {
         bit_index(last).is_none_or(|index| self.0[index / BITS] & (1 << (index % BITS)) != 0)
     }
 
-    /// Returns the union of both sets.
     pub(crate) fn union(mut self, other: &Self) -> Self {
         self.0
             .iter_mut()

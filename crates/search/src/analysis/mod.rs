@@ -49,7 +49,6 @@ pub(crate) struct Word {
 /// A query word, analyzed as both German and English.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct QueryForm {
-    /// The original spelling.
     pub(crate) original: String,
     pub(crate) german: Word,
     pub(crate) english: Word,

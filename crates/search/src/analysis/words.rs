@@ -29,7 +29,6 @@ static PART_PREFIX_HASHES: LazyLock<WordHashes> =
 static PART_ENDINGS: LazyLock<EndingFilter> =
     LazyLock::new(|| PARTS.iter().map(String::as_str).collect());
 
-/// Whether a normalized word is a stop word.
 pub(crate) fn is_stop_word(word: &str, language: Language) -> bool {
     match language {
         Language::German => STOP_GERMAN.contains(word),

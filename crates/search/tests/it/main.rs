@@ -11,7 +11,6 @@ mod wording;
 
 use kreisnetz_search::{Document, Index};
 
-/// Builds an in-memory index from `documents`.
 fn build_index(documents: Vec<Document>) -> Index {
     let index = Index::in_memory().unwrap();
     let mut writer = index.writer().unwrap();

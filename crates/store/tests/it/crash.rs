@@ -35,7 +35,6 @@ fn run(machine: &Machine, store: &mut Store) -> AckedHeads {
     acked
 }
 
-/// Returns the file of an empty, closed store.
 fn empty_store_file() -> Vec<u8> {
     let machine = Machine::default();
     drop(Store::create_in(machine.store(), network()).unwrap());

@@ -41,7 +41,6 @@ enum Step {
     Acknowledged(u64),
 }
 
-/// Fault to inject.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) enum InjectedFault {
     #[default]

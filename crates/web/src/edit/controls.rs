@@ -117,7 +117,6 @@ impl Control {
 pub(super) struct Builder<'a> {
     wording: Wording<'a>,
     proposal: &'a Proposal,
-    /// The values of the published entry.
     published: &'a Values,
     /// Name of the list whose "add row" button was clicked, or empty if none was.
     extended: &'a str,

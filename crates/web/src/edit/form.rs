@@ -38,7 +38,6 @@ struct Page<'a> {
     comment: Option<String>,
     is_stored_now: bool,
     errors_title: String,
-    /// Links to the controls that have errors.
     errors: Vec<Link>,
     conflicts: Vec<Detail>,
     target: String,

@@ -66,7 +66,6 @@ struct Page<'a> {
 struct Change {
     heading: String,
     differences: Vec<Difference>,
-    /// Links to the changed files.
     files: Vec<Link>,
     pictures: Vec<Link>,
     /// The entry after the change.

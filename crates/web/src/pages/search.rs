@@ -21,7 +21,6 @@ pub(crate) use facets::SOLUTIONS;
 const PAGE_SIZE: u64 = 20;
 /// Maximum number of rows in a download. Equals the limit of a single search.
 const TABLE_ROWS_MAX: u64 = 1_000;
-/// Maximum page number.
 const PAGES_MAX: u64 = 500;
 
 #[derive(Template)]
@@ -154,7 +153,6 @@ fn page_number(ui: &Ui<'_>) -> u64 {
         .clamp(1, PAGES_MAX)
 }
 
-/// Returns the tabs above the search results.
 fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
     let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
     let solution_kinds = facets::solution_kinds();

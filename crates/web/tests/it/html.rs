@@ -9,7 +9,6 @@ const VOID: [&str; 4] = ["meta", "link", "input", "br"];
 pub(super) struct Element {
     pub(super) name: String,
     pub(super) attributes: Vec<(String, String)>,
-    /// The text of the element and of all its descendants.
     pub(super) text: String,
     children: Vec<Element>,
 }

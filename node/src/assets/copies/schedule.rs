@@ -230,7 +230,6 @@ impl Schedule {
         round
     }
 
-    /// Records the results of a round.
     pub(super) fn record(
         &mut self,
         round: &[DueAudit],

@@ -168,7 +168,6 @@ mod tests {
         }
     }
 
-    /// Returns the lines logged by `action`.
     fn lines(limiter: &LogLimiter, action: impl FnOnce()) -> Vec<String> {
         let buffer = Buffer::default();
         let written = buffer.clone();

@@ -43,7 +43,6 @@ pub(super) enum Access {
     Full,
 }
 
-/// Returns the router of one socket.
 pub(super) fn router(node: Node, access: Access) -> Router {
     let mut endpoints = Endpoints::default();
     kreisnetz_api::visit_endpoints(&mut endpoints);

@@ -28,7 +28,6 @@ impl Hosts {
         is_loopback_name(host) || self.is_configured(host)
     }
 
-    /// Whether `host` is one of the configured names.
     pub(super) fn is_configured(&self, host: &str) -> bool {
         self.0.contains(&without_port(host).to_ascii_lowercase())
     }

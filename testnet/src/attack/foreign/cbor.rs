@@ -36,7 +36,6 @@ pub(crate) fn decode(bytes: &[u8]) -> Value {
     ciborium::from_reader(bytes).unwrap_or(Value::Null)
 }
 
-/// Sets a field of a map.
 pub(crate) fn with(map: Value, key: &str, value: Value) -> Value {
     let mut fields = map.into_map().unwrap_or_default();
     fields.retain(|(other, _)| other.as_text() != Some(key));

@@ -37,7 +37,6 @@ pub(crate) type Frames = Box<dyn Iterator<Item = Vec<u8>> + Send>;
 /// Request handler: maps a request's type and body to the response frames.
 pub(crate) type Handler = Arc<dyn Fn(u64, &Value) -> Frames + Send + Sync>;
 
-/// Encodes a message.
 pub(crate) fn message(kind: u64, body: Value) -> Vec<u8> {
     cbor::encode(&Value::Array(vec![kind.into(), body]))
 }

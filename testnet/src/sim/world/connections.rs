@@ -41,7 +41,6 @@ impl World {
         self.convergence.disturbed(self.now);
     }
 
-    /// Starts a node's engine.
     pub(super) fn start(&mut self, node: NodeId) {
         let seed = self.rngs.starts.number();
         self.load_trust(node);

@@ -258,7 +258,6 @@ impl<'a> Operators<'a> {
         Ok(true)
     }
 
-    /// Applies `changes` to a catalog and signs the result.
     pub(super) fn sign(
         &self,
         publisher: NodeId,
@@ -337,7 +336,6 @@ impl<'a> Operators<'a> {
     }
 }
 
-/// Returns the changes that withdraw all vouches of a catalog.
 pub(super) fn withdraw_vouches(catalog: &SignedCatalog) -> Vec<Change> {
     let withdraw = |slug| Change::Withdraw {
         slug,

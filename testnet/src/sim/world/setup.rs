@@ -78,7 +78,6 @@ pub(crate) fn initial_state(
 }
 
 impl World {
-    /// Creates the initial world for a seed.
     pub(crate) fn new(
         scenario: &Arc<Scenario>,
         cast: &Arc<Cast>,

@@ -17,7 +17,6 @@ use crate::sim::traffic::{Kind, frame_bytes};
 const FAILURE_DETECTION_MAX: Micros = 500 * MILLISECOND;
 
 impl World {
-    /// Sends a request on behalf of an engine.
     pub(super) fn send_engine_request(
         &mut self,
         node: NodeId,
@@ -114,7 +113,6 @@ impl World {
         self.send_frames(node, stream, &shared(frames), 0, 0);
     }
 
-    /// Sends a catalog as a response.
     pub(super) fn send_catalog(
         &mut self,
         node: NodeId,

@@ -115,7 +115,6 @@ impl MirrorDrafts {
         })
     }
 
-    /// Reserves an unused slug for a new draft.
     pub(super) fn reserve_slug(&mut self, candidate: &Candidate) -> String {
         if let Some(slug) = self.orphans.remove(&candidate.repository) {
             return slug;

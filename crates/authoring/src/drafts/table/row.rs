@@ -35,7 +35,6 @@ pub(super) const PRIVATE: &str = "table_private";
 /// Problem code for a product that is no longer in use.
 pub(super) const ENDED: &str = "table_ended";
 
-/// A row of an inventory.
 #[derive(Debug, Default)]
 pub(super) struct Row {
     /// Position of the cell that contains the product name.
@@ -128,7 +127,6 @@ pub(super) fn is_cleared(field: Field, text: &str) -> Option<bool> {
     }
 }
 
-/// Reads one row.
 pub(super) struct RowReader<'a> {
     /// Prefix for cell names, such as `Sheet1!`. Empty if only one sheet is read.
     pub(super) prefix: &'a str,

@@ -64,7 +64,6 @@ async fn look_up(
     Ok((backend.call(&MirrorsRequest {}).await?.data, known))
 }
 
-/// Renders the report of a table import.
 fn render(data: &TableImportData, screen: &Screen) -> String {
     use TableOutcome::{Changed, Confirmed, New, Refused, Skipped, Unchanged, Vanished};
     let with = |outcomes: &'static [TableOutcome]| {

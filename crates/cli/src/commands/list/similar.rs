@@ -16,7 +16,6 @@ use crate::session::Session;
 
 /// Default number of results.
 const ROWS: u64 = 50;
-/// Maximum number of words in the name of a county.
 const NAME_WORDS_MAX: usize = 8;
 
 /// Lists the software that similar counties use.

@@ -10,7 +10,6 @@ use super::super::reader::{Entry, LengthLimits, Reader};
 use super::super::web;
 use super::report_missing;
 
-/// Length limits of a title.
 pub(crate) const TITLE: LengthLimits = LengthLimits { min: 1, max: 100 };
 const BASED_ON_MAX: usize = 4;
 

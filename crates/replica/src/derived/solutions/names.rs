@@ -241,7 +241,6 @@ pub(super) fn is_community(vendor: &str) -> bool {
     is_in(COMMUNITY, &words(&split_remarks(vendor).0).concat())
 }
 
-/// The name of a product.
 #[derive(Debug)]
 pub(super) struct Name {
     /// The words of the name, excluding any remark, version or edition.

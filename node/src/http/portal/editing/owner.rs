@@ -33,7 +33,6 @@ const LINK_LIFETIME: Duration = Duration::from_hours(1);
 const SESSION_LIFETIME: Duration = Duration::from_hours(12);
 const COOKIE: &str = "kreisnetz";
 
-/// The secrets of one session.
 struct Secrets {
     /// URL path of the single-use login link.
     link: String,
