@@ -48,7 +48,7 @@ pub(crate) struct Assets {
     pub(crate) storage: StorageHandle,
     pub(crate) clock: Clock,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
-    /// Notified when a failing replica holder is replaced.
+    /// Notified when a failing steward is replaced.
     substituted: Arc<Notify>,
     spare: spare::SpareCopies,
     withheld: withheld::WithheldSender,

@@ -219,7 +219,7 @@ impl Node {
         self.settings().loaded.config.assets.steward && !self.store_view.membership().is_reader()
     }
 
-    /// Verifies and stores a publisher's hex-encoded identity document.
+    /// Verifies and stores a publisher's hex-encoded inception.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
         let network = self.store_view.membership().charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();

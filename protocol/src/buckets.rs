@@ -7,7 +7,7 @@ use crate::limits::BUCKETS;
 
 const BYTES: usize = BUCKETS / 8;
 
-/// A set of buckets of the version vector, stored as a bitmap with the most significant bit first.
+/// A set of buckets of the frontier, stored as a bitmap with the most significant bit first.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(try_from = "ByteBuf", into = "ByteBuf")]
 pub struct Buckets([u8; BYTES]);

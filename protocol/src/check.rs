@@ -7,7 +7,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Head, HeadVerifyError, verify_head};
 use kreisnetz_identity::{Identity, Signed, Verified};
 
-/// A strategy for verifying the signatures of a catalog head. Implementations may cache results.
+/// A strategy for verifying the signatures of a head. Implementations may cache results.
 pub trait HeadCheck: fmt::Debug + Send + Sync {
     /// Verifies the head and its delegation, as [`verify_head`] does.
     fn check(

@@ -74,9 +74,9 @@ pub struct Engine<P> {
     other_members: usize,
     clocks: Clocks<P>,
     knowledge: Knowledge,
-    /// Each publisher's newest catalog head that was announced but is not stored yet.
+    /// Each publisher's newest head that was announced but is not stored yet.
     announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// The latest catalog version announced for each non-member, and the peer that announced it.
+    /// The latest head announced for each non-member, and the peer that announced it.
     /// The catalog is fetched if its publisher becomes a member.
     announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
     head_verdicts: VerdictCache,
@@ -233,7 +233,7 @@ impl<P: Clone + Ord> Engine<P> {
             .min(self.fallback_deadline())
     }
 
-    /// Returns the node's version vector: the newest stored catalog head of each member.
+    /// Returns the node's frontier: the newest stored head of each member.
     pub const fn frontier(&self) -> &Frontier {
         &self.knowledge.frontier
     }
@@ -405,7 +405,7 @@ impl<P: Clone + Ord> Engine<P> {
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Schedules fetching the catalog version `target` from `peer`, unless it is already stored.
+    /// Schedules fetching the head `target` from `peer`, unless it is already stored.
     fn want(
         &mut self,
         publisher: PublisherId,

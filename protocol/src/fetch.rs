@@ -37,7 +37,7 @@ pub(crate) struct Fetches<P> {
 struct Want<P> {
     target: Rank,
     tries: u32,
-    /// Whether the publisher's identity document must be fetched before the catalog.
+    /// Whether the publisher's inception must be fetched before the catalog.
     identity_first: bool,
     /// Whether to request the full catalog instead of only the changes.
     full: bool,
@@ -95,7 +95,7 @@ impl<P: Ord + Clone> Fetches<P> {
         }
     }
 
-    /// Queues the catalog version `target` for fetching from `source`. Returns `false` if the queue
+    /// Queues the head `target` for fetching from `source`. Returns `false` if the queue
     /// is full.
     pub(crate) fn want(
         &mut self,
@@ -214,14 +214,14 @@ impl<P: Ord + Clone> Fetches<P> {
         self.wants.get(publisher).map_or(0, |want| want.tries)
     }
 
-    /// Records that the publisher's identity document must be fetched before its catalog.
+    /// Records that the publisher's inception must be fetched before its catalog.
     pub(crate) fn need_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = true;
         }
     }
 
-    /// Records that the publisher's identity document is now known.
+    /// Records that the publisher's inception is now known.
     pub(crate) fn has_identity(&mut self, publisher: &PublisherId) {
         if let Some(want) = self.wants.get_mut(publisher) {
             want.identity_first = false;

@@ -14,7 +14,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::limits::BUCKETS;
 
-/// A version vector: the newest signed catalog head of each publisher. Cheap to clone.
+/// A frontier: the newest signed head of each publisher. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Frontier {
     buckets: Vec<Arc<Bucket>>,
@@ -135,7 +135,7 @@ impl Frontier {
             .flat_map(|bucket| bucket.rows.iter().map(|row| &row.head))
     }
 
-    /// Returns the version vector item of a publisher.
+    /// Returns the frontier item of a publisher.
     pub fn item(&self, publisher: &PublisherId) -> Option<&FrontierItem> {
         self.row(publisher).map(|row| &row.item)
     }
@@ -163,7 +163,7 @@ impl Frontier {
             .collect()
     }
 
-    /// Returns a hash of the whole version vector.
+    /// Returns a hash of the whole frontier.
     pub(crate) fn fingerprint(&self) -> Fingerprint {
         *self
             .fingerprint

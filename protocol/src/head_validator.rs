@@ -5,7 +5,7 @@ use kreisnetz_identity::{PublisherId, Signed, Verified};
 
 use crate::{Config, Knowledge, Reason};
 
-/// Validates catalog heads from peers against the engine's current state.
+/// Validates heads from peers against the engine's current state.
 pub(crate) struct HeadValidator<'a> {
     pub(crate) config: &'a Config,
     pub(crate) admission: &'a Admission,
@@ -23,7 +23,7 @@ pub(crate) struct Rejection {
 }
 
 impl HeadValidator<'_> {
-    /// Parses and verifies a catalog head. Fails unless the head is newer than the stored one.
+    /// Parses and verifies a head. Fails unless the head is newer than the stored one.
     pub(crate) fn validate(&self, bytes: &[u8]) -> Result<Verified<Head>, Rejection> {
         let head = parse_head(bytes).map_err(|error| Rejection {
             reason: parse_reason(&error),

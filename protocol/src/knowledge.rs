@@ -8,12 +8,12 @@ use kreisnetz_identity::{Identity, NetworkId, PublisherId, Verified};
 
 use crate::Frontier;
 
-/// The verified identities and catalog heads that a node knows. Cheap to clone.
+/// The verified identities and heads that a node knows. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Knowledge {
     pub(crate) identities: Arc<BTreeMap<PublisherId, Arc<Identity>>>,
     pub(crate) frontier: Frontier,
-    /// The catalog heads of non-members. Peers can request these catalogs, but reconciliation
+    /// The heads of non-members. Peers can request these catalogs, but reconciliation
     /// ignores them.
     pub(crate) strangers: Frontier,
 }

@@ -12,7 +12,7 @@
 //!   (eager push). For larger ones the head is only an announcement, and receivers pull the delta
 //!   (lazy push, as in [Plumtree]). See `engine/announcements.rs` and `engine/changes.rs`.
 //! - **Anti-entropy.** On connecting, and periodically with random peers, two nodes compare their
-//!   version vectors ([`Frontier`]) and pull the missing deltas, as in [Scuttlebutt]. A two-level
+//!   frontiers ([`Frontier`]) and pull the missing deltas, as in [Scuttlebutt]. A two-level
 //!   hash tree over the vector keeps this cheap: equal vectors cost one fingerprint, and large ones
 //!   exchange only the buckets that differ. See `reconcile.rs` and `engine/reconciling.rs`.
 //!

@@ -27,7 +27,7 @@ pub const RELAY_AT_ONCE_PEERS: usize = 3;
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Maximum size of a frame, excluding its four-byte length prefix.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
-/// Maximum size of a request. It must leave room for one signed catalog head.
+/// Maximum size of a request. It must leave room for one signed head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 pub const BATCH_CATALOGS_MAX: usize = 64;
 /// Maximum size of one catalog in a batch, counting head, leaves and entries.
@@ -43,12 +43,12 @@ pub const CATCH_UP_MS_MAX: u64 = 64_000;
 /// How long to collect announcements while catching up, so that the announced catalogs can be
 /// requested in one batch.
 pub const GATHER_MS: u64 = 10_000;
-/// Maximum number of publishers in a version vector.
+/// Maximum number of publishers in a frontier.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
-/// Number of buckets into which the version vector is split. The first byte of a publisher's ID
+/// Number of buckets into which the frontier is split. The first byte of a publisher's ID
 /// selects its bucket.
 pub const BUCKETS: usize = 256;
-/// Maximum length of a version vector that is sent in full.
+/// Maximum length of a frontier that is sent in full.
 pub const PLAIN_LIST_MAX: usize = 500;
 /// Maximum number of fork checks per peer and minute.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
@@ -61,7 +61,7 @@ pub const SMALL_REQUESTS_PER_PEER: usize = 2;
 pub const INQUIRIES_WAITING_MAX: usize = 4_096;
 /// Maximum number of non-member identities to request per round.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Maximum number of concurrent requests for the identity documents of non-members.
+/// Maximum number of concurrent requests for the inceptions of non-members.
 pub const STRANGERS_AT_ONCE: usize = 8;
 /// Maximum number of peers that are asked for a non-member's identity in one round.
 pub const STRANGER_PEERS_MAX: usize = 8;
@@ -78,9 +78,9 @@ pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
 pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
 /// Maximum number of small requests, such as clock queries, that one peer may send in ten seconds.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
-/// Maximum number of version vector items in one frame.
+/// Maximum number of frontier items in one frame.
 pub const FRONTIER_ITEMS_PER_FRAME: usize = 1_500;
-/// Maximum encoded size of one version vector item: three digests, two integers and two headers.
+/// Maximum encoded size of one frontier item: three digests, two integers and two headers.
 pub const FRONTIER_ITEM_BYTES_MAX: usize = 34 * 3 + 9 * 2 + 2;
 /// Maximum number of leaves in a frame.
 pub const LEAVES_PER_FRAME: usize = 1_000;
@@ -131,7 +131,7 @@ pub const HEADS_BURST: u32 = 10;
 pub const HEADS_REFILL_MS: u64 = 60_000;
 /// Per-peer rate limit on `hello` requests.
 pub const HELLOS_PER_MINUTE: u32 = 10;
-/// Maximum number of requests for our version vector that one peer may send in ten seconds.
+/// Maximum number of requests for our frontier that one peer may send in ten seconds.
 pub const LISTS_PER_TEN_SECONDS: u32 = 10;
 /// Maximum number of identity requests that one peer may send in ten seconds. The limit is high
 /// because a new node requests every identity.

@@ -45,40 +45,40 @@ messages! {
     #[derive(Clone, Debug, Eq, PartialEq)]
     pub enum Request, bytes <= REQUEST_BYTES_MAX, policy: (RateClass, Access) {
         /// A handshake that starts a reconciliation. The peer responds with its own `Hello`. If the
-        /// two version vectors differ, the peer also sends its vector, either in full or as one
+        /// two frontiers differ, the peer also sends its vector, either in full or as one
         /// hash per bucket.
         0 => Hello(hello: Hello),
             policy = (RateClass::Hello, Access::Anyone);
-        /// Requests the peer's whole version vector.
+        /// Requests the peer's whole frontier.
         1 => Frontier,
             policy = (RateClass::Frontier, Access::Anyone);
         /// Requests the changes to a catalog since a given head.
         2 => Delta {
             publisher: PublisherId,
-            /// The catalog version that the requester has, or `None` to request the full catalog.
+            /// The head that the requester has, or `None` to request the full catalog.
             since: Option<Rank>,
         },
             policy = (RateClass::Delta, Access::Anyone);
-        /// Requests a publisher's identity document.
+        /// Requests a publisher's inception.
         3 => Identity { publisher: PublisherId },
             policy = (RateClass::Identity, Access::Anyone);
-        /// Requests the hash of each bucket of the peer's version vector.
+        /// Requests the hash of each bucket of the peer's frontier.
         9 => Fingerprints,
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Requests the given buckets of the peer's version vector.
+        /// Requests the given buckets of the peer's frontier.
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
         /// Tells the receiver that its catalog has forked and that the sender has the other branch.
         /// `head` is the signed head of that branch.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests the proof that a publisher has signed two conflicting catalog heads.
+        /// Requests the proof that a publisher has signed two conflicting heads.
         12 => Conflict { publisher: PublisherId },
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the peer's wall-clock time.
         14 => Clock,
             policy = (RateClass::Inquiry, Access::Anyone);
-        /// Requests a catalog version that lost a fork.
+        /// Requests a catalog that lost a fork.
         ///
         /// Only the catalog's publisher may request it, because it can contain withdrawn entries.
         15 => Loser {
@@ -98,7 +98,7 @@ messages! {
         /// all versions.
         20 => Charter(known: Vec<Digest>), if known.len() <= CHARTER_DIGESTS_MAX,
             policy = (RateClass::Frontier, Access::Anyone);
-        /// Submits the identity document of a publisher that wants to become a member.
+        /// Submits the inception of a publisher that wants to become a member.
         21 => Introduce(inception: Vec<u8>), if inception.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
     }
@@ -110,7 +110,7 @@ messages! {
     pub enum Response, bytes <= FRAME_BYTES_MAX {
         /// Response to `Hello`.
         0 => Hello(hello: Hello), bytes <= REQUEST_BYTES_MAX;
-        /// A part of the peer's version vector. The items are sorted by publisher across all parts.
+        /// A part of the peer's frontier. The items are sorted by publisher across all parts.
         1 => Frontier(items: Vec<FrontierItem>), if items.len() <= FRONTIER_ITEMS_PER_FRAME;
         /// The first frame of a delta.
         2 => Head {
@@ -119,7 +119,7 @@ messages! {
             /// Sequence number that the delta starts from, or 0 for a full catalog.
             since: u64,
         };
-        /// A publisher's signed identity document.
+        /// A publisher's signed inception.
         3 => Inception(inception: Vec<u8>), if inception.len() <= STATEMENT_BYTES_MAX;
         /// A chunk of a delta's leaves, sorted by slug across all chunks.
         4 => Leaves(leaves: Vec<Leaf>), if leaves.len() <= LEAVES_PER_FRAME;
@@ -131,9 +131,9 @@ messages! {
         7 => Busy(millis: u64), bytes <= REQUEST_BYTES_MAX;
         /// Marks the end of a response. Without it, the response was truncated.
         8 => End, bytes <= REQUEST_BYTES_MAX;
-        /// The hashes of all 256 buckets of the peer's version vector.
+        /// The hashes of all 256 buckets of the peer's frontier.
         9 => Fingerprints(fingerprints: Vec<Fingerprint>), if fingerprints.len() == BUCKETS;
-        /// The encoded proof that a publisher has signed two conflicting catalog heads.
+        /// The encoded proof that a publisher has signed two conflicting heads.
         12 => Conflict(conflict: Vec<u8>), if conflict.len() <= CONFLICT_BYTES_MAX;
         /// The responder's wall-clock time.
         14 => Clock(time: Timestamp), bytes <= REQUEST_BYTES_MAX;
@@ -166,9 +166,9 @@ impl Response {
 pub struct Hello {
     /// First eight bytes of the network ID.
     pub network: [u8; 8],
-    /// Hash of the sender's version vector, which includes the sender's own catalog.
+    /// Hash of the sender's frontier, which includes the sender's own catalog.
     pub fingerprint: Fingerprint,
-    /// Number of publishers in the sender's version vector.
+    /// Number of publishers in the sender's frontier.
     pub count: u64,
     /// First eight bytes of the current charter's digest, big-endian. Clients may omit it.
     pub charter: Option<u64>,
@@ -215,11 +215,11 @@ impl Hello {
 
 /// The part of a batch response that concerns one publisher. Encoded as `[[inception], [delta]]`.
 ///
-/// If the identity document or the delta is left out, it must be requested separately.
+/// If the inception or the delta is left out, it must be requested separately.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "PartRow", into = "PartRow")]
 pub struct BatchPart {
-    /// The publisher's identity document, if the requester needs it.
+    /// The publisher's inception, if the requester needs it.
     pub inception: Option<Vec<u8>>,
     /// The delta, if it is small enough.
     pub delta: Option<SmallDelta>,

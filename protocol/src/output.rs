@@ -16,14 +16,14 @@ pub enum StoreRead {
     /// A delta, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Delta {
         publisher: PublisherId,
-        /// The catalog version that the delta starts from. The response must be `Absent` if the
+        /// The head that the delta starts from. The response must be `Absent` if the
         /// stored catalog is older than this.
         since: Since,
     },
-    /// A catalog version that lost a fork, streamed as [`DeltaFrames`](crate::DeltaFrames).
+    /// A catalog that lost a fork, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Loser {
         publisher: PublisherId,
-        /// Digest of the signed head of that catalog version.
+        /// Digest of the signed head.
         head: Digest,
     },
 }
@@ -33,7 +33,7 @@ pub enum StoreRead {
 pub struct BatchRead {
     pub(crate) publisher: PublisherId,
     pub(crate) inception: Option<Vec<u8>>,
-    /// The catalog version that the delta starts from, or `None` if no delta is sent.
+    /// The head that the delta starts from, or `None` if no delta is sent.
     pub(crate) since: Option<Since>,
 }
 
@@ -91,7 +91,7 @@ pub enum Output<P> {
     /// Store the proof that a publisher has signed two conflicting catalogs. It replaces any
     /// earlier proof for that publisher.
     StoreConflict { conflict: Box<Conflict> },
-    /// Check a catalog head for a fork, then report [`Input::Examined`](crate::Input::Examined).
+    /// Check a head for a fork, then report [`Input::Examined`](crate::Input::Examined).
     ///
     /// If another machine signed the head with this node's key, also record the head.
     Examine {
@@ -144,17 +144,17 @@ pub enum Reason {
     WrongNetwork,
     /// The publisher is not a member.
     Unadmitted,
-    /// The catalog head is older than the stored one.
+    /// The head is older than the stored one.
     Old,
     /// The head is already stored.
     Known,
     /// The publisher is not known to this node yet.
     NeedIdentity,
-    /// The catalog head is not validly signed by its publisher.
+    /// The head is not validly signed by its publisher.
     BadSignature,
     /// The catalog does not match its head.
     BadCatalog,
-    /// The identity document is invalid or belongs to another publisher.
+    /// The inception is invalid or belongs to another publisher.
     BadIdentity,
     /// The response does not match the request.
     UnexpectedResponse,

@@ -21,11 +21,11 @@ pub(crate) struct Reconciles<P> {
 /// Next step of a reconciliation.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum ReconcileStep {
-    /// Request the buckets of the peer's version vector that differ from ours.
+    /// Request the buckets of the peer's frontier that differ from ours.
     Lists(Buckets),
-    /// Request the peer's whole version vector.
+    /// Request the peer's whole frontier.
     FullList,
-    /// Request the peer's version vector or its hashes, without a handshake.
+    /// Request the peer's frontier or its hashes, without a handshake.
     List,
     /// Start with a handshake.
     Greet,
@@ -34,7 +34,7 @@ pub(crate) enum ReconcileStep {
 /// The part of a reconciliation response received so far.
 #[derive(Debug)]
 pub(crate) struct Reconciliation {
-    /// The requested buckets, or `None` if the whole version vector was requested.
+    /// The requested buckets, or `None` if the whole frontier was requested.
     pub(crate) buckets: Option<Buckets>,
     /// Whether the request was a `Hello`.
     is_greeting: bool,
@@ -46,10 +46,10 @@ pub(crate) struct Reconciliation {
     pub(crate) differing: Option<Buckets>,
 }
 
-/// The differences between a peer's version vector and ours.
+/// The differences between a peer's frontier and ours.
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
-    /// The peer's catalog versions that are newer than ours.
+    /// The peer's heads that are newer than ours.
     pub(crate) remote_newer: Vec<(PublisherId, Rank)>,
     /// Number of publishers for which the peer has an older head or none.
     pub(crate) local_newer: usize,
@@ -140,7 +140,7 @@ impl Reconciliation {
         }
     }
 
-    /// Appends a part of the peer's version vector. Fails if the items are invalid.
+    /// Appends a part of the peer's frontier. Fails if the items are invalid.
     pub(crate) fn add_items(&mut self, items: Vec<FrontierItem>) -> Result<(), Reason> {
         let is_requested = |item: &FrontierItem| {
             (self.buckets).is_none_or(|buckets| buckets.contains(bucket_of(&item.publisher)))
@@ -177,7 +177,7 @@ impl Reconciliation {
 }
 
 impl ReconcileStep {
-    /// Chooses the cheapest way to fetch the buckets in which the peer's version vector differs
+    /// Chooses the cheapest way to fetch the buckets in which the peer's frontier differs
     /// from ours.
     pub(crate) fn after(differing: Buckets) -> Self {
         if differing.count() as usize * 2 > BUCKETS {
@@ -189,7 +189,7 @@ impl ReconcileStep {
 }
 
 impl Difference {
-    /// Compares a peer's version vector, or a part of it, with ours.
+    /// Compares a peer's frontier, or a part of it, with ours.
     pub(crate) fn between(
         ours: &Frontier,
         counts: impl Fn(&PublisherId) -> bool,

@@ -44,7 +44,7 @@ impl<P> Sent<P> {
 #[derive(Debug)]
 pub(crate) enum Purpose {
     Reconcile(Reconciliation),
-    /// A request for a publisher's identity document.
+    /// A request for a publisher's inception.
     Identity(PublisherId),
     Delta(DeltaPull),
     Batch(Vec<PublisherId>),
@@ -57,7 +57,7 @@ pub(crate) enum Purpose {
     /// A request for newer charter versions. Holds the index of the queue that issued it.
     Charter(usize),
     Inquiry(Inquiry),
-    /// A request for the identity document of a non-member.
+    /// A request for the inception of a non-member.
     UnknownIdentity(PublisherId),
     Clock,
 }

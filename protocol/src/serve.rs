@@ -12,7 +12,7 @@ use crate::{BatchPart, BatchRead, Response, SmallDelta};
 pub enum ResponseFrames {}
 
 impl ResponseFrames {
-    /// Encodes a version vector as response frames.
+    /// Encodes a frontier as response frames.
     pub fn frontier(items: &[FrontierItem]) -> Vec<Vec<u8>> {
         let parts = items
             .chunks(FRONTIER_ITEMS_PER_FRAME)
@@ -43,12 +43,12 @@ impl ResponseFrames {
         vec![Response::Batch(fitting.collect()).encode()]
     }
 
-    /// Encodes a publisher's identity document as a response.
+    /// Encodes a publisher's inception as a response.
     pub fn identity(inception: &[u8]) -> Vec<Vec<u8>> {
         vec![Response::Inception(inception.to_vec()).encode()]
     }
 
-    /// Encodes the bucket hashes of a version vector as response frames.
+    /// Encodes the bucket hashes of a frontier as response frames.
     pub fn fingerprints(fingerprints: Vec<Fingerprint>) -> Vec<Vec<u8>> {
         vec![
             Response::Fingerprints(fingerprints).encode(),

@@ -53,7 +53,7 @@ struct Session {
     /// The peer's IP address block, or 0 if unknown.
     block: u64,
     requests: [Bucket; RATES.len()],
-    /// Rate limit on checking this peer's catalog heads for forks.
+    /// Rate limit on checking this peer's heads for forks.
     examinations: Bucket,
     /// Rate limit on the identities of unknown non-members that this peer announces or submits.
     self_announcements: Bucket,

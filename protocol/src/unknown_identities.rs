@@ -9,7 +9,7 @@ use crate::limits::{
     SELF_ANNOUNCED_MAX, STRANGER_PEERS_MAX, STRANGERS_AT_ONCE, STRANGERS_WANTED_MAX,
 };
 
-/// The non-members whose identity documents this node wants to fetch.
+/// The non-members whose inceptions this node wants to fetch.
 #[derive(Debug)]
 pub(crate) struct UnknownIdentities<P> {
     /// Publishers that someone has vouched for. Each maps to the peers that have been asked for its
@@ -68,7 +68,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         has_capacity
     }
 
-    /// Whether there is no identity document to fetch.
+    /// Whether there is no inception to fetch.
     pub(crate) fn is_empty(&self) -> bool {
         self.vouched.is_empty() && self.self_announced.is_empty()
     }
@@ -129,7 +129,7 @@ impl<P: Clone + Ord> UnknownIdentities<P> {
         None
     }
 
-    /// Stops requesting the identity document of `publisher`, because it is now known.
+    /// Stops requesting the inception of `publisher`, because it is now known.
     pub(crate) fn known(&mut self, publisher: &PublisherId) {
         if self.vouched.remove(publisher).is_none() {
             self.backlog.retain(|waiting| waiting != publisher);

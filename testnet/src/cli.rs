@@ -64,7 +64,7 @@ pub(crate) enum Command {
 pub(crate) struct Up {
     /// Number of nodes to start.
     ///
-    /// The 8 demo counties come first, then the others in order of their municipality code (AGS).
+    /// The 8 demo counties come first, then the others in order of their AGS.
     /// The first 16 nodes serve web pages.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=401))]
     pub(crate) nodes: u16,
@@ -98,7 +98,7 @@ pub(crate) struct Status {
 /// Arguments of the `logs` command.
 #[derive(Args, Debug)]
 pub(crate) struct Logs {
-    /// Slug, municipality code (AGS) or name of the county.
+    /// Slug, AGS or name of the county.
     pub(crate) node: Option<String>,
     /// Keep printing new lines until Ctrl-C.
     #[arg(short, long)]
@@ -108,7 +108,7 @@ pub(crate) struct Logs {
 /// Arguments of the `add` command.
 #[derive(Args, Debug)]
 pub(crate) struct Add {
-    /// Slug, municipality code (AGS) or name of any German county.
+    /// Slug, AGS or name of any German county.
     pub(crate) county: String,
 }
 
@@ -137,7 +137,7 @@ fn parse_days(text: &str) -> Result<u16, &'static str> {
 /// Arguments of the `exec` command.
 #[derive(Args, Debug)]
 pub(crate) struct Exec {
-    /// Slug, municipality code (AGS) or name of the county.
+    /// Slug, AGS or name of the county.
     pub(crate) node: String,
     /// The kreisnetz command and its arguments, after `--`.
     #[arg(last = true, required = true)]
@@ -147,7 +147,7 @@ pub(crate) struct Exec {
 /// Arguments of the `kill` command.
 #[derive(Args, Debug)]
 pub(crate) struct Kill {
-    /// Slug, municipality code (AGS) or name of the county.
+    /// Slug, AGS or name of the county.
     pub(crate) node: String,
     /// Number of the signal to send.
     #[arg(long, default_value_t = 9)]
@@ -157,7 +157,7 @@ pub(crate) struct Kill {
 /// Arguments of the `restart` command.
 #[derive(Args, Debug)]
 pub(crate) struct Restart {
-    /// Slug, municipality code (AGS) or name of the county.
+    /// Slug, AGS or name of the county.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     pub(crate) node: Option<String>,
     /// Restart every node.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 /// file.
 const LIST: &str = include_str!("../../crates/entries/data/counties.csv");
 
-/// Municipality codes of the demo counties.
+/// AGS codes of the demo counties.
 const DEMO: [&str; 8] = [
     "03360", "03354", "05558", "07231", "08336", "09374", "12069", "13075",
 ];
@@ -14,7 +14,7 @@ const DEMO: [&str; 8] = [
 /// A county or independent city.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct County {
-    /// The official five-digit municipality code.
+    /// The official five-digit AGS.
     pub(crate) ags: String,
     /// Official name without "Landkreis" or "Stadt".
     pub(crate) name: String,
@@ -36,13 +36,13 @@ pub(crate) fn first(count: usize) -> Vec<County> {
     all
 }
 
-/// Finds a county by slug, municipality code or unambiguous name.
+/// Finds a county by slug, AGS or unambiguous name.
 pub(crate) fn find(name: &str) -> Option<County> {
     let slug = slugify(name);
     (official().into_iter()).find(|county| county.ags == name || county.slug == slug)
 }
 
-/// Returns all counties, ordered by municipality code.
+/// Returns all counties, ordered by AGS.
 pub(crate) fn official() -> Vec<County> {
     let rows = rows();
     let mut name_counts = BTreeMap::<String, usize>::new();

@@ -100,7 +100,7 @@ impl Testnet {
         }
     }
 
-    /// Finds a node by slug, municipality code or name.
+    /// Finds a node by slug, AGS or name.
     pub(crate) fn find(&self, name: &str) -> Option<usize> {
         let slug = counties::slugify(name);
         self.nodes

@@ -11,8 +11,8 @@ use kreisnetz_home::{Home, HomeLock, store};
 use kreisnetz_query::foreign_heads;
 
 impl<N: Announce> Authoring<N> {
-    /// Clears the alarm raised when another machine signs with our key. Returns the catalog
-    /// versions signed by that machine.
+    /// Clears the alarm raised when another machine signs with our key. Returns the
+    /// heads signed by that machine.
     ///
     /// # Errors
     ///

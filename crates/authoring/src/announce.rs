@@ -10,13 +10,13 @@ pub trait Announce: Clone + Send + Sync + 'static {
     /// Announces a new version of our catalog, which must already be stored. Does not block.
     fn announce(&self, signed: &PublishedHead);
 
-    /// Tells every peer directly about our latest catalog version, bypassing gossip.
+    /// Tells every peer directly about our latest head, bypassing gossip.
     fn greet_peers(&self);
 
-    /// Returns the number of other nodes known to have our latest catalog version.
+    /// Returns the number of other nodes known to have our latest head.
     fn holder_count(&self) -> usize;
 
-    /// Returns the connected publishers that have this catalog version or a newer one.
+    /// Returns the connected publishers that have this head or a newer one.
     fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
 
     /// Returns how many other publishers have the files listed in `manifest`.

@@ -27,7 +27,7 @@ pub(crate) struct DraftContext {
     today: Date,
     files: FileLister,
     predecessors: BTreeSet<Ags>,
-    /// Sequence number of the catalog version to be signed.
+    /// Sequence number of the head to be signed.
     next_seq: u64,
     /// This node's peer ID and addresses, if they are published automatically.
     node: Option<LocalNode>,

@@ -195,7 +195,7 @@ struct Copier<'a> {
     /// Whether the entries come from a predecessor county rather than from our own former identity.
     is_successor: bool,
     today: String,
-    /// Sequence number of the catalog version to be signed.
+    /// Sequence number of the head to be signed.
     seq: u64,
     /// References to the original and the copy of each entry copied so far, keyed by the original's
     /// slug.

@@ -139,12 +139,12 @@ impl<N: Announce> Authoring<N> {
         .await
     }
 
-    /// Returns the number of other nodes known to have our latest catalog version.
+    /// Returns the number of other nodes known to have our latest head.
     pub fn holder_count(&self) -> usize {
         self.network.holder_count()
     }
 
-    /// Signs and announces a new catalog version, then waits until it is indexed.
+    /// Signs and announces a new head, then waits until it is indexed.
     async fn sign(&self, order: PublishCommand) -> Result<PublishedHead, Failure> {
         let is_recall = order.changes.iter().any(|change| match change {
             Change::Put { kind, .. } => kind == Kind::Recall.name(),

@@ -12,7 +12,7 @@ pub enum IdentityOwner {
     County(&'static County),
     /// A municipality within a county, with a self-declared name.
     Municipality {
-        /// The eight-digit official municipality code.
+        /// The eight-digit AGS.
         ags: Ags,
         name: String,
     },
@@ -71,7 +71,7 @@ impl IdentityOwner {
         }
     }
 
-    /// Returns the owner's official municipality code, or the slug of a partner organisation.
+    /// Returns the owner's AGS, or the slug of a partner organisation.
     pub fn key(&self) -> String {
         self.ags()
             .map_or_else(|| text::slugify(&self.full_name()), |ags| ags.to_string())

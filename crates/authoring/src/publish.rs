@@ -175,8 +175,8 @@ impl<N: Announce> Authoring<N> {
         Ok(self.sources.respond(data))
     }
 
-    /// Waits up to `limit` until `min_holders` other publishers have stored the new catalog
-    /// version.
+    /// Waits up to `limit` until `min_holders` other publishers have stored the new
+    /// head.
     async fn wait_for_holders(
         &self,
         head: &Verified<Head>,

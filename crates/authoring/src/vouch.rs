@@ -201,7 +201,7 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     }
 }
 
-/// Returns a label for the subject of a vouch: its municipality code or its shortened ID.
+/// Returns a label for the subject of a vouch: its AGS or its shortened ID.
 ///
 /// The subject's name is not used, because the subject could not erase it from our catalog.
 fn subject(vouch: &Vouch) -> String {

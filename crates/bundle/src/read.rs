@@ -53,9 +53,9 @@ pub enum Part {
 /// The unverified header of a catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct CatalogHeader {
-    /// The publisher's ID, which is the digest of its identity document.
+    /// The publisher's ID, which is the digest of its inception.
     pub publisher: PublisherId,
-    /// The publisher's signed identity document.
+    /// The publisher's signed inception.
     pub inception: Vec<u8>,
     /// The signed head of the catalog, which states its version and Merkle root.
     pub head: Vec<u8>,
@@ -225,7 +225,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    /// Reads a catalog header that starts with the record `first`. Rejects repeated or unsorted
+    /// Reads a header that starts with the record `first`. Rejects repeated or unsorted
     /// publishers.
     fn read_header(&mut self, first: &[u8]) -> Result<Part, ReadError> {
         self.state = State::InCatalog;

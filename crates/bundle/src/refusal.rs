@@ -18,7 +18,7 @@ pub enum Refusal {
     /// The publisher is not a member of the network. Only imports check this.
     #[error("the publisher is not a member")]
     NotAdmitted,
-    /// The publisher's identity document is invalid.
+    /// The publisher's inception is invalid.
     #[error("the identity is invalid")]
     InvalidIdentity,
     /// The catalog's signature is invalid or was made with an unauthorised key.

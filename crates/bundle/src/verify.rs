@@ -184,7 +184,7 @@ impl<R: Read> Reader<R> {
 }
 
 impl CatalogHeader {
-    /// Verifies the publisher's identity document and the signature on the catalog.
+    /// Verifies the publisher's inception and the signature on the catalog.
     ///
     /// # Errors
     ///

@@ -8,7 +8,7 @@ use kreisnetz_identity::{Digest, Verified};
 
 use crate::{ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree};
 
-/// The catalog version that a delta is relative to.
+/// The head that a delta is relative to.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Since {
     /// The delta contains the whole catalog. Any stored leaves are ignored.

@@ -1,4 +1,4 @@
-//! A node's frontier (version vector): its newest head of each publisher, and digests over them.
+//! A node's frontier: its newest head of each publisher, and digests over them.
 
 use std::fmt;
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Head, Rank, Ranked};
 
-/// One item of a version vector: a publisher and its newest known catalog version.
+/// One item of a frontier: a publisher and its newest known head.
 ///
 /// Encoded as CBOR `[publisher, epoch, seq, head digest, [conflict id]]`. The last array may be
 /// empty.
@@ -55,7 +55,7 @@ impl From<FrontierItem> for Row {
     }
 }
 
-/// A 16-byte hash of a version vector. Nodes with equal fingerprints have the same catalogs.
+/// A 16-byte hash of a frontier. Nodes with equal fingerprints have the same catalogs.
 #[derive(Clone, Copy, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(try_from = "serde_bytes::ByteBuf", into = "serde_bytes::ByteBuf")]
 pub struct Fingerprint([u8; 16]);
@@ -88,7 +88,7 @@ impl fmt::Debug for Fingerprint {
     }
 }
 
-/// Returns the fingerprint (truncated SHA-256) of a version vector.
+/// Returns the fingerprint (truncated SHA-256) of a frontier.
 ///
 /// `items` must be sorted by publisher and must include the item for the node's own catalog.
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {

@@ -6,7 +6,7 @@ use kreisnetz_identity::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Maximum size of a signed catalog head. A typical head takes about 700 bytes. The rest is
+/// Maximum size of a signed head. A typical head takes about 700 bytes. The rest is
 /// reserved for future additions, such as post-quantum signatures.
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
 const VERSION: u64 = 1;
@@ -55,7 +55,7 @@ pub struct Position {
     pub seq: u64,
 }
 
-/// The sort key of a publisher's catalog heads. A higher rank means a newer head.
+/// The sort key of a publisher's heads. A higher rank means a newer head.
 ///
 /// Encoded as CBOR `[epoch, seq, digest]`.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, PartialEq, Serialize)]
@@ -102,7 +102,7 @@ impl From<Rank> for (u64, u64, Digest) {
     }
 }
 
-/// A signed catalog head that has a [`Rank`].
+/// A signed head that has a [`Rank`].
 pub trait Ranked {
     fn rank(&self) -> Rank;
 }
@@ -134,7 +134,7 @@ pub enum HeadError {
 /// Error verifying a well-formed head.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum HeadVerifyError {
-    /// The head names a different network than the publisher's identity document.
+    /// The head names a different network than the publisher's inception.
     #[error("the head and its publisher belong to different networks")]
     WrongNetwork,
     /// The signing key is not authorised by the publisher.
@@ -228,7 +228,7 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
     cose::check_supported::<Delegation>(&delegation, VERSION).err()
 }
 
-/// Verifies the signatures of a catalog head against its publisher's identity. Does not check
+/// Verifies the signatures of a head against its publisher's identity. Does not check
 /// whether a newer head exists.
 ///
 /// # Errors

@@ -105,7 +105,7 @@ impl Leaf {
         &self.0.kind
     }
 
-    /// Returns the catalog version in which the entry last changed.
+    /// Returns the head in which the entry last changed.
     pub fn rev(&self) -> u64 {
         self.0.rev
     }

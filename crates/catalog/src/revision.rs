@@ -122,7 +122,7 @@ impl Revision {
         Self::new(prev, tree, purge_floor, entries)
     }
 
-    /// Creates the catalog version that merges a fork.
+    /// Creates the head that merges a fork.
     ///
     /// `winner` is the newer of the two forked heads. `entries` are the entries that are not stored
     /// yet.
@@ -135,7 +135,7 @@ impl Revision {
         Self::new(Some(winner), tree, merge.purge_floor, entries)
     }
 
-    /// Creates the first catalog version for a new signing key.
+    /// Creates the first head for a new signing key.
     ///
     /// All `leaves` are reset to revision 1. `entries` are the entries that are not stored yet.
     pub fn first_of_epoch(leaves: &[Leaf], entries: Vec<Vec<u8>>) -> Result<Self, RevisionError> {

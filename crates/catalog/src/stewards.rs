@@ -30,7 +30,7 @@ pub const STEWARD_WEIGHT_MAX: u64 = 1_024;
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Candidate {
     pub publisher: PublisherId,
-    /// The member's municipality code if it is a county, otherwise `None`. Only counties can be
+    /// The member's AGS if it is a county, otherwise `None`. Only counties can be
     /// stewards.
     pub county: Option<Ags>,
     /// Whether the member has stopped publishing. Inactive members are never chosen.

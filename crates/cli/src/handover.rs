@@ -188,7 +188,7 @@ fn is_complete(data: &HandoverData) -> bool {
 }
 
 impl Handover {
-    /// Returns the sequence number of the catalog version that was offered to peers.
+    /// Returns the sequence number of the head that was offered to peers.
     pub(crate) const fn seq(&self) -> u64 {
         self.data.seq
     }

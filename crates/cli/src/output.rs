@@ -51,7 +51,7 @@ pub(super) struct Output<'a> {
     pub(super) accessible: bool,
     /// Whether progress bars may be drawn on stderr.
     pub(super) show_progress_bars: bool,
-    /// Whether this is a read-only node, which cannot publish.
+    /// Whether this is a reader, which cannot publish.
     pub(super) is_reader: bool,
     pub(super) now: Moment,
 }

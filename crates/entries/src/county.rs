@@ -78,7 +78,7 @@ pub enum ListError {
         line: u64,
         reason: String,
     },
-    /// The same county code appears in more than one row.
+    /// The same AGS appears in more than one row.
     #[error("duplicate AGS {0}")]
     Duplicate(Ags),
     /// The list has no rows.
@@ -235,7 +235,7 @@ pub fn list_date() -> &'static str {
     &list().date
 }
 
-/// Returns the county for an official county or municipality code.
+/// Returns the county for an AGS.
 pub fn by_ags(ags: Ags) -> Option<&'static County> {
     let wanted = ags.county();
     all()
@@ -248,7 +248,7 @@ pub fn by_slug(slug: &str) -> Option<&'static County> {
     all().iter().find(|county| county.slug == slug)
 }
 
-/// Parses an official county or municipality code (AGS) leniently.
+/// Parses an AGS leniently.
 ///
 /// For example, `03360`, `03360000` and `3360` all mean the same county.
 pub fn parse_ags(text: &str) -> Option<Ags> {

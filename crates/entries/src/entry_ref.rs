@@ -52,12 +52,12 @@ impl EntryRef {
         Self { part, ..self }
     }
 
-    /// Sets the municipality code of the referenced publisher.
+    /// Sets the AGS of the referenced publisher.
     pub fn with_ags(self, ags: Option<Ags>) -> Self {
         Self { ags, ..self }
     }
 
-    /// Returns the unverified municipality code of the referenced publisher.
+    /// Returns the unverified AGS of the referenced publisher.
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }

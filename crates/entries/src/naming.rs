@@ -20,11 +20,11 @@ const SLUG_NAME_MAX: usize = 36;
 /// Characters that look like quotation marks.
 const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
 
-/// The class, municipality code and name that a publisher claims.
+/// The class, AGS and name that a publisher claims.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'a> {
     pub class: Class,
-    /// Official municipality code, or `None` for a partner organisation.
+    /// AGS, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     /// The publisher's self-chosen name. It is untrusted, and is ignored for counties.
     pub name: &'a str,

@@ -296,7 +296,7 @@ pub struct Expiry {
 
 /// Every class of publisher.
 const ALL_CLASSES: &[Class] = &[Class::County, Class::Municipality, Class::Partner];
-/// The classes of publisher that have an official municipality code.
+/// The classes of publisher that have an AGS.
 const WITH_AGS: &[Class] = &[Class::County, Class::Municipality];
 
 /// External information needed by some validation rules. A rule is skipped if its information is

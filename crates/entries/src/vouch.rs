@@ -14,7 +14,7 @@ pub struct Vouch {
 }
 
 impl Vouch {
-    /// Creates a vouch. `ags` is the municipality code, and is `None` for a partner organisation.
+    /// Creates a vouch. `ags` is the AGS, and is `None` for a partner organisation.
     pub const fn new(publisher: PublisherId, class: Class, ags: Option<Ags>) -> Self {
         Self {
             publisher,
@@ -25,7 +25,7 @@ impl Vouch {
 
     /// Parses a `vouch` entry. Returns `None` if it is malformed.
     ///
-    /// Only the publisher, class and municipality code are read. This way, all versions of the
+    /// Only the publisher, class and AGS are read. This way, all versions of the
     /// program agree on who is a member.
     pub fn from_entry(entry: &Entry) -> Option<Self> {
         let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;
@@ -51,7 +51,7 @@ impl Vouch {
         self.class
     }
 
-    /// Returns the municipality code that the vouch confirms.
+    /// Returns the AGS that the vouch confirms.
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }

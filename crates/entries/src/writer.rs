@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::{Ags, Class, PublisherId};
 
-/// The author of an entry, described by its publisher id, class and municipality code.
+/// The author of an entry, described by its publisher id, class and AGS.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Writer {
     id: PublisherId,
@@ -11,7 +11,7 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// Creates a writer from the values in a publisher's identity document.
+    /// Creates a writer from the values in a publisher's inception.
     pub const fn new(id: PublisherId, class: Class, ags: Option<Ags>) -> Self {
         Self { id, class, ags }
     }
@@ -24,7 +24,7 @@ impl Writer {
         self.class
     }
 
-    /// Returns the official municipality code, or `None` for a partner organisation.
+    /// Returns the AGS, or `None` for a partner organisation.
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }

@@ -151,7 +151,7 @@ impl Home {
         self.root.join("store.redb")
     }
 
-    /// Path of the county's signed identity document, which is public.
+    /// Path of the county's signed inception, which is public.
     pub fn identity(&self) -> PathBuf {
         self.root.join("identity.cbor")
     }

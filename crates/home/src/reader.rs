@@ -75,7 +75,7 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
 }
 
 /// Undoes [`create`] by deleting the paths in `created`. Does nothing unless the home belongs to a
-/// read-only node.
+/// reader.
 ///
 /// `created` must be the result of calling [`absent_paths`] before [`create`].
 pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {

@@ -57,7 +57,7 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
     query_store(home, || read_own_identity(&open_reader(home)?))
 }
 
-/// Returns the error for trying to publish from a read-only node.
+/// Returns the error for trying to publish from a reader.
 pub fn needs_identity() -> Failure {
     Failure::new(ErrorCode::NotInitialised)
         .detail("reader")

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// An official German municipality code (Amtlicher Gemeindeschlüssel).
+/// An AGS (Amtlicher Gemeindeschlüssel).
 ///
 /// A county's code has five digits, such as `03360`, and a municipality's has eight. Only the
 /// syntax is validated.
@@ -44,7 +44,7 @@ impl Ags {
         Self { digits, length: 5 }
     }
 
-    /// Whether this is an eight-digit municipality code.
+    /// Whether this is an eight-digit AGS.
     pub const fn is_municipality(&self) -> bool {
         self.length == 8
     }

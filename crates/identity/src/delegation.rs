@@ -83,7 +83,7 @@ impl Signed<Delegation> {
     }
 }
 
-/// Serializes the delegation as a byte string, for embedding in a catalog head.
+/// Serializes the delegation as a byte string, for embedding in a head.
 impl Serialize for Signed<Delegation> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_bytes(self.bytes())

@@ -7,7 +7,7 @@ use crate::Digest;
 use crate::bytes::byte_newtype;
 use crate::digest::compare;
 
-/// Id of a publisher. It is the digest of the publisher's signed identity document.
+/// Id of a publisher. It is the digest of the publisher's signed inception.
 #[derive(Clone, Copy, Eq, Hash, PartialEq)]
 pub struct PublisherId([u8; 32]);
 
@@ -28,7 +28,7 @@ impl PartialOrd for PublisherId {
 byte_newtype!(PublisherId, 32);
 
 impl From<Digest> for PublisherId {
-    /// Converts the digest of a signed identity document into the publisher's id.
+    /// Converts the digest of a signed inception into the publisher's id.
     fn from(digest: Digest) -> Self {
         Self(*digest.as_bytes())
     }

@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use crate::cose::{self, CoseError, Unsupported};
 use crate::{Ags, NetworkId, PublicKey, PublisherId, SecretKey, Verified};
 
-/// Maximum size of a signed identity document.
+/// Maximum size of a signed inception.
 pub const INCEPTION_BYTES_MAX: usize = 16 * 1024;
-/// Maximum number of root keys per publisher. The limit is low because every catalog head includes
+/// Maximum number of root keys per publisher. The limit is low because every head includes
 /// their signatures.
 pub const ROOT_KEYS_MAX: usize = 5;
 const NAME_BYTES_MAX: usize = 200;
@@ -19,15 +19,15 @@ const VERSION: u64 = 1;
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Class {
-    /// A rural county or an independent city. It has a five-digit municipality code (AGS).
+    /// A rural county or an independent city. It has a five-digit AGS.
     County,
-    /// A municipality. It has an eight-digit municipality code (AGS).
+    /// A municipality. It has an eight-digit AGS.
     Municipality,
-    /// A research institute, association or company. It has no municipality code.
+    /// A research institute, association or company. It has no AGS.
     Partner,
 }
 
-/// A publisher's identity document, which lists its root keys.
+/// A publisher's inception, which lists its root keys.
 ///
 /// It is a `COSE_Sign` (RFC 9052 §4.1), signed by all root keys.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -76,7 +76,7 @@ impl Inception {
 /// Error creating or verifying an [`Identity`].
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum IdentityError {
-    /// The input is not a `COSE_Sign` that contains an identity document.
+    /// The input is not a `COSE_Sign` that contains an inception.
     #[error(transparent)]
     Cose(#[from] CoseError),
     /// The document's format is too new for this software.
@@ -92,7 +92,7 @@ pub enum IdentityError {
     Signatures,
 }
 
-/// A publisher's verified identity document. The document never changes.
+/// A publisher's verified inception. The document never changes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Identity(Verified<Inception>);
 
@@ -104,7 +104,7 @@ impl Identity {
     ///
     /// Returns [`IdentityError::InvalidField`] if one of these conditions is not met:
     ///
-    /// - The municipality code (`ags`) fits the class.
+    /// - The AGS (`ags`) fits the class.
     /// - The name has 1 to 200 bytes and no control characters.
     /// - There are 1 to [`ROOT_KEYS_MAX`] distinct keys.
     /// - The threshold is a majority of the keys.
@@ -131,7 +131,7 @@ impl Identity {
         Self::verify(&cose::sign(&inception, root_keys), network)
     }
 
-    /// Verifies a signed identity document and checks that it belongs to `network`.
+    /// Verifies a signed inception and checks that it belongs to `network`.
     ///
     /// # Errors
     ///
@@ -145,7 +145,7 @@ impl Identity {
         }
     }
 
-    /// Verifies a signed identity document without checking which network it belongs to.
+    /// Verifies a signed inception without checking which network it belongs to.
     ///
     /// # Errors
     ///
@@ -169,12 +169,12 @@ impl Identity {
         Ok(Self(signed.assume_verified()))
     }
 
-    /// Returns the signed identity document in its encoded form.
+    /// Returns the signed inception in its encoded form.
     pub fn bytes(&self) -> &[u8] {
         self.0.bytes()
     }
 
-    /// Returns the publisher's id, which is the digest of the signed identity document.
+    /// Returns the publisher's id, which is the digest of the signed inception.
     pub fn publisher(&self) -> PublisherId {
         self.0.digest().into()
     }
@@ -189,7 +189,7 @@ impl Identity {
         self.0.class
     }
 
-    /// Returns the municipality code that the publisher claims, or `None` for a partner
+    /// Returns the AGS that the publisher claims, or `None` for a partner
     /// organisation.
     pub fn ags(&self) -> Option<Ags> {
         self.0.ags

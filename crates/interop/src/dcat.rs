@@ -37,7 +37,7 @@ pub enum Format {
 pub struct Catalog<'a> {
     pub id: PublisherId,
     pub class: Class,
-    /// Official municipality code, or `None` for a partner organisation.
+    /// AGS, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     pub name: &'a str,
     /// Public base URL of the publisher's exports, from its `node` entry.

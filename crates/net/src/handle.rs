@@ -218,10 +218,10 @@ pub enum NetworkEvent {
     /// A newer catalog was stored.
     Replicated {
         publisher: PublisherId,
-        /// Sequence number of the stored catalog version.
+        /// Sequence number of the stored head.
         seq: u64,
     },
-    /// We have compared our catalog versions with those of a peer.
+    /// We have compared our heads with those of a peer.
     Reconciled {
         peer: PeerId,
         /// Number of catalogs for which the peer's version was newer than ours.
@@ -458,7 +458,7 @@ impl NetworkHandle {
         self.call(|reply| Command::Frontier { reply }).await
     }
 
-    /// Returns the times at which a publisher's recent catalog versions arrived by gossip. Times
+    /// Returns the times at which a publisher's recent heads arrived by gossip. Times
     /// are measured from the Unix epoch.
     pub async fn heard(
         &self,

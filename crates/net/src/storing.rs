@@ -18,7 +18,7 @@ use super::streams::SyncStream;
 #[derive(Debug)]
 pub enum StoreJob {
     Identity {
-        /// The publisher's verified identity document.
+        /// The publisher's verified inception.
         identity: Arc<Identity>,
     },
     /// Delete the identity of a publisher that has no other stored data.
@@ -31,7 +31,7 @@ pub enum StoreJob {
     },
     /// Store the evidence that a publisher has signed two conflicting versions of its catalog.
     Conflict { conflict: Box<Conflict> },
-    /// Check a catalog version for conflicts with the stored versions.
+    /// Check a head for conflicts with the stored versions.
     Examine {
         head: Box<Verified<Head>>,
         /// Channel for the result. The sender is dropped if the check fails.
@@ -49,7 +49,7 @@ pub enum StoreJob {
 /// Result of [`StoreJob::Examine`].
 #[derive(Debug, Default)]
 pub struct Examined {
-    /// The conflict with a stored catalog version, if any.
+    /// The conflict with a stored head, if any.
     pub conflict: Option<Box<Conflict>>,
     /// Whether this is a version of our own catalog that another machine signed and that we have
     /// not merged yet.

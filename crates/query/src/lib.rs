@@ -154,7 +154,7 @@ impl QueryView {
         publishers
     }
 
-    /// Whether this is a read-only node.
+    /// Whether this is a reader.
     pub fn is_reader(&self) -> bool {
         self.membership.is_reader()
     }

@@ -72,7 +72,7 @@ impl QueryView {
         })
     }
 
-    /// Looks up the full name, municipality code and profile of the county `name`.
+    /// Looks up the full name, AGS and profile of the county `name`.
     fn compared_county(
         &self,
         name: &str,

@@ -53,7 +53,7 @@ impl<'a> ResolvedEntry<'a> {
 }
 
 impl QueryView {
-    /// Resolves a publisher by slug, slug prefix, municipality code, name or id.
+    /// Resolves a publisher by slug, slug prefix, AGS, name or id.
     ///
     /// Non-members can only be resolved by id.
     pub(super) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {

@@ -17,7 +17,7 @@ use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{ReadError, Reader, StorageError, entries, record};
 
-/// Maximum number of catalog heads that the alarm lists.
+/// Maximum number of heads that the alarm lists.
 const LISTED_MAX: usize = 32;
 /// Maximum number of slugs in each of the alarm's lists.
 const SLUGS_MAX: usize = 100;
@@ -26,7 +26,7 @@ const SLUGS_MAX: usize = 100;
 const LOST_MAX: usize = 1_000;
 const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
 
-/// Catalog heads that another machine signed with this node's key, and that the operator has not
+/// Heads that another machine signed with this node's key, and that the operator has not
 /// yet acknowledged.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHeads {
@@ -37,7 +37,7 @@ pub struct ForeignHeads {
     pub listed: Vec<ForeignHead>,
 }
 
-/// A catalog head that another machine signed with this node's key.
+/// A head that another machine signed with this node's key.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
     /// Slugs of up to 100 changes that the merge discarded.
@@ -308,7 +308,7 @@ pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, Stora
 }
 
 impl Reader {
-    /// Returns the unacknowledged catalog heads that another machine signed with this node's key.
+    /// Returns the unacknowledged heads that another machine signed with this node's key.
     pub fn foreign_heads(&self) -> Result<ForeignHeads, ReadError> {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)
     }

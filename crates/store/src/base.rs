@@ -3,7 +3,7 @@
 use kreisnetz_catalog::{Leaf, LeafTree};
 use kreisnetz_identity::Digest;
 
-/// Identifies the stored catalog version that an update was verified against. If that version is
+/// Identifies the stored head that an update was verified against. If that version is
 /// still current, the store can apply the update without comparing the two catalogs in full.
 ///
 /// Obtain a `Base` from [`StoredCatalog`].
@@ -18,13 +18,13 @@ enum State {
 }
 
 impl Base {
-    /// Used when the stored catalog version is not known. The store then compares the update with
+    /// Used when the stored head is not known. The store then compares the update with
     /// the whole stored catalog.
     pub const UNKNOWN: Self = Self(State::Unknown);
     /// No catalog of the publisher was stored when the update was verified.
     pub(crate) const EMPTY: Self = Self(State::Empty);
 
-    /// Creates a `Base` for the catalog version whose encoded head is `head`.
+    /// Creates a `Base` for the head that is encoded as `head`.
     pub(crate) fn from_head(head: &[u8]) -> Self {
         Self(State::Head(Digest::of(head)))
     }

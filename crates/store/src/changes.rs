@@ -26,7 +26,7 @@ pub struct ChangeRecord {
     pub sequence: u64,
     pub publisher: PublisherId,
     pub slug: Slug,
-    /// Time at which the publisher signed the catalog version that contains the change.
+    /// Time at which the publisher signed the head that contains the change.
     pub issued: Timestamp,
     /// Revision number of the new entry or withdrawal. `None` if the slug was removed or its
     /// content is unchanged.

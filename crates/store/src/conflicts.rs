@@ -41,7 +41,7 @@ fn read(
 }
 
 impl Reader {
-    /// Reads and verifies the evidence that a publisher signed conflicting catalog versions.
+    /// Reads and verifies the evidence that a publisher signed conflicting heads.
     pub fn conflict(&self, identity: &Identity) -> Result<Option<Conflict>, ReadError> {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)
     }

@@ -162,7 +162,7 @@ impl Reader {
     }
 
     /// Returns the former identities whose entries were blocked by `Store::inherit_blocks`. Each is
-    /// paired with the digest of its catalog head at the time of blocking.
+    /// paired with the digest of its head at the time of blocking.
     pub fn heads_with_inherited_blocks(
         &self,
     ) -> Result<BTreeSet<(PublisherId, Digest)>, ReadError> {

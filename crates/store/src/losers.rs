@@ -8,9 +8,9 @@ use crate::rows::verified_head;
 use crate::tables::LOSERS;
 use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
 
-/// How long a catalog version is kept after losing a fork.
+/// How long a catalog is kept after losing a fork.
 pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Maximum number of catalog versions per publisher that are kept after losing a fork.
+/// Maximum number of catalogs per publisher that are kept after losing a fork.
 pub const LOSERS_MAX: usize = 4;
 
 /// Deletes the losing versions of forked catalogs once their retention period has passed. The
@@ -41,7 +41,7 @@ pub(crate) fn expire(
 }
 
 impl Reader {
-    /// Returns the heads of the catalog versions that lost a fork.
+    /// Returns the heads of the catalogs that lost a fork.
     pub fn losers(&self) -> Result<Vec<Signed<Head>>, ReadError> {
         let mut heads = Vec::new();
         for row in self.begin()?.open_table(LOSERS)?.iter()? {
@@ -52,7 +52,7 @@ impl Reader {
         Ok(heads)
     }
 
-    /// Returns a catalog version that lost a fork, without its blocked and erased entries.
+    /// Returns a catalog that lost a fork, without its blocked and erased entries.
     pub fn loser(
         &self,
         identity: &Identity,

@@ -21,7 +21,7 @@ pub struct Publication {
     /// The changes to the entries. Empty if the catalog is signed again only to show that the
     /// publisher is active.
     pub changes: Vec<Change>,
-    /// Timestamp of the new catalog version, taken from the current time.
+    /// Timestamp of the new head, taken from the current time.
     pub issued: Timestamp,
 }
 

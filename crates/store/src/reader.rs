@@ -175,7 +175,7 @@ impl Reader {
             .collect()
     }
 
-    /// Returns the sequence number of the last catalog head that is at least `age` seconds old.
+    /// Returns the sequence number of the last head that is at least `age` seconds old.
     ///
     /// Only heads in `from..=newest.seq` with the same epoch as `newest` are considered. The scan
     /// stops at the first head that is too recent.

@@ -22,7 +22,7 @@ pub enum RepairOutcome {
     Adopted(VerifiedUpdate),
     /// The catalogs were merged and signed. The caller should announce the result.
     Signed(VerifiedUpdate),
-    /// The received data does not match its signed catalog head.
+    /// The received data does not match its signed head.
     Invalid(CatalogError),
 }
 
@@ -35,7 +35,7 @@ pub struct HeadInspection {
     pub is_unmerged: bool,
 }
 
-/// Checks a received catalog head for conflicts with the stored heads.
+/// Checks a received head for conflicts with the stored heads.
 ///
 /// Raises an alarm if another machine signed the head with this node's key.
 pub fn inspect_head(

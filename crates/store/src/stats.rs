@@ -15,7 +15,7 @@ pub struct StoreStats {
     pub leaves: u64,
     /// Number of live entries in current catalogs, excluding retained old versions.
     pub entries: u64,
-    /// Total size of all entries in bytes, as stated in the signed catalog heads.
+    /// Total size of all entries in bytes, as stated in the signed heads.
     pub entry_bytes: u64,
     /// Sequence number of the last change.
     pub sequence: u64,

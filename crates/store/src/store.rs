@@ -202,7 +202,7 @@ impl Store {
         Ok(is_removed)
     }
 
-    /// Stores evidence that a publisher signed conflicting catalog versions.
+    /// Stores evidence that a publisher signed conflicting heads.
     ///
     /// Returns `false` if the evidence is outdated, see [`Conflict::supersedes`].
     ///

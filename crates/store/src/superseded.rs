@@ -11,10 +11,10 @@ use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range};
 use crate::tables::{BLOCKED, Id, SupersededRow};
 use crate::{StorageError, entries};
 
-/// A table of replaced catalog versions that are kept for a limited time.
+/// A table of replaced catalogs that are kept for a limited time.
 pub(crate) type SupersededTable = TableDefinition<'static, (Id, Id), SupersededRow<'static>>;
 
-/// Key of a replaced catalog version: its publisher and the digest of its head.
+/// Key of a replaced catalog: its publisher and the digest of its head.
 pub(crate) type Key = (PublisherId, Digest);
 
 pub(crate) struct SupersededCatalog {
@@ -72,7 +72,7 @@ pub(crate) fn read(
         .transpose()
 }
 
-/// Saves a superseded catalog version in `table` and protects its entries from deletion. Must be
+/// Saves a superseded catalog in `table` and protects its entries from deletion. Must be
 /// called while those entries are still in the store.
 pub(crate) fn insert(
     transaction: &WriteTransaction,
@@ -91,7 +91,7 @@ pub(crate) fn insert(
     catalog.write(transaction, table, key)
 }
 
-/// Lists the retained catalog versions as pairs of key and retention start time.
+/// Lists the retained catalogs as pairs of key and retention start time.
 pub(crate) fn list(
     table: &impl ReadableTable<(Id, Id), SupersededRow<'static>>,
     publisher: Option<&PublisherId>,
@@ -185,7 +185,7 @@ pub(crate) fn trim(
         .try_for_each(|(key, _)| remove(transaction, table, *key))
 }
 
-/// Returns the leaves of all catalog versions in `table`, except those of blocked or erased
+/// Returns the leaves of all heads in `table`, except those of blocked or erased
 /// entries.
 pub(crate) fn retained(
     transaction: &ReadTransaction,

@@ -8,10 +8,10 @@ use redb::TableDefinition;
 /// A 32-byte table key: a publisher ID or a digest.
 pub(crate) type Id = &'static [u8; 32];
 
-/// Maps each publisher to its newest signed catalog head.
+/// Maps each publisher to its newest signed head.
 pub(crate) const HEADS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("heads_1");
 
-/// Maps (publisher, epoch, sequence number) to a signed catalog head.
+/// Maps (publisher, epoch, sequence number) to a signed head.
 ///
 /// It keeps all of this node's heads and the last 64 of every other publisher.
 pub(crate) const HEAD_HISTORY: TableDefinition<'_, (Id, u64, u64), &[u8]> =
@@ -46,7 +46,7 @@ pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
 /// Inherited blocks. When an entry is erased or blocked, it is also blocked in the catalogs of the
 /// county's former identities.
 ///
-/// Maps (former identity, slug) to the digest of that identity's catalog head at the time of the
+/// Maps (former identity, slug) to the digest of that identity's head at the time of the
 /// block.
 pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
     TableDefinition::new("inherited_blocks_1");
@@ -68,18 +68,18 @@ pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
 /// Maps each former member to the Unix time at which its membership ended.
 pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("former_members_1");
 
-/// Maps each publisher to its signed identity document.
+/// Maps each publisher to its signed inception.
 pub(crate) const IDENTITIES: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("identities_1");
 
 /// Opaque data about peers, such as their reputation, keyed by name.
 pub(crate) const PEER_MEMORY: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("peer_memory_1");
 
-/// Maps a publisher to evidence that it signed conflicting catalog versions. The evidence always
+/// Maps a publisher to evidence that it signed conflicting heads. The evidence always
 /// concerns the publisher's current signing key.
 pub(crate) const CONFLICTS: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("conflicts_1");
 
-/// Catalog versions that were replaced by a conflicting version, keyed by publisher and head
+/// Catalogs that were replaced by a conflicting version, keyed by publisher and head
 /// digest.
 pub(crate) const LOSERS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("losers_1");

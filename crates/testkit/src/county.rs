@@ -60,7 +60,7 @@ impl County {
 
     /// Creates a publisher with the given root key and signing key.
     ///
-    /// `ags` is a municipality code, or empty for a partner organisation.
+    /// `ags` is an AGS, or empty for a partner organisation.
     pub fn with_keys(
         network: NetworkId,
         ags: &str,

@@ -22,7 +22,7 @@ pub fn numbered_key(number: usize, epoch: u64) -> SecretKey {
     prefixed_key(prefix.as_flattened(), 0)
 }
 
-/// Creates an identity with one root key. `ags` is a municipality code, or empty for a partner
+/// Creates an identity with one root key. `ags` is an AGS, or empty for a partner
 /// organisation.
 pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> Arc<Identity> {
     let ags: Option<Ags> = (!ags.is_empty()).then(|| ags.parse().expect("valid AGS"));

@@ -11,7 +11,7 @@ pub(crate) struct Geometry {
     pub(crate) height: u16,
     /// The borders of the federal states, as an SVG path.
     pub(crate) borders: &'static str,
-    /// The outlines of the counties, sorted by county code.
+    /// The outlines of the counties, sorted by AGS.
     pub(crate) shapes: &'static [Shape],
 }
 
@@ -24,7 +24,7 @@ pub(crate) struct Shape {
 }
 
 impl Geometry {
-    /// Returns the outline of the county that the municipality code `ags` belongs to.
+    /// Returns the outline of the county that the AGS `ags` belongs to.
     pub(crate) fn shape(&self, ags: &str) -> Option<&'static Shape> {
         let index = self
             .shapes

@@ -185,7 +185,7 @@ impl<'a> Ui<'a> {
         self.to(&format!("/entries/{}", encode_segments(reference)))
     }
 
-    /// Returns the members, deduplicated by municipality code. If we share a code with another
+    /// Returns the members, deduplicated by AGS. If we share a code with another
     /// member, we are the one listed.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
         let members = &self.overview.members;

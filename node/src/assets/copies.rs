@@ -107,7 +107,7 @@ pub(super) async fn run(assets: Assets) {
 }
 
 impl Auditor {
-    /// Plans the next audit round and replaces failing replica holders. Blocking.
+    /// Plans the next audit round and replaces failing stewards. Blocking.
     fn plan(&mut self, assets: &Assets) -> Round {
         assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);

@@ -84,7 +84,7 @@ impl Assets {
         Ok(Uploads { assets, next: 0 })
     }
 
-    /// Prompts the replica holders to download our files. Returns the progress of each asset.
+    /// Prompts the stewards to download our files. Returns the progress of each asset.
     pub(crate) async fn hand_over(
         &self,
         uploads: &mut Uploads,

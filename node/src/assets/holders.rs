@@ -22,7 +22,7 @@ use kreisnetz_replica::files::AssetFiles;
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
 /// Grace period after startup. During it, members whose catalogs have not arrived yet still count
-/// as possible replica holders, and large networks postpone audits of unwatched assets.
+/// as possible stewards, and large networks postpone audits of unwatched assets.
 pub(super) const WARM_UP: Duration = Duration::from_secs(600);
 
 /// How long to wait for a holder's answer before also asking the next one.

@@ -51,10 +51,10 @@ const GC_EVERY_ROUNDS: u64 = 30;
 /// Maximum time spent on one publisher per round.
 const PUBLISHER_TIMEOUT: Duration = Duration::from_secs(120);
 
-/// Cache of each member's assets, with the catalog version that they were read from.
+/// Cache of each member's assets, with the head that they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// The members with an inbound connection to this node, and their catalog versions.
+/// The members with an inbound connection to this node, and their heads.
 ///
 /// Their files are fetched first, because we may be unable to dial these members later.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;

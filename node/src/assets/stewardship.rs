@@ -7,14 +7,14 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use kreisnetz_replica::files::AssetFiles;
 
-/// Maximum number of assets whose preferred replica holders are cached.
+/// Maximum number of assets whose preferred stewards are cached.
 const CACHED_MAX: usize = 1 << 18;
 
 #[derive(Debug, Default)]
 pub(super) struct Stewardship {
     /// The members that may be chosen to keep replicas, sorted by publisher ID.
     candidates: Vec<Candidate>,
-    /// Each asset's preferred replica holders, as indices into `candidates`.
+    /// Each asset's preferred stewards, as indices into `candidates`.
     shortlists: BTreeMap<(PublisherId, Digest), Vec<usize>>,
     excluded: BTreeMap<(PublisherId, Digest), BTreeSet<PublisherId>>,
 }

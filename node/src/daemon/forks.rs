@@ -15,7 +15,7 @@ use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
 
-/// Keeps the network task informed of the catalog versions that lost a fork. Runs forever.
+/// Keeps the network task informed of the catalogs that lost a fork. Runs forever.
 pub(super) async fn offer_losers(node: Node) {
     let (store_view, net) = (&node.store_view, &node.net);
     let mut changes = store_view.fork_changes();

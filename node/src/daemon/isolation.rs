@@ -32,7 +32,7 @@ pub(super) struct IsolationMonitor {
 }
 
 impl IsolationMonitor {
-    /// Polls peers for our own catalog head while no member is connected, to detect misuse of our
+    /// Polls peers for our own head while no member is connected, to detect misuse of our
     /// signing key. Never returns.
     pub(super) async fn run(self) {
         let mut interval = INITIAL_DELAY;

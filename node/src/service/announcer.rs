@@ -45,7 +45,7 @@ enum Command {
     Reconcile,
 }
 
-/// The connected peers that have our latest catalog version.
+/// The connected peers that have our latest head.
 #[derive(Debug, Default)]
 struct Holders {
     peers: BTreeSet<PeerId>,

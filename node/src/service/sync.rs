@@ -39,7 +39,7 @@ const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
 /// Minimum number of peers that must have nothing new for a sync to complete despite a failed
 /// download.
 const QUORUM: usize = 2;
-/// Interval between syncs on a long-running read-only node.
+/// Interval between syncs on a long-running reader.
 const READER_INTERVAL: Duration = Duration::from_mins(15);
 
 #[derive(Debug, Default)]
@@ -156,7 +156,7 @@ impl Node {
         self.progress().is_embedded
     }
 
-    /// Syncs a read-only node periodically. Never returns.
+    /// Syncs a reader periodically. Never returns.
     pub(crate) async fn keep_synced(self) {
         loop {
             if let Err(failure) = self.sync().await {

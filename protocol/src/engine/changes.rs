@@ -74,7 +74,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Announces this node's new catalog head. The announcement includes `change` if it is small
+    /// Announces this node's new head. The announcement includes `change` if it is small
     /// enough.
     ///
     /// Call this before recording the new head.

@@ -91,7 +91,7 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Close)
     }
 
-    /// Compares a peer's version vector with ours and requests the missing data.
+    /// Compares a peer's frontier with ours and requests the missing data.
     fn compare(&mut self, peer: &P, theirs: &Reconciliation) {
         if let Some(differing) = theirs.differing {
             // Request the differing buckets, unless the frontiers have converged in the meantime.
@@ -118,13 +118,13 @@ impl<P: Clone + Ord> Engine<P> {
         self.reconciled(peer, counts, self.holds_own(&theirs.items, theirs.buckets));
     }
 
-    /// Whether our version vector includes this node's own catalog.
+    /// Whether our frontier includes this node's own catalog.
     pub(super) fn is_own_listed(&self) -> bool {
         self.own()
             .is_some_and(|own| self.knowledge.frontier.position(&own).is_some())
     }
 
-    /// Whether a peer has our latest catalog, according to its version vector.
+    /// Whether a peer has our latest catalog, according to its frontier.
     ///
     /// For a partial vector, `of` holds the buckets that it covers. All other buckets are assumed
     /// to match ours.

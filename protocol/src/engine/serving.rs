@@ -201,7 +201,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Whether our version vector is too large to send in full.
+    /// Whether our frontier is too large to send in full.
     pub(super) fn is_long(&self) -> bool {
         self.knowledge.frontier.len() > PLAIN_LIST_MAX
     }

@@ -57,7 +57,7 @@ struct Peer {
     /// Digest prefix of the peer's charter. `None` if the peer has no charter version that we can
     /// use.
     charter: Option<u64>,
-    /// The peer's catalog versions that are newer than ours.
+    /// The peer's heads that are newer than ours.
     heads: Option<Vec<(PublisherId, Rank)>>,
     has_failed: bool,
 }
@@ -164,7 +164,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Records which catalogs in a peer's version vector are newer than ours.
+    /// Records which catalogs in a peer's frontier are newer than ours.
     pub(super) fn record_offer(&mut self, peer: &P, items: &[FrontierItem]) {
         if self.sync_peer(peer).is_none() {
             return;

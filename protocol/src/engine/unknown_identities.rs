@@ -47,7 +47,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Verifies and stores the identity document of `publisher`, which `peer` has sent.
+    /// Verifies and stores the inception of `publisher`, which `peer` has sent.
     pub(super) fn inception_received(
         &mut self,
         publisher: PublisherId,
@@ -92,7 +92,7 @@ impl<P: Clone + Ord> Engine<P> {
     /// Fetches the catalogs that were announced before their publishers became members.
     ///
     /// Reconciliation does not find all of them: a publisher that is a member only through our
-    /// allowlist does not list itself in its version vector.
+    /// allowlist does not list itself in its frontier.
     pub(super) fn want_announced_too_early(&mut self) {
         let announced = self.announced_too_early.iter();
         let admitted: Vec<_> = announced

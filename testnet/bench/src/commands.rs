@@ -16,7 +16,7 @@ use crate::catalogs::Sizes;
 use crate::node::{Node, free_port};
 use crate::{beside, home};
 
-/// Municipality code of the county whose node is queried.
+/// AGS of the county whose node is queried.
 const COUNTY: &str = "03360";
 
 /// Options for `commands`.

@@ -20,7 +20,7 @@ use crate::memory::Watch;
 use crate::node::{Node, free_port};
 use crate::{beside, entries, home};
 
-/// Municipality code of the county whose node serves the catalogs.
+/// AGS of the county whose node serves the catalogs.
 const COUNTY: &str = "03360";
 const GIT_START_TIMEOUT: Duration = Duration::from_secs(30);
 

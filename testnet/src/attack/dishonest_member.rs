@@ -28,7 +28,7 @@ const STUDIES: usize = 350;
 const STUDIES_SHORT: usize = 12;
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";
-/// Municipality code of the attacker's county.
+/// AGS of the attacker's county.
 const COUNTY: &str = "09374";
 const MUNICIPALITY: &str = "09374111";
 /// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.

@@ -60,10 +60,10 @@ pub(crate) struct Part {
     number: usize,
 }
 
-/// The name and municipality code that a publisher claims in its identity.
+/// The name and AGS that a publisher claims in its identity.
 #[derive(Clone, Debug)]
 pub(crate) struct Claims {
-    /// The municipality code, or an empty string for a partner organisation.
+    /// The AGS, or an empty string for a partner organisation.
     pub(crate) ags: String,
     pub(crate) name: String,
 }
@@ -312,7 +312,7 @@ impl Part {
     }
 }
 
-/// Returns the names and municipality codes of the first `size` publishers.
+/// Returns the names and AGS codes of the first `size` publishers.
 fn claims(size: usize) -> Vec<Claims> {
     let counties = counties::first(size);
     let claim = |number: usize| match counties.get(number) {
@@ -333,7 +333,7 @@ fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Arc<Signer> 
     Arc::new(signer(identity, &root, key, epoch))
 }
 
-/// Returns a made-up eight-digit municipality code.
+/// Returns a made-up eight-digit AGS.
 fn municipal_key(number: usize) -> String {
     format!("{:02}{number:06}", 1 + number % 16)
 }

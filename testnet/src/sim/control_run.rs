@@ -35,7 +35,7 @@ pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> 
         .map(|(node, publisher)| Difference { node, publisher })
 }
 
-/// Returns whether the scenario makes `publisher` sign conflicting catalog heads.
+/// Returns whether the scenario makes `publisher` sign conflicting heads.
 fn contradicts(world: &World, publisher: NodeId) -> bool {
     let name = world.cast.name(publisher);
     world

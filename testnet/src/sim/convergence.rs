@@ -24,7 +24,7 @@ impl Convergence {
     /// Creates a tracker that checks whether the catalogs of the first `counted` publishers have
     /// reached all `honest` nodes.
     ///
-    /// `initial_state` lists the catalog versions that all nodes start with. It may be empty.
+    /// `initial_state` lists the heads that all nodes start with. It may be empty.
     pub(crate) fn new(
         publishers: usize,
         counted: usize,
@@ -50,7 +50,7 @@ impl Convergence {
         }
     }
 
-    /// Records that a publisher has signed a catalog version. The version is ignored if a
+    /// Records that a publisher has signed a head. The version is ignored if a
     /// higher-ranked one exists.
     pub(crate) fn signed(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
@@ -77,7 +77,7 @@ impl Convergence {
         }
     }
 
-    /// Records that an honest node no longer has this catalog version.
+    /// Records that an honest node no longer has this head.
     pub(crate) fn lost(&mut self, publisher: NodeId, rank: Rank) {
         let index = publisher.index();
         if self.newest[index] != Some(rank) {

@@ -74,7 +74,7 @@ pub(crate) enum Event {
         number: u64,
         measured: bool,
     },
-    /// A node's store has signed and committed a new catalog version.
+    /// A node's store has signed and committed a new head.
     Published {
         node: NodeId,
         run: u32,

@@ -80,7 +80,7 @@ impl std::fmt::Display for Invariant {
     }
 }
 
-/// Returns the sort key of a catalog version. This duplicates the ordering of `Rank`, so that the
+/// Returns the sort key of a head. This duplicates the ordering of `Rank`, so that the
 /// checks do not rely on the code under test.
 pub(crate) const fn order(rank: Rank) -> (u64, u64, Digest) {
     (rank.epoch, rank.seq, rank.digest)
@@ -106,7 +106,7 @@ impl Checker {
         self.violation.as_ref()
     }
 
-    /// Records that `node` has told its user that the catalog version `rank` is published.
+    /// Records that `node` has told its user that the head `rank` is published.
     pub(crate) fn acknowledge(&mut self, node: NodeId, rank: Rank) {
         self.acknowledged.insert(node, rank);
     }

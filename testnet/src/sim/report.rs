@@ -34,7 +34,7 @@ pub(crate) struct Report {
     pub(crate) messages: u64,
     /// Average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: f64,
-    /// Estimated memory that a real node would need for its version vector, in bytes per publisher.
+    /// Estimated memory that a real node would need for its frontier, in bytes per publisher.
     pub(crate) frontier_bytes: usize,
     pub(crate) offences: BTreeMap<&'static str, u64>,
     pub(crate) cut_off: Vec<String>,

@@ -130,7 +130,7 @@ pub(crate) struct Scenario {
 pub(crate) enum Mode {
     /// Sends old heads as if they were new, and serves old catalogs.
     Replay,
-    /// Sends catalog heads and handshakes that belong to another network.
+    /// Sends heads and handshakes that belong to another network.
     Foreign,
     /// Signs two heads with the same sequence number and sends each to half of its peers.
     Equivocate,
@@ -368,7 +368,7 @@ pub(crate) struct Requirements {
     pub(crate) entries_p99_ms: Option<u64>,
     /// Maximum average gossip rate per node in kbit/s, sent plus received.
     pub(crate) gossip_kbit: Option<f64>,
-    /// Maximum memory for a node's version vector, in bytes per publisher. Unlike a total, this
+    /// Maximum memory for a node's frontier, in bytes per publisher. Unlike a total, this
     /// limit also applies to a run with fewer publishers.
     pub(crate) frontier_bytes: Option<usize>,
     /// Maximum time for the recall to reach each adopter, in seconds.

@@ -41,7 +41,7 @@ pub(crate) struct Store {
     /// Catalogs that lost a fork, by publisher, oldest first. They never expire here, because
     /// simulations are shorter than the retention period.
     losers: BTreeMap<NodeId, VecDeque<Arc<SignedCatalog>>>,
-    /// Digests of the catalog versions that this machine has signed or merged.
+    /// Digests of the heads that this machine has signed or merged.
     merged: BTreeSet<Digest>,
     /// Publishers whose initial catalog was deleted.
     deleted: BTreeSet<NodeId>,

@@ -19,7 +19,7 @@ const FRAME_LENGTH: u64 = 4;
 pub(crate) enum Kind {
     /// Announcements, including duplicates.
     Gossip,
-    /// Handshakes and version vectors.
+    /// Handshakes and frontiers.
     Reconcile,
     /// Requests for catalogs and identities.
     Pull,

@@ -26,7 +26,7 @@ pub(crate) struct Trust {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outcome {
     pub(crate) admission: Arc<Admission>,
-    /// The publishers whose identity documents are needed to compute the membership.
+    /// The publishers whose inceptions are needed to compute the membership.
     pub(crate) needed_identities: Arc<[PublisherId]>,
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn of(cast: &Cast, subject: NodeId) -> Vouch {
 }
 
 /// Returns the change that publishes a vouch for `subject`. It replaces any earlier vouch for the
-/// same municipality code.
+/// same AGS.
 pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
     let vouch = of(cast, subject);
     let slug = vouch.ags().map_or_else(

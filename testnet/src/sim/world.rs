@@ -129,7 +129,7 @@ pub(crate) enum InjectedBug {
     AdmitsFalseIdentity,
     /// Vouches from counties that have stopped publishing are ignored.
     IgnoresSilentVouchers,
-    /// Replica holders that go offline are never replaced.
+    /// Stewards that go offline are never replaced.
     ReplacesNoSteward,
     /// Nodes do not store the charters that peers send.
     DropsCharters,

@@ -68,7 +68,7 @@ fn catalogs(node: &TestNode) -> QueryView {
     QueryView::from_node(&node.store_view, clock().now())
 }
 
-/// Stores a new identity with the municipality code `ags`. An empty code creates a partner.
+/// Stores a new identity with the AGS `ags`. An empty code creates a partner.
 async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
     let network = node.store_view.membership().charter.network();
     let key = Entropy::system().unwrap().secret_key();

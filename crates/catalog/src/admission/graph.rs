@@ -18,7 +18,7 @@ pub(super) struct Graph {
 
 pub(super) struct Node {
     pub(super) id: PublisherId,
-    /// The publisher's class and municipality code. `None` if its identity document is unknown.
+    /// The publisher's class and AGS. `None` if its inception is unknown.
     pub(super) profile: Option<Profile>,
     /// A membership status that overrides any vouches, such as "blocked".
     pub(super) fixed_status: Option<MembershipReason>,

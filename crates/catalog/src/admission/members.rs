@@ -123,13 +123,13 @@ impl Admission {
         self.row(publisher).map_or(&[], |row| &row.vouchers)
     }
 
-    /// Returns the members that claim the municipality code `ags`, sorted by id. More than one
+    /// Returns the members that claim the AGS `ags`, sorted by id. More than one
     /// result means that the code is disputed.
     pub fn with_ags(&self, ags: Ags) -> &[PublisherId] {
         self.members_by_ags.get(&ags).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the other members that claim the same municipality code as the member `publisher`.
+    /// Returns the other members that claim the same AGS as the member `publisher`.
     pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let member = self.row(publisher).filter(|row| row.is_member());
         (member.and_then(|row| row.ags).into_iter())
@@ -146,7 +146,7 @@ impl Admission {
             .collect()
     }
 
-    /// Whether both have the same members, municipality codes of members, and blocked publishers.
+    /// Whether both have the same members, AGS codes of members, and blocked publishers.
     /// Ignores vouchers and pending publishers.
     pub fn has_same_outcome(&self, other: &Self) -> bool {
         self.members_by_ags == other.members_by_ags

@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::{Ags, Class, Identity};
 
-/// The class and municipality code (AGS) that a publisher claims in its identity document.
+/// The class and AGS that a publisher claims in its inception.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Profile {
     class: Class,
@@ -10,7 +10,7 @@ pub struct Profile {
 }
 
 impl Profile {
-    /// Creates a profile. `ags` is the municipality code, or `None` for a partner organisation.
+    /// Creates a profile. `ags` is the AGS, or `None` for a partner organisation.
     pub const fn new(class: Class, ags: Option<Ags>) -> Self {
         Self { class, ags }
     }
@@ -23,12 +23,12 @@ impl Profile {
         self.class
     }
 
-    /// Returns the claimed municipality code (AGS), or `None` for a partner organisation.
+    /// Returns the claimed AGS, or `None` for a partner organisation.
     pub const fn ags(&self) -> Option<Ags> {
         self.ags
     }
 
-    /// Returns the publisher's municipality code if the publisher is a county.
+    /// Returns the publisher's AGS if the publisher is a county.
     pub(super) fn county(&self) -> Option<Ags> {
         self.ags.filter(|_| self.class == Class::County)
     }

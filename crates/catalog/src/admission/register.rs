@@ -30,7 +30,7 @@ pub enum VouchStatus {
     NotEligible,
     /// The identity of the vouched-for publisher is unknown.
     Unknown,
-    /// The class or municipality code in the vouch does not match the publisher's identity.
+    /// The class or AGS in the vouch does not match the publisher's identity.
     Mismatch,
 }
 
@@ -94,7 +94,7 @@ impl Register {
         &self.policy
     }
 
-    /// Returns the profile of a publisher, or `None` if its identity document is unknown.
+    /// Returns the profile of a publisher, or `None` if its inception is unknown.
     pub fn identity(&self, publisher: &PublisherId) -> Option<&Profile> {
         self.profiles.get(publisher)
     }

@@ -24,7 +24,7 @@ impl Trustee {
         self.identity.publisher()
     }
 
-    /// Returns the trustee's municipality code (AGS), or `None` for a partner organisation.
+    /// Returns the trustee's AGS, or `None` for a partner organisation.
     pub fn ags(&self) -> Option<Ags> {
         self.identity.ags()
     }

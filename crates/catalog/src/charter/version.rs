@@ -37,7 +37,7 @@ pub enum CharterError {
     UnknownVersion(u64),
     #[error("invalid charter field `{0}`")]
     InvalidField(&'static str),
-    /// The identity document of a trustee is invalid.
+    /// The inception of a trustee is invalid.
     #[error("a trustee's identity is invalid: {0}")]
     Trustee(#[from] IdentityError),
     /// Charters of different networks cannot be combined.
@@ -186,7 +186,7 @@ impl Charter {
         Self::parse(&bytes)
     }
 
-    /// Parses a charter version and verifies the identity documents of its trustees. Unknown fields
+    /// Parses a charter version and verifies the inceptions of its trustees. Unknown fields
     /// are ignored.
     ///
     /// # Errors

@@ -16,7 +16,7 @@ use crate::support::id_of;
 
 const FOUNDERS: [&str; 3] = ["03360", "03354", "05558"];
 
-/// Derives the profile of a test publisher from its name, which is usually a municipality code.
+/// Derives the profile of a test publisher from its name, which is usually an AGS.
 fn profile(name: &str) -> Profile {
     let ags: Option<Ags> = name.split('/').next().unwrap().parse().ok();
     let class = match ags {

@@ -17,7 +17,7 @@ use crate::session::Session;
 #[command(name = "acknowledge", alias = "bestaetigen")]
 pub(super) struct AcknowledgeArgs {}
 
-/// Asks the user to acknowledge the catalog versions that another machine signed with our key.
+/// Asks the user to acknowledge the heads that another machine signed with our key.
 /// Versions that arrive during the prompt are not acknowledged.
 pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result<u8, Failure> {
     let mut count = None;
@@ -46,7 +46,7 @@ async fn send(
     acknowledge_stopped(&Home::new(session.home()), request, now)
 }
 
-/// Renders the catalog versions that the user is asked to acknowledge.
+/// Renders the heads that the user is asked to acknowledge.
 fn render_plan(heads: &ForeignHeads, screen: &Screen) -> String {
     let warning = marked_line(screen, Mark::Warning, "acknowledge-plan", &Args::default());
     foreign_heads(heads, screen) + &warning

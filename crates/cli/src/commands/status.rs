@@ -198,7 +198,7 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
     out + &health(response, screen)
 }
 
-/// Renders the catalog versions that another machine signed with our key.
+/// Renders the heads that another machine signed with our key.
 pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
     if foreign.count == 0 {
         return String::new();

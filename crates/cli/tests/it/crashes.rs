@@ -30,7 +30,7 @@ const ENTRIES: usize = 6;
 /// Point at which a process is killed.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 enum KillPoint {
-    /// While signing and storing its own catalog head.
+    /// While signing and storing its own head.
     Publication,
     /// While committing the search index.
     IndexCommit,
@@ -80,11 +80,11 @@ struct Harness {
     rng: u64,
     /// Number of publish requests sent.
     requests_sent: usize,
-    /// Digest of every catalog version seen, by county, epoch and sequence number.
+    /// Digest of every head seen, by county, epoch and sequence number.
     heads: BTreeMap<(usize, u64, u64), String>,
     /// Last acknowledged sequence number, by county and entry.
     acknowledged: BTreeMap<(usize, usize), u64>,
-    /// The newest stored catalog version, by node and county.
+    /// The newest stored head, by node and county.
     held: BTreeMap<(usize, usize), (u64, u64)>,
     /// Maximum delay between the start of a write and the kill, in microseconds.
     delays: BTreeMap<KillPoint, usize>,

@@ -138,7 +138,7 @@ impl<'a> CountyView<'a> {
         confirmed_on: date;
     }
 
-    /// Returns the official municipality code, or `None` for a partner organisation.
+    /// Returns the AGS, or `None` for a partner organisation.
     pub fn ags(&self) -> Option<Ags> {
         self.0.text("ags")?.parse().ok()
     }

@@ -110,7 +110,7 @@ pub enum Shape {
     Org,
     /// The official code of a county or municipality (`ags`).
     Ags,
-    /// A five-digit county code, which does not have to be in the official list.
+    /// A five-digit AGS, which does not have to be in the official list.
     CountyAgs,
     /// The two-digit code of a federal state.
     Land,

@@ -7,7 +7,7 @@ use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Presence, Schema, Shape, slug};
 use crate::vocabulary::LEVEL;
 
-/// The administrative levels that have an official municipality code.
+/// The administrative levels that have an AGS.
 const LEVELS_WITH_AGS: &[&str] = &["county", "city", "municipality"];
 
 pub(super) const VOUCH: Schema = Schema {

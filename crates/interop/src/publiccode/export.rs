@@ -25,7 +25,7 @@ const DESCRIPTION_CHARS_MIN: usize = 150;
 #[derive(Clone, Copy, Debug)]
 pub struct ExportContext<'a> {
     pub id: PublisherId,
-    /// Official municipality code, or `None` for a partner organisation.
+    /// AGS, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     pub name: &'a str,
     /// The contact to use if the entry has no contact of its own.

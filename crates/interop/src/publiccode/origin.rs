@@ -29,7 +29,7 @@ pub struct LocalFile {
 /// Publisher-specific import settings.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
-    /// The publisher's municipality code, if known.
+    /// The publisher's AGS, if known.
     pub ags: Option<String>,
     /// Suggested slug for the draft. If absent or invalid, it is derived from the software name.
     pub slug: Option<String>,

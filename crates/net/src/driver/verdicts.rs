@@ -43,7 +43,7 @@ struct Held {
 #[derive(Debug, Default)]
 pub(super) struct Verdicts {
     /// Messages awaiting validation, by token. The flag is `true` if the message contains only a
-    /// catalog head.
+    /// head.
     awaited: BTreeMap<u64, (MessageId, bool)>,
     held: VecDeque<Held>,
     /// Messages whose postponed validation timed out. Gossipsub has already seen them, so it would

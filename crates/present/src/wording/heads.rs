@@ -59,7 +59,7 @@ pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
 }
 
-/// Formats the dates and digests of two conflicting catalog versions.
+/// Formats the dates and digests of two conflicting heads.
 pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
     let fact = |key, head: &ConflictHead| {
         let text = format!("{} {}", utc_day(language, head.issued), head.digest);

@@ -100,7 +100,7 @@ pub fn full_name(publisher: &Publisher) -> String {
     county.map_or_else(|| line(&publisher.name), County::full_name)
 }
 
-/// Returns the publisher's name and its municipality code (AGS).
+/// Returns the publisher's name and its AGS.
 pub fn publisher(publisher: &Publisher) -> String {
     let name = terminal::line(publisher.name.as_untrusted());
     match &publisher.ags {

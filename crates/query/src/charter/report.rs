@@ -42,7 +42,7 @@ impl<'a> NameResolver<'a> {
         Some(Arc::clone(&self.derived.publisher(id)?.identity))
     }
 
-    /// Resolves a publisher by id, slug, municipality code or name. Unknown ids are accepted.
+    /// Resolves a publisher by id, slug, AGS or name. Unknown ids are accepted.
     pub(super) fn resolve(&self, name: &str) -> Result<PublisherId, Failure> {
         self.resolve_in(&self.derived, name)
     }

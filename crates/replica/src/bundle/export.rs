@@ -22,7 +22,7 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Selects an older catalog version to export, identified by its head digest. Only valid with a
+    /// Selects an older catalog to export, identified by its head digest. Only valid with a
     /// single publisher.
     #[serde(skip)]
     pub snapshot: Option<Digest>,

@@ -70,7 +70,7 @@ impl Derived {
         (self.publishers.iter()).any(|(id, known)| known.is_disputed != is_disputed(admission, id))
     }
 
-    /// Marks a member as disputed if another member has the same municipality code.
+    /// Marks a member as disputed if another member has the same AGS.
     pub(crate) fn mark_disputes(&mut self, admission: &Admission) {
         for (id, known) in &mut self.publishers {
             known.is_disputed = is_disputed(admission, id);

@@ -25,13 +25,13 @@ pub struct Adoption {
     pub adopter: PublisherId,
     /// Slug of the adoption entry itself.
     pub slug: Slug,
-    /// Sequence number of the catalog version that last changed the adoption.
+    /// Sequence number of the head that last changed the adoption.
     pub rev: u64,
     /// The modification date stated in the entry.
     pub modified: Option<Date>,
     /// The adopted entry, as named in the adoption.
     pub target: Subject,
-    /// Municipality code of the adopted entry's publisher, as stated in the adoption.
+    /// AGS of the adopted entry's publisher, as stated in the adoption.
     pub target_ags: Option<Ags>,
     /// Sequence number and digest of the adopted entry, if the adopter published them.
     pub pin: Option<(u64, Digest)>,

@@ -42,7 +42,7 @@ impl Audit {
     }
 
     /// Returns the number of confirmed copies, or `None` if the audit is too old. Members with the
-    /// same municipality code count once.
+    /// same AGS count once.
     pub fn copies(
         &self,
         derived: &Derived,

@@ -35,7 +35,7 @@ pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, F
 
 impl MembershipView {
     /// Returns the member that has replaced the non-member `publisher`. This is the member with the
-    /// same municipality code, provided that there is exactly one.
+    /// same AGS, provided that there is exactly one.
     pub fn replacement(&self, publisher: &PublisherId) -> Option<PublisherId> {
         if self.is_member_or_own(publisher) {
             return None;

@@ -40,7 +40,7 @@ pub struct Judgement {
     pub author: PublisherId,
     /// Slug of the entry that contains the judgement.
     pub slug: Slug,
-    /// Sequence number of the catalog version that last changed the judgement.
+    /// Sequence number of the head that last changed the judgement.
     pub rev: u64,
     /// The modification date stated in the entry.
     pub modified: Option<Date>,

@@ -42,16 +42,16 @@ pub enum Voice {
 /// This node's state for one publisher.
 #[derive(Clone, Debug)]
 pub struct KnownPublisher {
-    /// The publisher's verified identity document.
+    /// The publisher's verified inception.
     pub identity: Arc<Identity>,
     /// The latest signed head of the publisher's catalog, if any.
     pub head: Option<Verified<Head>>,
-    /// Signing times of the most recent catalog versions, by sequence number.
+    /// Signing times of the most recent heads, by sequence number.
     pub issued: Arc<BTreeMap<u64, Timestamp>>,
-    /// Arrival times of the catalog versions received since startup.
+    /// Arrival times of the heads received since startup.
     pub received: Arc<ArrivalTimes>,
     pub(crate) postdated: Option<Postdated>,
-    /// Whether this member shares its municipality code with another member.
+    /// Whether this member shares its AGS with another member.
     pub is_disputed: bool,
     /// Two different heads with the same sequence number, both signed with the current key.
     pub conflict: Option<Arc<Conflict>>,
@@ -84,7 +84,7 @@ impl KnownPublisher {
         }
     }
 
-    /// Sets the publisher's latest catalog head. If the signing key has changed, the stored signing
+    /// Sets the publisher's latest head. If the signing key has changed, the stored signing
     /// times and any conflict are cleared.
     pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
         if self.epoch() != Some(head.epoch) {
@@ -99,7 +99,7 @@ impl KnownPublisher {
         self.head = Some(head);
     }
 
-    /// Records a conflict between two catalog versions. Ignores it if it belongs to another key
+    /// Records a conflict between two heads. Ignores it if it belongs to another key
     /// epoch or does not supersede the known conflict.
     pub fn set_conflict(&mut self, conflict: Conflict) {
         let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
@@ -121,7 +121,7 @@ impl KnownPublisher {
             .map(|head| self.corrected_time(head.seq, head.issued))
     }
 
-    /// Returns the `claimed` signing time of catalog version `seq`, or its arrival time if the
+    /// Returns the `claimed` signing time of head `seq`, or its arrival time if the
     /// version was dated in the future.
     fn corrected_time(&self, seq: u64, claimed: Timestamp) -> Timestamp {
         let postdated = self.postdated.zip(self.epoch());
@@ -146,7 +146,7 @@ impl KnownPublisher {
         self.identity.ags().and_then(county::by_ags)
     }
 
-    /// Returns what the publisher claims about itself in its identity document.
+    /// Returns what the publisher claims about itself in its inception.
     pub fn claim(&self) -> Claim<'_> {
         Claim::from_identity(&self.identity)
     }
@@ -220,7 +220,7 @@ impl KnownPublisher {
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
-    /// Returns the time of an entry's last change, i.e. when catalog version `rev` was signed.
+    /// Returns the time of an entry's last change, i.e. when head `rev` was signed.
     ///
     /// Falls back to the modification date in `entry` if the signing time is unknown, or if a key
     /// replacement has reset `rev`.

@@ -10,7 +10,7 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
 
-/// Placeholder publisher id for a read-only node.
+/// Placeholder publisher id for a reader.
 pub const NOBODY: PublisherId = PublisherId::from_bytes([0; 32]);
 
 /// This node's view of which publishers are members.
@@ -44,7 +44,7 @@ impl MembershipView {
         Self::new(own, charter, register)
     }
 
-    /// Whether this is a read-only node.
+    /// Whether this is a reader.
     pub fn is_reader(&self) -> bool {
         self.own == NOBODY
     }

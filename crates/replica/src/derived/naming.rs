@@ -45,7 +45,7 @@ impl NamingError {
 }
 
 impl MembershipView {
-    /// Resolves a slug, municipality code, name or hex id to a publisher. Members take precedence.
+    /// Resolves a slug, AGS, name or hex id to a publisher. Members take precedence.
     ///
     /// # Errors
     ///
@@ -127,7 +127,7 @@ fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
         .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
 }
 
-/// Whether `name` is the municipality code of one of the publisher's declared predecessors.
+/// Whether `name` is the AGS of one of the publisher's declared predecessors.
 fn declares_predecessor(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
     let publisher = known.identity.publisher();
     let mut former = derived.succession.predecessors(&publisher);

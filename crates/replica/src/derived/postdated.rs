@@ -12,7 +12,7 @@ use kreisnetz_home::system::clock::EARLIEST_PLAUSIBLE;
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;
 
-/// Records the arrival time of a catalog version whose timestamp was in the future.
+/// Records the arrival time of a head whose timestamp was in the future.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 pub(crate) struct Postdated {
     epoch: u64,

@@ -7,12 +7,12 @@ use kreisnetz_catalog::Position;
 /// Maximum number of arrival times kept per publisher.
 pub const RECEIVED_MAX: usize = 64;
 
-/// Arrival times of a publisher's recent catalog versions, in Unix milliseconds.
+/// Arrival times of a publisher's recent heads, in Unix milliseconds.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct ArrivalTimes(BTreeMap<Position, u64>);
 
 impl ArrivalTimes {
-    /// Records the arrival time of a catalog version, evicting the oldest if necessary.
+    /// Records the arrival time of a head, evicting the oldest if necessary.
     pub fn record(&mut self, position: Position, unix_ms: u64) {
         self.0.insert(position, unix_ms);
         if self.0.len() > RECEIVED_MAX {
@@ -20,7 +20,7 @@ impl ArrivalTimes {
         }
     }
 
-    /// Returns the arrival time of a catalog version in Unix milliseconds, if known.
+    /// Returns the arrival time of a head in Unix milliseconds, if known.
     pub fn unix_ms(&self, position: Position) -> Option<u64> {
         self.0.get(&position).copied()
     }

@@ -78,7 +78,7 @@ impl Derived {
         self.solutions.replace(grouping)
     }
 
-    /// Returns the municipality codes of all declared predecessors.
+    /// Returns the AGS codes of all declared predecessors.
     pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
         let publishers = self.succession.publishers();
         publishers

@@ -160,9 +160,9 @@ impl<'a> Resolver<'a> {
     }
 
     /// Returns the current identity of `publisher`. For a non-member, this is the member with the
-    /// same municipality code, if there is exactly one.
+    /// same AGS, if there is exactly one.
     ///
-    /// `ags` supplies the municipality code if the publisher's identity is not stored.
+    /// `ags` supplies the AGS if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
         let membership = self.succession.membership.as_ref();
         if membership.is_none_or(|membership| membership.is_member_or_own(&publisher)) {

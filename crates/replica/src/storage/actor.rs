@@ -23,12 +23,12 @@ use kreisnetz_home::store;
 const THREAD_NAME: &str = "storage";
 
 impl Storage {
-    /// Returns our own identity, or `None` on a read-only node.
+    /// Returns our own identity, or `None` on a reader.
     pub fn identity(&self) -> Option<&Arc<Identity>> {
         self.signer.as_ref().map(Signer::identity)
     }
 
-    /// Returns the certificate for this node's signing key, or `None` on a read-only node.
+    /// Returns the certificate for this node's signing key, or `None` on a reader.
     pub fn delegation(&self) -> Option<&Signed<Delegation>> {
         self.signer.as_ref().map(Signer::delegation)
     }

@@ -112,7 +112,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Deletes the losing catalog versions of forks once their retention period has ended. A
+    /// Deletes the losing catalogs of forks once their retention period has ended. A
     /// version's period starts when this method first sees it.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
         if self.disk_space.can_write() {

@@ -144,7 +144,7 @@ impl StorageHandle {
         self.write(|storage| storage.put_conflict(*conflict)).await
     }
 
-    /// Compares a catalog head with the stored history. Raises an alarm if another machine signed
+    /// Compares a head with the stored history. Raises an alarm if another machine signed
     /// it in our name.
     pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<HeadInspection, Failure> {
         self.write(move |storage| storage.examine(&head)).await
@@ -211,7 +211,7 @@ impl StorageHandle {
             .await
     }
 
-    /// Returns the epoch and sequence number of our next catalog version.
+    /// Returns the epoch and sequence number of our next head.
     ///
     /// # Errors
     ///

@@ -19,11 +19,11 @@ use kreisnetz_home::store;
 pub struct PublishCommand {
     /// The changes to publish. If empty, the catalog is only re-signed.
     pub changes: Vec<Change>,
-    /// The catalog version that the changes are based on. `None` for the first publication.
+    /// The head that the changes are based on. `None` for the first publication.
     pub based_on: Option<Rank>,
 }
 
-/// A signed and stored catalog head, ready to be announced.
+/// A signed and stored head, ready to be announced.
 #[derive(Clone, Debug)]
 pub struct PublishedHead {
     pub head: Verified<Head>,
@@ -73,7 +73,7 @@ pub(super) fn failure(error: PublishError) -> Failure {
 }
 
 impl Storage {
-    /// Returns the epoch and sequence number of our next catalog version.
+    /// Returns the epoch and sequence number of our next head.
     pub(super) fn next_position(&self) -> Result<Position, Failure> {
         let signer = self.signer.as_ref().ok_or_else(store::needs_identity)?;
         let derived = self.derived.borrow();

@@ -30,7 +30,7 @@ pub struct Storage {
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
     pub(crate) versions_file: std::path::PathBuf,
-    /// The signer for our catalog, or `None` on a read-only node.
+    /// The signer for our catalog, or `None` on a reader.
     pub(crate) signer: Option<Signer>,
     /// Notifies subscribers when the state of catalog forks changes.
     pub(crate) forks: watch::Sender<()>,
@@ -121,7 +121,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Stores the arrival time of a catalog version that is dated in the future. Storage errors are
+    /// Stores the arrival time of a head that is dated in the future. Storage errors are
     /// only logged.
     fn store_postdated(
         &mut self,

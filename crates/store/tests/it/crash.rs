@@ -11,7 +11,7 @@ use rand_chacha::rand_core::{Rng, SeedableRng};
 use crate::disk::{Image, Machine};
 use crate::fixtures::{assert_consistent, uelzen};
 
-/// Digests of the committed catalog heads, by sequence number.
+/// Digests of the committed heads, by sequence number.
 type AckedHeads = BTreeMap<u64, Digest>;
 
 const PUBLICATIONS: u64 = 12;

@@ -14,7 +14,7 @@ use redb::backends::InMemoryBackend;
 pub(crate) struct County {
     pub(crate) signer: Arc<Signer>,
     keys: kreisnetz_testkit::County,
-    /// Digest of the catalog head that [`County::full_update`] last signed.
+    /// Digest of the head that [`County::full_update`] last signed.
     last: Cell<Digest>,
 }
 

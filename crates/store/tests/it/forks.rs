@@ -10,7 +10,7 @@ use kreisnetz_testkit::{START, entry, put, slug, withdraw};
 
 use crate::fixtures::{assert_consistent, delta, memory_store, uelzen};
 
-/// Returns a store with one initial entry and one catalog version per change.
+/// Returns a store with one initial entry and one head per change.
 fn store_with(changes: &[Change]) -> Store {
     let mut store = memory_store(&[]);
     for change in [put("kuubu", "1")].iter().chain(changes) {

@@ -41,7 +41,7 @@ impl Page<'_> {
         self.lists.iter().all(|(_, teasers)| teasers.is_empty())
     }
 
-    /// Returns the slug of this node's county. It is empty on a read-only node and on the public
+    /// Returns the slug of this node's county. It is empty on a reader and on the public
     /// page.
     fn own_county(&self) -> &str {
         let own = self.ui.overview.own.as_ref();

@@ -28,10 +28,10 @@ const RENEW_BURST: u32 = 4;
 /// Initial back-off after a failure. Doubles up to [`RETRY_MAX`].
 const RETRY_MIN: Duration = Duration::from_secs(5);
 const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
-/// How long a replica holder may be unreachable before it is replaced. This is long enough for a
+/// How long a steward may be unreachable before it is replaced. This is long enough for a
 /// restart.
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
-/// Time that a replica holder has to obtain the files before another holder is chosen.
+/// Time that a steward has to obtain the files before another holder is chosen.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
 /// Minimum interval between audits of assets that this node is not responsible for.
 const UNWATCHED_INTERVAL: Duration = Duration::from_secs(5 * 60);

@@ -13,9 +13,9 @@ use super::publisher::Summary;
 use super::sync::{self, Handler};
 use super::{Connection, Publisher, Target, Visitor};
 
-/// How long to wait for the node to request the identity documents.
+/// How long to wait for the node to request the inceptions.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
-/// Time to wait after the last request, so that the node can read the identity document.
+/// Time to wait after the last request, so that the node can read the inception.
 const READ_WITHIN: Duration = Duration::from_millis(100);
 
 /// Announces `publishers` to a node. Returns how many of their identities the node requested.

@@ -50,7 +50,7 @@ impl Publisher {
         Self::with_ags(network, name, None)
     }
 
-    /// Creates a publisher with an optional municipality code. Five digits make it a county, more
+    /// Creates a publisher with an optional AGS. Five digits make it a county, more
     /// digits a municipality, and `None` a partner.
     pub(crate) fn with_ags(network: Id, name: &str, ags: Option<&str>) -> Self {
         let root = key(&format!("{name}: root"));
@@ -87,7 +87,7 @@ impl Publisher {
     }
 
     /// Creates a publisher from an existing signing key and its delegation. The publisher has no
-    /// identity document.
+    /// inception.
     pub(crate) fn with_key(network: Id, id: Id, delegation: Vec<u8>, signer: SigningKey) -> Self {
         Self {
             id,

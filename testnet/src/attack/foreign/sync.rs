@@ -59,7 +59,7 @@ pub(crate) fn greeting(network: &Id) -> Vec<u8> {
     )
 }
 
-/// Returns a response that contains an identity document.
+/// Returns a response that contains an inception.
 pub(crate) fn identity(inception: &[u8]) -> Frames {
     Box::new(std::iter::once(message(IDENTITY, cbor::bytes(inception))))
 }
@@ -88,7 +88,7 @@ pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     )
 }
 
-/// Encodes a version vector response. Each of `heads` is `(publisher, sequence number, head digest,
+/// Encodes a frontier response. Each of `heads` is `(publisher, sequence number, head digest,
 /// conflict id)`.
 pub(crate) fn frontier(heads: impl IntoIterator<Item = (Id, u64, Id, Option<Id>)>) -> Frames {
     let items = heads.into_iter().map(|(publisher, seq, digest, conflict)| {

@@ -3,7 +3,7 @@
 use super::Claims;
 use crate::sim::scenario::SybilPlan;
 
-/// Returns the names and municipality codes of the fake identities, with municipalities last.
+/// Returns the names and AGS codes of the fake identities, with municipalities last.
 ///
 /// Any three consecutive counties in the list span at least two federal states.
 pub(crate) fn claims(plan: &SybilPlan, real: &[Claims]) -> Vec<Claims> {

@@ -61,7 +61,7 @@ pub(crate) struct Forger {
     next: Micros,
     /// The highest-ranked forged catalog of each victim.
     served: BTreeMap<PublisherId, Arc<SignedCatalog>>,
-    /// The forged version vector that is sent to peers.
+    /// The forged frontier that is sent to peers.
     claimed: BTreeMap<PublisherId, FrontierItem>,
     by_digest: BTreeMap<Digest, Arc<SignedCatalog>>,
 }
@@ -218,7 +218,7 @@ impl Adversary for Forger {
     }
 }
 
-/// Signs a forged catalog version that follows `base`.
+/// Signs a forged head that follows `base`.
 fn forgery(
     context: &mut AttackContext<'_>,
     key: &Signer,

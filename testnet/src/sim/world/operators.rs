@@ -273,7 +273,7 @@ impl<'a> Operators<'a> {
         SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
     }
 
-    /// Signs a forged catalog version with the key of `victim`, and stores it on the node `via`.
+    /// Signs a forged head with the key of `victim`, and stores it on the node `via`.
     /// Returns the victim's real catalog.
     pub(super) fn forge(
         &mut self,

@@ -10,10 +10,10 @@ use crate::render::layout::{Fact, facts, marked_line};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 
-/// Maximum number of catalog versions shown on a terminal.
+/// Maximum number of heads shown on a terminal.
 const HEADS_SHOWN_MAX: usize = 10;
 
-/// Renders a publisher's identity, membership and catalog versions.
+/// Renders a publisher's identity, membership and heads.
 pub(crate) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> String {
     let heads = render_heads(&response.data, screen);
     identity(&response.data, screen) + &section(screen, "publisher-heads", &heads)

@@ -11,7 +11,7 @@ use super::{dedup, report_missing};
 
 const TOPICS_MAX: usize = 3;
 
-/// The path segments before the municipality code in a DCAT-AP.de location IRI.
+/// The path segments before the AGS in a DCAT-AP.de location IRI.
 const GEOCODING_SEGMENTS: [&str; 2] = [
     "politicalgeocoding/districtkey/",
     "politicalgeocoding/municipalitykey/",
@@ -22,7 +22,7 @@ const GEOCODING_SEGMENTS: [&str; 2] = [
 pub enum OrganisationMatch {
     /// The organisation named in the file is the publisher.
     Match,
-    /// The file has no organisation URI, or the publisher's municipality code is unknown.
+    /// The file has no organisation URI, or the publisher's AGS is unknown.
     Unknown,
     /// The organisation is not the publisher.
     Mismatch,
@@ -109,7 +109,7 @@ pub(crate) fn organisation(
     OrganisationMatch::Mismatch
 }
 
-/// Extracts the municipality code from a location IRI or a URN.
+/// Extracts the AGS from a location IRI or a URN.
 fn ags_from_uri(uri: &str) -> Option<&str> {
     let uri = uri.trim().trim_end_matches('/');
     let lower = uri.to_ascii_lowercase();
