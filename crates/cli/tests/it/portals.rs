@@ -150,11 +150,12 @@ pub(crate) fn restart_with_web(node: &mut Node) -> u16 {
     node.start();
     node.wait_ready();
     // The node responds with 503 until its peers confirm that none of them has a newer version of
-    // the node's own catalog.
+    // the node's own catalog. It responds with 404 if nothing is published.
     wait_for("the catalog to become available", || {
         match get(port, "/dcat/catalog.ttl", &[]).0 {
             503 => false,
-            code => code == 200 || panic!("{code}"),
+            200 | 404 => true,
+            code => panic!("{code}"),
         }
     });
     port
