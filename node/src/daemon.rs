@@ -105,7 +105,7 @@ async fn serve(
         return Ok(());
     };
     home.update_credential_marker();
-    let started = startup.start(opened).await?;
+    let started = Box::pin(startup.start(opened)).await?;
     let node = started.node;
 
     spawn_common_tasks(&node, started.tasks);

@@ -319,7 +319,7 @@ impl Query for PendingRequest {
         if !self.all {
             context
                 .catalogs
-                .hide_ignored(&mut response.data, &context.home)?;
+                .hide_ignored(&mut response.data, context.home)?;
         }
         Ok(response)
     }

@@ -121,7 +121,7 @@ fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
     DiskSpace::new(&home).make_space();
     block_on(async {
         let opened = retry_while_in_use(|| startup.open_storage())?;
-        let started = startup.start(opened).await?;
+        let started = Box::pin(startup.start(opened)).await?;
         let (node, web_address) = (started.node, started.tasks.listeners.web_address());
         node.mark_embedded();
         if let Some(addresses) = &started.addresses {

@@ -229,8 +229,8 @@ fn reimport_reports_each_changed_price_separately() {
     assert_eq!(
         json!(data.items[0].changes),
         json!([
-            {"field": "costs.one-off", "before": null, "after": "90000"},
-            {"field": "costs.per-year", "before": "4850000", "after": "5200000"},
+            {"field": "costs.one-off", "before": null, "after": 90_000},
+            {"field": "costs.per-year", "before": 4_850_000, "after": 5_200_000},
         ])
     );
 }
