@@ -17,11 +17,11 @@ mod tests;
 mod units;
 
 pub use edit::find;
-pub use key::Key;
+pub use key::{Key, proxy_authority};
 pub use layer::nearest;
 pub use load::{LoadedConfig, ReloadOutcome, Sources, language, load, load_without_files};
 pub use location::{HomeLocation, find_home};
-pub use proxy::{ProxySettings, proxy_authority};
+pub use proxy::ProxySettings;
 pub use settings::{
     Assets, Backup, Config, Health, Log, LogAddresses, LogFormat, Mail, Metrics, NetworkSettings,
     Node, Proxy, Ui, Web,

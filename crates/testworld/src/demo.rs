@@ -13,7 +13,8 @@ use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{Slug, county};
 use kreisnetz_identity::{Ags, Class};
 
-use super::world::{COESFELD, CREATED, LUECHOW, UELZEN, World};
+use super::entries::CREATED;
+use super::world::{COESFELD, LUECHOW, UELZEN, World};
 use kreisnetz_home::read_file;
 
 pub const COUNTIES: [&str; 8] = [

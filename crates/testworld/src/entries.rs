@@ -5,7 +5,8 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use serde_json::{Value, json};
 
-use super::world::CREATED;
+/// Creation date of all test entries.
+pub const CREATED: &str = "2026-11-20";
 
 /// Returns the standard test asset.
 pub fn kuubu(version: &str) -> Change {

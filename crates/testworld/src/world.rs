@@ -24,8 +24,6 @@ use kreisnetz_replica::derived::{Derived, MembershipView, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory};
 use kreisnetz_replica::storage::compute_membership;
 
-/// Creation date of all test entries.
-pub const CREATED: &str = "2026-11-20";
 /// Noon on `CREATED`.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
 

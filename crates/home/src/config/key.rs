@@ -2,13 +2,13 @@
 
 use std::net::SocketAddr;
 
+use http::uri::{Authority, Scheme, Uri};
 use ipnet::IpNet;
 use kreisnetz_entries::person::{Owner, is_email, owner};
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use toml::Value;
 
-use super::proxy::proxy_authority;
 use super::units::{Rate, Size};
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
@@ -141,6 +141,13 @@ pub(super) const RELAY: Format = Format::new("config_wrong_relay", |text| {
 pub(super) const PROXY: Format = Format::new("config_wrong_proxy", |text| {
     matches!(text, "env" | "none") || proxy_authority(text).is_some()
 });
+
+/// Parses a proxy URL. The scheme must be `http:` or absent.
+pub fn proxy_authority(url: &str) -> Option<Authority> {
+    let uri = url.parse::<Uri>().ok()?.into_parts();
+    let is_http = uri.scheme.is_none_or(|scheme| scheme == Scheme::HTTP);
+    uri.authority.filter(|_| is_http)
+}
 
 /// Any multiaddress, including DNS names.
 pub(super) const ADDRESS: Format = Format::new("config_wrong_address", |text| {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use http::uri::{Authority, Scheme, Uri};
+use http::uri::Authority;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use zeroize::Zeroizing;
 
+use super::key::proxy_authority;
 use super::load::LoadedConfig;
 use crate::{Home, io_failure, read_text};
 
@@ -25,13 +26,6 @@ pub struct ProxySettings {
     pub except: String,
     /// `name:password`, from the password file.
     pub password: Option<Zeroizing<String>>,
-}
-
-/// Parses a proxy URL. The scheme must be `http:` or absent.
-pub fn proxy_authority(url: &str) -> Option<Authority> {
-    let uri = url.parse::<Uri>().ok()?.into_parts();
-    let is_http = uri.scheme.is_none_or(|scheme| scheme == Scheme::HTTP);
-    uri.authority.filter(|_| is_http)
 }
 
 impl LoadedConfig {
