@@ -46,6 +46,7 @@ mod staggered_dial;
 pub mod storing;
 pub mod streams;
 pub mod swarm;
+mod tls;
 pub mod traffic;
 pub mod translate;
 mod transport;

@@ -27,6 +27,7 @@ use super::limits::{
     CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, TCP_SILENCE_MAX,
 };
 use super::staggered_dial::StaggeredDial;
+use super::tls::Tls;
 
 /// Size of the socket read buffer. Without it, rustls makes one system call per 4 KiB.
 const READ_BYTES: usize = 32 * 1024;
@@ -60,7 +61,7 @@ pub(super) fn build(
     let streams = OrTransport::new(tcp, http)
         .map_err(|error| NotOpened(error.into_inner()))
         .upgrade(Version::V1Lazy)
-        .authenticate(tls::Config::new(key)?)
+        .authenticate(Tls::new(key)?)
         .multiplex(Coalesced(yamux_config()))
         .map(|(peer, connection), _| {
             let connection = CloseTimeout::new(connection, CLOSE_MAX);
