@@ -74,11 +74,6 @@ pub fn run(loaded: LoadedConfig, verbosity: Verbosity) -> Result<(), Failure> {
     home.require_owner()?;
     let log = log::init(&loaded.config.log, verbosity, &home)?;
     supervisor::log_panics();
-    if std::env::var_os("SSLKEYLOGFILE").is_some() {
-        return Err(Failure::new(ErrorCode::ConfigInvalid)
-            .detail("key_log")
-            .with("key", "SSLKEYLOGFILE"));
-    }
     let notifier = Notifier::new(loaded.variables());
     let startup = Startup::new(loaded, home)?;
     let starting = notifier.starting();

@@ -5,7 +5,7 @@ use std::thread::JoinHandle;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::Clock;
@@ -67,6 +67,12 @@ pub(super) struct Tasks {
 
 impl Startup {
     pub(super) fn new(loaded: LoadedConfig, home: Home) -> Result<Self, Failure> {
+        // libp2p would write the secrets of every connection to this file.
+        if std::env::var_os("SSLKEYLOGFILE").is_some() {
+            return Err(Failure::new(ErrorCode::ConfigInvalid)
+                .detail("key_log")
+                .with("key", "SSLKEYLOGFILE"));
+        }
         let proxy = outbound::proxy(&loaded)?;
         home.require_initialised()?;
         Ok(Self {
