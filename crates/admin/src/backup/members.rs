@@ -12,6 +12,43 @@ use kreisnetz_home::proposals;
 use kreisnetz_home::{VERSIONS_FILE, WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
+use super::clear_home::REPLACED_PREFIX;
+
+/// The files at the top of the home that a backup contains.
+const FILES: [&str; 6] = [
+    "config.toml",
+    SYNONYMS_FILE,
+    VERSIONS_FILE,
+    kreisnetz_home::searches::FILE_NAME,
+    charter_file::FILE_NAME,
+    kreisnetz_home::policy::FILE_NAME,
+];
+
+/// Names that no folder of a backup may have. The folder of drafts can have any other name.
+const RESERVED: [&str; 6] = [
+    "keys",
+    "run",
+    "blobs",
+    "index",
+    "identity.cbor",
+    "store.redb",
+];
+
+/// Whether a restore may write the file `name` into the home.
+pub(super) fn is_restorable(name: &str) -> bool {
+    match name.split_once('/') {
+        Some((folder, _)) => is_restorable_folder(folder),
+        None => FILES.contains(&name),
+    }
+}
+
+fn is_restorable_folder(name: &str) -> bool {
+    !(RESERVED.contains(&name)
+        || FILES.contains(&name)
+        || name.starts_with('.')
+        || name.starts_with(REPLACED_PREFIX))
+}
+
 /// A file to back up and its name in the archive.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct Member {
@@ -30,14 +67,7 @@ pub(super) struct Members {
 pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     let (home, node) = (loaded.home(), &loaded.config.node);
     let mut members = Members::default();
-    for name in [
-        "config.toml",
-        SYNONYMS_FILE,
-        VERSIONS_FILE,
-        kreisnetz_home::searches::FILE_NAME,
-        charter_file::FILE_NAME,
-        kreisnetz_home::policy::FILE_NAME,
-    ] {
+    for name in FILES {
         add(home.join(name), name.to_owned(), &mut members)?;
     }
     match archive_name(home, &node.drafts) {
@@ -50,7 +80,7 @@ pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
     Ok(members)
 }
 
-/// Returns the name of `path` in the archive, or `None` if the path could escape the home.
+/// Returns the name of `path` in the archive, or `None` if a restore would not write there.
 ///
 /// The name is normalised as in a tar header, so that it matches the checksum list.
 fn archive_name(home: &Path, path: &Path) -> Option<String> {
@@ -61,7 +91,7 @@ fn archive_name(home: &Path, path: &Path) -> Option<String> {
         .components()
         .all(|part| matches!(part, Component::Normal(_)));
     path.to_str()
-        .filter(|name| is_inside && !name.is_empty())
+        .filter(|name| is_inside && !name.is_empty() && is_restorable(&format!("{name}/")))
         .map(str::to_owned)
 }
 
@@ -105,4 +135,27 @@ fn add(path: PathBuf, name: String, members: &mut Members) -> Result<(), Failure
         _ => {}
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_restorable;
+
+    #[test]
+    fn restores_only_what_a_backup_contains() {
+        for name in ["config.toml", "drafts/kuubu.toml", "entwuerfe/kuubu/.plan"] {
+            assert!(is_restorable(name), "{name}");
+        }
+        for name in [
+            ".ssh/authorized_keys",
+            ".profile",
+            "counties.csv",
+            "mail.json",
+            "keys/x",
+            "config.toml/x",
+            "store.redb",
+        ] {
+            assert!(!is_restorable(name), "{name}");
+        }
+    }
 }

@@ -5,26 +5,16 @@
 use std::io::{self, Read};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
 
 use super::{CATALOG, METADATA};
-use crate::backup::clear_home::{self, REPLACED_PREFIX};
+use crate::backup::clear_home;
 use crate::backup::verify::VerifiedBackup;
 use kreisnetz_home::{
     AtomicFile, FOLDER_MODE, Home, PLAIN_MODE, SECRET_MODE, create_folder, io_failure, store,
     write_new,
 };
-
-/// Top-level file names that are forbidden in a backup.
-const RESERVED_NAMES: [&str; 6] = [
-    "keys",
-    "run",
-    "blobs",
-    "index",
-    "identity.cbor",
-    "store.redb",
-];
 
 /// A restore that has passed its checks. Nothing is written until [`Restore::apply`].
 #[derive(Debug)]
@@ -98,13 +88,6 @@ impl Restore {
 }
 
 fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Failure> {
-    let first = name.split('/').next().unwrap_or_default();
-    if RESERVED_NAMES.contains(&first) || first.starts_with(REPLACED_PREFIX) {
-        let failure = Failure::new(ErrorCode::ImportInvalid)
-            .detail("backup")
-            .with("file", name);
-        return Err(failure.with("why", "this name is not allowed in a backup"));
-    }
     let path = home.root().join(name);
     if path.symlink_metadata().is_ok() {
         return Ok(());

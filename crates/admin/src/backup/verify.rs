@@ -11,6 +11,7 @@ use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, VerifiedUpdate};
 use kreisnetz_identity::Identity;
 
 use super::archive::{ArchiveError, read_bytes, read_string, walk};
+use super::members::is_restorable;
 use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
 use kreisnetz_home::{charter_file, decode, io_failure, open_file};
 
@@ -80,7 +81,13 @@ impl VerifiedBackup {
                     )?)?)
                 }
                 CATALOG => report = Some(verify_catalog(source)?),
-                _ => {}
+                name if is_restorable(name) => {}
+                name => {
+                    return Err(ArchiveError::Malformed(format!(
+                        "{name:?} is not allowed in a backup"
+                    ))
+                    .into());
+                }
             }
             Ok::<_, WalkError>(())
         });
@@ -146,7 +153,9 @@ impl VerifiedBackup {
             } else if name == charter_file::FILE_NAME {
                 let mut bytes = Vec::new();
                 let read = member.take(CHAIN_BYTES_MAX as u64).read_to_end(&mut bytes);
-                charter = read.ok().and_then(|_| Chain::parse(&bytes).ok());
+                read.map_err(ArchiveError::Read)?;
+                let malformed = |error| ArchiveError::Malformed(format!("{name}: {error}"));
+                charter = Some(Chain::parse(&bytes).map_err(malformed)?);
             }
             Ok(())
         })?;
