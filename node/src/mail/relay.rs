@@ -17,8 +17,9 @@ use lettre::message::{Mailbox, Message as Email};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
+use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::io::AsyncWriteExt;
-use tokio::process::Command;
+use tokio::process::{Child, Command};
 use tokio::time::timeout;
 
 use super::compose;
@@ -83,7 +84,7 @@ impl Relay {
         let email = self.email(message, to.clone()).map_err(|it| refused(&it))?;
         let sending = async {
             match &self.transport {
-                Transport::Smtp(smtp) => smtp.send(&self.from, &email, limit / 3).await,
+                Transport::Smtp(smtp) => smtp.send(&self.from, &email, limit).await,
                 Transport::Sendmail(program) => sendmail(program, &self.from, &to, &email).await,
             }
         };
@@ -134,19 +135,20 @@ impl Smtp {
         })
     }
 
-    async fn send(
-        &self,
-        from: &Address,
-        email: &Email,
-        connect_timeout: Duration,
-    ) -> Result<(), MailError> {
-        let mut connection = self.connect(from, connect_timeout).await?;
-        let sent = connection.send(email.envelope(), &email.formatted()).await;
+    async fn send(&self, from: &Address, email: &Email, limit: Duration) -> Result<(), MailError> {
+        let mut connection = self.connect(from, limit / 3).await?;
+        // A relay that stalls on one recipient must not hold up the others.
+        let sent = timeout(
+            limit / 2,
+            connection.send(email.envelope(), &email.formatted()),
+        )
+        .await;
         // The result must not wait for QUIT: a timeout now would repeat an accepted message.
         tokio::spawn(timeout(
             QUIT_TIMEOUT,
             async move { connection.abort().await },
         ));
+        let sent = sent.map_err(|it| MailError::new("refused", it))?;
         sent.map(drop).map_err(|it| MailError::new("refused", it))
     }
 
@@ -200,15 +202,16 @@ async fn sendmail(
     email: &Email,
 ) -> Result<(), MailError> {
     let failed = |error: io::Error| MailError::new("sendmail", error);
-    let mut child = Command::new(program)
+    let child = Command::new(program)
         .args(["-i", "-f", from.as_ref(), "--", to.as_ref()])
         .env_remove("NOTIFY_SOCKET")
         .env_remove("CREDENTIALS_DIRECTORY")
         .stdin(Stdio::piped())
         .stdout(Stdio::null())
-        .kill_on_drop(true)
-        .spawn()
-        .map_err(failed)?;
+        .process_group(0)
+        .spawn();
+    let mut group = ProcessGroup(child.map_err(failed)?);
+    let child = &mut group.0;
     // sendmail expects the line endings of the system.
     let text = String::from_utf8_lossy(&email.formatted()).replace("\r\n", "\n");
     if let Some(mut input) = child.stdin.take() {
@@ -218,5 +221,17 @@ async fn sendmail(
     match child.wait().await.map_err(failed)? {
         status if status.success() => Ok(()),
         status => Err(MailError::new("refused", format!("sendmail, {status}"))),
+    }
+}
+
+/// Kills a child's process group on drop, unless the child has exited. Otherwise the children of a
+/// wrapper script would still deliver a message that is then repeated.
+struct ProcessGroup(Child);
+
+impl Drop for ProcessGroup {
+    fn drop(&mut self) {
+        if let Some(leader) = self.0.id().and_then(|id| Pid::from_raw(id.cast_signed())) {
+            let _ = kill_process_group(leader, Signal::KILL);
+        }
     }
 }

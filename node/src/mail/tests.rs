@@ -257,6 +257,20 @@ async fn aborts_smtp_responses_that_never_finish() {
 }
 
 #[tokio::test]
+async fn stalled_recipient_is_a_refusal() {
+    let mut config = relay(|mut stream| {
+        stream.write_all(b"220 relay\r\n").unwrap();
+        for line in BufReader::new(stream.try_clone().unwrap()).lines() {
+            if line.is_ok_and(|line| line.starts_with("EHLO") || line.starts_with("MAIL")) {
+                let _ = stream.write_all(b"250 ok\r\n");
+            }
+        }
+    });
+    config.mail.tls = false;
+    assert_eq!(send(&config, Duration::from_secs(6)).await, Some("refused"));
+}
+
+#[tokio::test]
 async fn password_is_never_sent_in_cleartext() {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, "name:password").unwrap();
