@@ -20,6 +20,8 @@ use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
 /// A fetch fails if its rounds over all holders yield no verified byte for this long.
 const STALL_TIMEOUT: Duration = Duration::from_secs(20);
+/// Minimum number of such rounds. Hostile holders can stretch one round beyond [`STALL_TIMEOUT`].
+const STALLED_ROUNDS_MIN: u32 = 3;
 /// Pause after a round that yielded nothing.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
 /// Interval for checking whether the publisher has been blocked during a fetch.
@@ -170,6 +172,7 @@ impl Assets {
         };
         let (mut senders, mut corrupt) = (BTreeSet::new(), BTreeSet::new());
         let (mut missing, mut last_progress) = (download.missing_bytes(), Instant::now());
+        let mut stalled_rounds = 0;
         while missing > 0 {
             let before = missing;
             let mut holders = self.all_holders(asset).await;
@@ -192,9 +195,11 @@ impl Assets {
                 }
             }
             download.finish().await?;
+            stalled_rounds += 1;
             if missing < before {
-                last_progress = Instant::now();
-            } else if last_progress.elapsed() < STALL_TIMEOUT {
+                (last_progress, stalled_rounds) = (Instant::now(), 0);
+            } else if stalled_rounds < STALLED_ROUNDS_MIN || last_progress.elapsed() < STALL_TIMEOUT
+            {
                 sleep(RETRY_INTERVAL).await;
             } else {
                 let code = if !corrupt.is_empty() {
