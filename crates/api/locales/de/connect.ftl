@@ -88,7 +88,7 @@ help-command-connect =
     Prüft und speichert die Satzung und alle Kataloge. Sie brauchen dafür weder
     Identität noch Schlüssel oder Server. HTTPS_PROXY wird beachtet. Statt einer
     Einladung können Sie die https://-Adresse der öffentlichen Seite eines
-    Mitglieds oder eine Bündeldatei angeben.
+    Mitglieds oder eine Bündeldatei angeben. --dry-run prüft nur die Satzung.
 
     Sind Sie schon verbunden, ergänzt eine neue Einladung die Adressen.
     „abgleichen“ aktualisiert die Daten; zum Veröffentlichen dient „init“.

@@ -334,7 +334,7 @@ help-command-backup =
       backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
       backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:
                                backup.dir, davon bleiben backup.keep erhalten
-      backup verify [DATEI]    Prüfsummen prüfen; ohne DATEI die neueste
+      backup verify [DATEI]    prüfen; ohne DATEI die neueste in backup.dir
       backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
           --replace            in einen belegten; sein Inhalt wird verschoben
 

@@ -87,7 +87,7 @@ help-command-connect =
     Verifies the charter and every catalog, stores them, and exits. You need no
     identity, key or server. HTTPS_PROXY is respected. Instead of an invitation
     you can give the https:// address of a member's public page, or a bundle
-    file.
+    file. --dry-run verifies only the charter.
 
     If you are already connected, a new invitation adds its addresses.
     "sync" refreshes the data, and "init" lets you publish.

@@ -325,7 +325,7 @@ help-command-backup =
       backup list [DIR]        list backups, newest first
       backup create [DIR]      create one, even while the node runs. DIR defaults
                                to backup.dir, which keeps backup.keep backups
-      backup verify [FILE]     check its checksums (default: the newest)
+      backup verify [FILE]     check it; default: the newest in backup.dir
       backup restore FILE      restore into an empty data folder; stop the node
           --replace            move an existing folder's contents aside
 
@@ -333,7 +333,7 @@ help-command-backup =
     After a restore, run kreisnetz recover to create new keys.
 
 help-command-export =
-    kreisnetz export: export catalogs or search hits
+    kreisnetz export: export catalogs
 
       export bundle -o FILE   all searchable catalogs, for offline transfer or
                            archiving. Each catalog is signed, and verified while
