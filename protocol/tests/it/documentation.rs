@@ -136,7 +136,7 @@ fn examples_match_code() {
     for example in examples(&text).filter(|example| !is_small_order(example)) {
         assert!(
             computed.iter().any(|value| shows(example, value)),
-            "{example}"
+            "{example} is none of {computed:#?}"
         );
     }
     for value in &computed {

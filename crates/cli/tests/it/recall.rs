@@ -237,7 +237,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let spare = town.visitor("spare");
     json(
         &spare,
-        &["backup", "restore", backup.as_str().unwrap(), "--yes"],
+        &["backup", "restore", backup.as_str().unwrap()],
     );
     let record = |node: &Node| node.home.join(kreisnetz_home::VERSIONS_FILE);
     town.nodes[2].stop();

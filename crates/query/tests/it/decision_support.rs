@@ -239,7 +239,7 @@ fn summary_fits_one_screen() {
     assert_contains(
         &show::render_full(&response, &screen(Language::German)),
         &[
-            "Lörrach Betrieb ab 01.01.2025, beendet am 01.01.2026, aus Kostengründen; beim kommunalen IT-Dienstleister",
+            "Lörrach: beendet, 2.1.0 Betrieb ab 01.01.2025, beendet am 01.01.2026, aus Kostengründen; beim kommunalen IT-Dienstleister",
             "15 Personentage mindestens 36.000 € in fünf Jahren (hochgerechnet)",
         ],
     );
