@@ -11,6 +11,8 @@ pub(crate) enum InquiryKind {
     Conflict,
     /// Tells a publisher about a fork of its catalog, identified by the digest of the fork's head.
     Offer(Digest),
+    /// Submits our own inception, so that the peer's county can vouch for us.
+    Introduce,
 }
 
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]

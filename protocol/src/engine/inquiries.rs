@@ -1,4 +1,4 @@
-//! Requests conflicts, offers losing catalogs, and handles the responses.
+//! Sends inquiries and handles their responses.
 
 use kreisnetz_identity::PublisherId;
 
@@ -34,6 +34,10 @@ impl<P: Clone + Ord> Engine<P> {
                     Some(head) => Request::Offer(head.to_vec()),
                     None => continue,
                 },
+                InquiryKind::Introduce => match self.identity(&publisher) {
+                    Some(identity) => Request::Introduce(identity.bytes().to_vec()),
+                    None => continue,
+                },
             };
             self.send(&peer, &request, Purpose::Inquiry(inquiry));
         }
@@ -47,7 +51,8 @@ impl<P: Clone + Ord> Engine<P> {
     ) -> Handled {
         let publisher = inquiry.publisher;
         match (inquiry.kind, response) {
-            (_, Response::Absent | Response::Busy(_)) => {}
+            (_, Response::Absent | Response::Busy(_)) | (InquiryKind::Introduce, Response::End) => {
+            }
             (InquiryKind::Conflict, Response::Conflict(bytes)) => {
                 self.conflict_received(peer, publisher, &bytes)?;
             }

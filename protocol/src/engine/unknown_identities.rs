@@ -9,6 +9,7 @@ use kreisnetz_identity::{Digest, Identity, IdentityError, PublisherId};
 use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::backoff::exponential;
+use crate::inquiries::InquiryKind;
 use crate::limits::{SELF_ANNOUNCE_MS_MAX, SELF_ANNOUNCE_MS_MIN, STRANGERS_WANTED_MAX};
 use crate::requests::Purpose;
 use crate::{Output, Reason, Request, Response};
@@ -119,7 +120,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Periodically announces this node to its peers until it becomes a member.
+    /// Periodically announces this node to its peers until it becomes a member. Sends the
+    /// inception if there is no head to announce.
     pub(super) fn announce_self(&mut self) {
         let now = self.now.millis;
         let Some(own) = self
@@ -135,14 +137,15 @@ impl<P: Clone + Ord> Engine<P> {
                 SELF_ANNOUNCE_MS_MAX,
             );
         self.self_announcements = self.self_announcements.saturating_add(1);
-        if let Some(head) = self
-            .knowledge
-            .strangers
-            .head(&own)
-            .filter(|_| self.sessions.peers().next().is_some())
-            .cloned()
-        {
-            self.announce(&head);
+        let peers: Vec<P> = self.sessions.peers().cloned().collect();
+        match self.knowledge.strangers.head(&own).cloned() {
+            Some(_) if peers.is_empty() => {}
+            Some(head) => self.announce(&head),
+            None => {
+                for peer in &peers {
+                    self.inquire(peer, own, InquiryKind::Introduce);
+                }
+            }
         }
     }
 

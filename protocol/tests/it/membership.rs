@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::admission::{Policy, Register};
+use kreisnetz_protocol::limits::SELF_ANNOUNCE_MS_MAX;
 use kreisnetz_protocol::{Engine, Input, Output, Reason, Request, StoreOutcome, Verdict};
 use kreisnetz_testkit::County;
 
 use crate::behaviour::{
-    COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, requests,
+    COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, outputs_at, requests,
 };
 
 /// Returns an engine that stores the catalog of a former member.
@@ -85,4 +86,30 @@ fn fetches_announced_catalog_after_its_publisher_joins() {
     let sent = requests(&outputs(&mut engine, members(2)));
     let is_pull = |(_, request): &(usize, Request)| !matches!(request, Request::Hello(_));
     assert!(sent.iter().any(is_pull), "{sent:?}");
+}
+
+#[test]
+fn newcomer_repeats_a_lost_application_until_admitted() {
+    let newcomer = County::new(UELZEN);
+    let mut engine = engine_of(&newcomer);
+    let members = |first| Input::AdmissionChanged {
+        admission: Arc::new(admission(first..3)),
+    };
+    outputs(&mut engine, members(COESFELD));
+    connect(&mut engine, COESFELD);
+    let inception = newcomer.identity().bytes().to_vec();
+    let application = (COESFELD, Request::Introduce(inception));
+    // Every request is dropped: the member disconnects without a response, and comes back.
+    let applies = |engine: &mut Engine<usize>, round: u64| {
+        let now = round * SELF_ANNOUNCE_MS_MAX;
+        let sent = requests(&outputs_at(engine, now, Input::DeadlineReached));
+        let (peer, outbound) = (COESFELD, false);
+        outputs_at(engine, now, Input::Disconnected { peer });
+        outputs_at(engine, now, Input::Connected { peer, outbound });
+        sent.contains(&application)
+    };
+    assert!(applies(&mut engine, 1));
+    assert!(applies(&mut engine, 2));
+    outputs_at(&mut engine, 2 * SELF_ANNOUNCE_MS_MAX, members(UELZEN));
+    assert!(!applies(&mut engine, 3));
 }
