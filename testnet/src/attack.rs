@@ -58,9 +58,9 @@ pub(crate) struct Arguments {
     /// Duration of the attack.
     #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=600))]
     seconds: u64,
-    /// Factor by which to extend the time limits, for use on a busy machine.
-    #[arg(long, default_value_t = 1, value_name = "FACTOR", value_parser = clap::value_parser!(u32).range(1..=100))]
-    slack: u32,
+    /// Check only outcomes, counts and memory. Time limits need a quiet machine.
+    #[arg(long)]
+    untimed: bool,
 }
 
 struct Attack {
@@ -250,16 +250,19 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
             Tone::Strong,
             &format!("{}: {}", attack.name, attack.description),
         ));
-        let figures = (attack.run)(&stage)?;
+        let mut figures = (attack.run)(&stage)?;
+        if arguments.untimed {
+            figures = figures.into_iter().map(Measurement::untimed).collect();
+        }
         for figure in &figures {
-            let (tone, mark) = if figure.passes(arguments.slack) {
+            let (tone, mark) = if figure.passes() {
                 (Tone::Good, "✓")
             } else {
                 (Tone::Bad, "✗")
             };
             terminal.line(&format!("  {} {figure}", terminal.paint(tone, mark)));
         }
-        if !figures.iter().all(|figure| figure.passes(arguments.slack)) {
+        if !figures.iter().all(Measurement::passes) {
             failed.push(attack.name);
         }
     }

@@ -146,13 +146,13 @@ fn measure(
 ) -> Result<Vec<String>, Failure> {
     let mut failed = Vec::new();
     let mut report = |measurement: Measurement| {
-        let (tone, mark) = if measurement.passes(1) {
+        let (tone, mark) = if measurement.passes() {
             (Tone::Good, "✓")
         } else {
             (Tone::Bad, "✗")
         };
         terminal.line(&format!("{} {measurement}", terminal.paint(tone, mark)));
-        if !measurement.passes(1) {
+        if !measurement.passes() {
             failed.push(measurement.label().to_owned());
         }
     };

@@ -75,14 +75,18 @@ impl Measurement {
         self.label
     }
 
-    /// Returns whether the measurement passes. Time limits are multiplied by `slack` to allow for a
-    /// busy machine.
-    pub(crate) fn passes(&self, slack: u32) -> bool {
+    /// Reduces a duration to whether the operation completed. Other measurements are unchanged.
+    pub(crate) fn untimed(self) -> Self {
+        match self.outcome {
+            Outcome::Time(elapsed, _) => Self::succeeded(self.label, elapsed.iter().count(), 1),
+            _ => self,
+        }
+    }
+
+    pub(crate) fn passes(&self) -> bool {
         match self.outcome {
             Outcome::Memory(value, limit) | Outcome::AtMost(value, limit) => value <= limit,
-            Outcome::Time(elapsed, limit) => {
-                elapsed.is_some_and(|elapsed| elapsed <= limit * slack)
-            }
+            Outcome::Time(elapsed, limit) => elapsed.is_some_and(|elapsed| elapsed <= limit),
             Outcome::Succeeded(count, total) => count == total,
             Outcome::NonZero(count) => count > 0,
         }
@@ -115,20 +119,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tolerance_applies_only_to_time_measurements() {
+    fn untimed_measurement_still_checks_the_outcome() {
         let second = Duration::from_secs(1);
-        assert!(
-            Measurement::time("head", Some(3 * second), second).passes(4)
-                && !Measurement::time("head", Some(3 * second), second).passes(1)
-        );
-        assert!(!Measurement::memory("memory", 129 * 1024, 128).passes(100));
-        assert!(
-            !Measurement::time("head", None, second).passes(100),
-            "a timeout must fail regardless of slack"
-        );
-        assert!(
-            !Measurement::succeeded("newcomers", 19, 20).passes(100)
-                && !Measurement::non_zero("heads sent", 0).passes(100)
-        );
+        let slow = Measurement::time("head", Some(3 * second), second);
+        assert!(!slow.passes() && slow.untimed().passes());
+        for failed in [
+            Measurement::time("head", None, second),
+            Measurement::memory("memory", 129 * 1024, 128),
+            Measurement::succeeded("newcomers", 19, 20),
+            Measurement::non_zero("heads sent", 0),
+        ] {
+            assert!(!failed.clone().untimed().passes(), "{failed}");
+        }
     }
 }

@@ -158,12 +158,7 @@ async fn connect_newcomers(target: Target, length: Duration, greeted: mpsc::Send
     for number in 0..NEWCOMERS {
         let pause = sleep(length / u32::from(NEWCOMERS));
         let start = Instant::now();
-        let mut response = timeout(TIMEOUT, call(target, number)).await;
-        // On an overloaded machine, the node's handshake timeout can expire. The retry exceeds the
-        // time limit, so it only helps with `--slack`.
-        if matches!(response, Ok(Err(_))) && start.elapsed() >= GREETING_MAX {
-            response = timeout(TIMEOUT, call(target, number)).await;
-        }
+        let response = timeout(TIMEOUT, call(target, number)).await;
         if let Ok(Ok((sync::HELLO, _))) = response
             && greeted.send(start.elapsed()).is_err()
         {
