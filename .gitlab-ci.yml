@@ -3,6 +3,21 @@ check:
   image: rust:1.95-trixie
   timeout: 45m
   interruptible: true
+  rules:
+    - if: $CI_PIPELINE_SOURCE != "schedule"
   script:
     - .ci/prepare
     - .ci/run
+
+# Add a weekly pipeline schedule in the project's settings. The package is built on Debian 12, and its trial needs a privileged runner.
+long:
+  image: rust:1.95-bookworm
+  timeout: 6h
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  parallel:
+    matrix:
+      - PART: [attacks, seeds, fuzz, package]
+  script:
+    - .ci/prepare debootstrap systemd-container
+    - .ci/long $PART

@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 1 * * 6"
 
 permissions:
   contents: read
 
 jobs:
   check:
+    if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
@@ -22,3 +25,22 @@ jobs:
           persist-credentials: false
       - run: .ci/prepare
       - run: .ci/run
+
+  long:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [attacks, seeds, fuzz, package]
+    container:
+      # The package is built on Debian 12.
+      image: rust:1.95-bookworm
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: .ci/prepare debootstrap systemd-container
+      - run: .ci/long ${{ matrix.part }}
