@@ -35,7 +35,7 @@ pub(crate) use log::{last_lines, without_addresses};
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};

@@ -235,10 +235,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let folder = town.folder().to_str().unwrap();
     let backup = json(updated, &["backup", "create", folder])["file"].clone();
     let spare = town.visitor("spare");
-    json(
-        &spare,
-        &["backup", "restore", backup.as_str().unwrap()],
-    );
+    json(&spare, &["backup", "restore", backup.as_str().unwrap()]);
     let record = |node: &Node| node.home.join(kreisnetz_home::VERSIONS_FILE);
     town.nodes[2].stop();
     let [maker, behind, updated] = &town.nodes[..] else {
