@@ -2,7 +2,7 @@
 #![no_main]
 
 use kreisnetz_api::endpoint::Endpoint;
-use kreisnetz_api::{CatalogueRequest, EventsRequest, ExportRequest, SearchRequest};
+use kreisnetz_api::{CatalogueRequest, ExportRequest, SearchRequest};
 
 fn read<E: Endpoint + PartialEq + std::fmt::Debug>(query: &str) {
     if let Ok(request) = E::from_uri(&[], query) {
@@ -14,7 +14,6 @@ fn read<E: Endpoint + PartialEq + std::fmt::Debug>(query: &str) {
 
 libfuzzer_sys::fuzz_target!(|query: &str| {
     read::<SearchRequest>(query);
-    read::<EventsRequest>(query);
     read::<CatalogueRequest>(query);
     read::<ExportRequest>(query);
 });
