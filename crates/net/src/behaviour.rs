@@ -38,7 +38,7 @@ pub struct BehaviourSettings<'a> {
     pub connections_in: u32,
     /// Maximum number of outbound connections.
     pub connections_out: u32,
-    /// New connections are refused while the process uses more memory than this.
+    /// Guests are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
     /// The peers' penalty points and bans at startup.
     pub standing: Reputation,

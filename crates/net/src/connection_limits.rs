@@ -367,22 +367,26 @@ impl NetworkBehaviour for ConnectionLimits {
     fn handle_pending_inbound_connection(
         &mut self,
         connection: ConnectionId,
-        local: &Multiaddr,
+        _local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<(), ConnectionDenied> {
         let from = self.check_address(remote).map_err(ConnectionDenied::new)?;
         self.pending.insert(connection, Some(from));
-        self.memory
-            .handle_pending_inbound_connection(connection, local, remote)
+        Ok(())
     }
 
     fn handle_established_inbound_connection(
         &mut self,
-        _connection: ConnectionId,
+        connection: ConnectionId,
         peer: PeerId,
-        _local: &Multiaddr,
+        local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
+        // A shortage of memory must not cut us off from members, since a block has to reach us.
+        if !self.is_member(&peer) {
+            self.memory
+                .handle_pending_inbound_connection(connection, local, remote)?;
+        }
         self.check_peer(&peer, true, self.inbound_max)
             .and_then(|()| self.check_guest(&peer, remote))
             .map_err(ConnectionDenied::new)?;
@@ -393,8 +397,8 @@ impl NetworkBehaviour for ConnectionLimits {
         &mut self,
         connection: ConnectionId,
         peer: Option<PeerId>,
-        addresses: &[Multiaddr],
-        role: Endpoint,
+        _addresses: &[Multiaddr],
+        _role: Endpoint,
     ) -> Result<Vec<Multiaddr>, ConnectionDenied> {
         if peer.is_some_and(|peer| self.is_banned(&peer)) {
             return Err(ConnectionDenied::new(Denied::Banned));
@@ -402,8 +406,7 @@ impl NetworkBehaviour for ConnectionLimits {
         let dials = self.pending.values().filter(|from| from.is_none()).count();
         check_limit(dials, PENDING_OUT_MAX, "dials").map_err(ConnectionDenied::new)?;
         self.pending.insert(connection, None);
-        self.memory
-            .handle_pending_outbound_connection(connection, peer, addresses, role)
+        Ok(Vec::new())
     }
 
     fn handle_established_outbound_connection(

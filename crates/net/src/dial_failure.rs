@@ -42,7 +42,7 @@ pub enum DialFailure {
     TimedOut,
     /// The address is IPv6, and this machine has no route to it.
     NoIpv6,
-    /// This node has reached its connection or memory limit.
+    /// This node has reached its connection limit.
     OwnLimit,
     /// The address is not public, and no configured private range contains it.
     NotAllowed,

@@ -118,7 +118,7 @@ pub const CONNECTIONS_OUT_MAX: u32 = 48;
 /// This allows for a simultaneous dial, plus two dead connections after a restart.
 pub const CONNECTIONS_PER_PEER_MAX: usize = 4;
 
-/// Memory use above which new connections are refused. It is half of the systemd unit's
+/// Memory use above which guests are refused. It is half of the systemd unit's
 /// `MemoryMax`.
 pub const MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
 

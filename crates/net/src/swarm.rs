@@ -47,7 +47,7 @@ pub struct NetworkSettings {
     pub connections_in: u32,
     /// Maximum number of outbound connections.
     pub connections_out: u32,
-    /// New connections are refused while the process uses more memory than this.
+    /// Guests are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
     pub topic: Topic,
 }

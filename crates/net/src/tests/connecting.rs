@@ -35,6 +35,32 @@ async fn connects_over_tcp() {
 }
 
 #[tokio::test]
+async fn shortage_of_memory_refuses_only_guests() {
+    let mut short = settings("Uelzen", &["/ip4/127.0.0.1/tcp/0"]);
+    short.memory_bytes_max = 0;
+    let mut uelzen = Node::new(short);
+    let [mut member, mut guest, mut dialled] = ["Coesfeld", "Stade", "Heidekreis"].map(Node::tcp);
+    uelzen
+        .swarm
+        .behaviour_mut()
+        .set_members([member.id()].into());
+    let address = connect(&mut uelzen, &mut member).await;
+    connect(&mut dialled, &mut uelzen).await;
+
+    guest.dial(uelzen.id(), &address);
+    let is_refused = until(
+        &mut [&mut uelzen, &mut guest],
+        |number, _, event| match event {
+            SwarmEvent::IncomingConnectionError { .. } if number == 0 => Some(true),
+            SwarmEvent::ConnectionEstablished { .. } if number == 0 => Some(false),
+            _ => None,
+        },
+    )
+    .await;
+    assert!(is_refused);
+}
+
+#[tokio::test]
 async fn full_node_accepts_member_on_second_attempt() {
     let mut full = settings("Uelzen", &["/ip4/127.0.0.1/tcp/0"]);
     full.connections_in = 1;
