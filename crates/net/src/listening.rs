@@ -5,10 +5,11 @@
 //! first.
 
 use std::io::{self, ErrorKind};
-use std::net::{SocketAddr, TcpListener};
+use std::net::SocketAddr;
 
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, Swarm};
+use tokio::net::TcpSocket;
 
 use super::behaviour::Behaviour;
 use super::dial_rules::Destination;
@@ -81,12 +82,19 @@ fn is_v6(address: &Multiaddr) -> bool {
 }
 
 /// Checks that `address` can be bound, by briefly binding a socket to it.
+///
+/// The socket never listens. It therefore blocks nobody if a program that another thread is
+/// starting inherits it.
 fn probe(address: &Multiaddr) -> Result<(), ListenReason> {
     let Ok(Destination::Socket(socket) | Destination::Http(socket)) = Destination::of(address)
     else {
         return Err(ListenReason::Unsupported);
     };
-    let bound = TcpListener::bind(socket).map(drop);
+    let probe = match socket {
+        SocketAddr::V4(_) => TcpSocket::new_v4(),
+        SocketAddr::V6(_) => TcpSocket::new_v6(),
+    };
+    let bound = probe.and_then(|probe| probe.set_reuseaddr(true).and_then(|()| probe.bind(socket)));
     bound.map_err(|error| reason(&error, socket))
 }
 
@@ -104,13 +112,12 @@ fn reason(error: &io::Error, socket: SocketAddr) -> ListenReason {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::net::TcpListener;
 
     use super::{ListenReason, probe};
 
     #[test]
     fn detects_busy_port() {
-        let tcp = TcpListener::bind("127.0.0.1:0").unwrap();
+        let tcp = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("/ip4/127.0.0.1/tcp/{}", tcp.local_addr().unwrap().port());
         assert!(matches!(
             probe(&address.parse().unwrap()),

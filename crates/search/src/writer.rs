@@ -3,6 +3,8 @@
 use std::collections::HashSet;
 use std::hash::BuildHasher;
 use std::sync::Arc;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
 use tantivy::directory::error::LockError;
 use tantivy::index::{SegmentId, SegmentMeta};
@@ -21,6 +23,10 @@ use crate::{entry, glossary};
 const PURGE_MARKER: &str = " purge";
 /// Number of failed merges after which a purge is aborted.
 const PURGE_FAILURES_MAX: u32 = 16;
+/// How long to wait for the directory lock. tantivy releases it by closing the file, so it outlives
+/// its writer if another thread is just starting a program (see flock(2)).
+const LOCK_TIMEOUT: Duration = Duration::from_secs(2);
+const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Error writing to the index. The last commit remains intact on disk.
 #[derive(Debug, thiserror::Error)]
@@ -68,7 +74,16 @@ impl Writer {
         searcher: Searcher,
         threads: usize,
     ) -> Result<Self, WriteError> {
-        let inner = index.writer_with_options(options(threads))?;
+        let deadline = Instant::now() + LOCK_TIMEOUT;
+        let inner = loop {
+            match index
+                .writer_with_options(options(threads))
+                .map_err(WriteError::from)
+            {
+                Err(WriteError::Locked) if Instant::now() < deadline => sleep(LOCK_POLL_INTERVAL),
+                opened => break opened?,
+            }
+        };
         // Remove the files that an interrupted commit left behind. Their names would collide with
         // the files of the next commit.
         inner.garbage_collect_files().wait()?;
