@@ -313,6 +313,11 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
 }
 
 impl Driver {
+    #[cfg(test)]
+    pub(crate) fn set_subscription_timeout(&mut self, timeout: Duration) {
+        self.subscriptions.timeout = timeout;
+    }
+
     /// Runs until `stop` is cancelled or the last handle is dropped. Returns the state to persist
     /// for the next run.
     pub async fn run(mut self, stop: CancellationToken) -> Result<NetworkMemory, DriverError> {

@@ -19,23 +19,35 @@ const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 
 /// Deadlines by which dialled peers must subscribe to gossip. The size of this collection is
 /// bounded by the connection limits.
-#[derive(Debug, Default)]
-pub(super) struct SubscriptionTimeouts(Deadlines);
+#[derive(Debug)]
+pub(super) struct SubscriptionTimeouts {
+    deadlines: Deadlines,
+    pub(super) timeout: Duration,
+}
+
+impl Default for SubscriptionTimeouts {
+    fn default() -> Self {
+        Self {
+            deadlines: Deadlines::default(),
+            timeout: SUBSCRIBED_WITHIN,
+        }
+    }
+}
 
 impl SubscriptionTimeouts {
     /// Starts waiting for the gossip subscription of a peer that we have just dialled.
     pub(super) fn dialled(&mut self, now: Duration, peer: PeerId) {
-        self.0.set(peer, now + SUBSCRIBED_WITHIN);
+        self.deadlines.set(peer, now + self.timeout);
     }
 
     /// Cancels the timeout when the peer subscribes or disconnects.
     pub(super) fn cancel(&mut self, peer: &PeerId) {
-        self.0.remove(peer);
+        self.deadlines.remove(peer);
     }
 
     /// Removes and returns the peers that timed out.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<PeerId> {
-        self.0.take_overdue(now)
+        self.deadlines.take_overdue(now)
     }
 }
 

@@ -131,7 +131,10 @@ async fn gossip_resumes_after_peer_crashes_and_restarts() {
 
     // Add a second subscriber, so that gossipsub reports the announcement as sent.
     let heidekreis = County::start("Heidekreis", Vec::new());
-    let mut uelzen = County::start("Uelzen", vec![contact, heidekreis.contact().await]);
+    let contacts = vec![contact, heidekreis.contact().await];
+    let mut uelzen = County::start_adjusted("Uelzen", contacts, Default::default(), |driver| {
+        driver.set_subscription_timeout(std::time::Duration::from_secs(3));
+    });
     for _ in 0..2 {
         uelzen
             .until(|event| matches!(event, NetworkEvent::Reconciled { .. }).then_some(()))
