@@ -3,10 +3,15 @@
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
+use std::sync::LazyLock;
 
 use kreisnetz_entries::json_schema::{FOLDER, document, file_name};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::read_file;
+
+/// The schema of each kind, in the order of [`Kind::ALL`].
+static DOCUMENTS: LazyLock<Vec<String>> =
+    LazyLock::new(|| Vec::from_iter(Kind::ALL.iter().map(|kind| document(*kind).to_string())));
 
 /// Updates the JSON Schema files in `drafts`, if that folder exists. Errors are only logged.
 pub fn refresh(drafts: &Path) {
@@ -23,8 +28,8 @@ fn write_all(folder: &Path) -> io::Result<()> {
     if !folder.symlink_metadata().is_ok_and(|found| found.is_dir()) {
         fs::create_dir(folder)?;
     }
-    for kind in Kind::ALL {
-        let (path, text) = (folder.join(file_name(*kind)), document(*kind).to_string());
+    for (kind, text) in Kind::ALL.iter().zip(&*DOCUMENTS) {
+        let path = folder.join(file_name(*kind));
         if read_file(&path, text.len() as u64).is_ok_and(|bytes| bytes == text.as_bytes()) {
             continue;
         }
