@@ -20,20 +20,6 @@ const POLL_MAX: Duration = Duration::from_millis(500);
 const BACKOFF_DIVISOR: u32 = 20;
 /// Error codes that are worth retrying.
 const TRANSIENT_CODES: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
-/// Inherited environment variables that would change a node's behaviour.
-const REMOVED_VARIABLES: [&str; 11] = [
-    "ALL_PROXY",
-    "HTTPS_PROXY",
-    "HTTP_PROXY",
-    "https_proxy",
-    "http_proxy",
-    "STATE_DIRECTORY",
-    "RUNTIME_DIRECTORY",
-    "CREDENTIALS_DIRECTORY",
-    "NOTIFY_SOCKET",
-    "WATCHDOG_USEC",
-    "SSLKEYLOGFILE",
-];
 
 /// Handle for running CLI commands on one node.
 #[derive(Clone, Debug)]
@@ -100,20 +86,8 @@ impl Node {
         &self,
         arguments: impl IntoIterator<Item = A>,
     ) -> Command {
-        let mut command = Command::new(&self.binary);
-        // The node rejects unknown `KREISNETZ_` variables, so remove the launcher's.
-        for (name, _) in std::env::vars_os()
-            .filter(|(name, _)| name.as_encoded_bytes().starts_with(b"KREISNETZ_"))
-        {
-            command.env_remove(name);
-        }
-        for name in REMOVED_VARIABLES {
-            command.env_remove(name);
-        }
-        // Do not reserve disk space, since hundreds of nodes may share one disk.
-        command.env("KREISNETZ_NODE__RESERVE", "0B");
-        command.envs(self.variables.iter().cloned());
-        command.env("KREISNETZ_HOME", &self.home).args(arguments);
+        let mut command = kreisnetz_testkit::process::command(&self.binary, &self.home);
+        command.envs(self.variables.iter().cloned()).args(arguments);
         command
     }
 

@@ -3,14 +3,14 @@
 //! Pids are reused, so a process is identified by both its pid and its start time. This avoids
 //! signalling an unrelated process.
 
-use std::fs::{self, OpenOptions};
-use std::os::unix::fs::OpenOptionsExt;
+use std::fs::{self};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::{Duration, Instant};
 use std::{io, thread};
 
+use kreisnetz_testkit::process::log_to;
 use rustix::io::Errno;
 use rustix::process::{Pid, PidfdFlags, Signal, pidfd_open, pidfd_send_signal};
 use serde::{Deserialize, Serialize};
@@ -47,21 +47,11 @@ impl ProcessId {
     /// Spawns `command` with its output appended to `log`. It gets its own process group so that
     /// Ctrl-C does not reach it.
     pub(crate) fn spawn(mut command: Command, log: &Path) -> Result<Self, ProcessError> {
-        let open = || {
-            OpenOptions::new()
-                .create(true)
-                .append(true)
-                .mode(0o600)
-                .open(log)
-        };
-        let log_error = |source| ProcessError::Log {
+        log_to(&mut command, log).map_err(|source| ProcessError::Log {
             log: log.to_owned(),
             source,
-        };
-        command.process_group(0).stdin(Stdio::null());
-        command
-            .stdout(open().map_err(log_error)?)
-            .stderr(open().map_err(log_error)?);
+        })?;
+        command.process_group(0);
         let program = PathBuf::from(command.get_program());
         // The child is never reaped, since it is meant to outlive the launcher. Zombies are treated
         // as exited.

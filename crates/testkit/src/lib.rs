@@ -10,6 +10,7 @@ mod charter;
 mod county;
 mod entries;
 mod keys;
+pub mod process;
 
 use kreisnetz_identity::{NetworkId, Timestamp};
 

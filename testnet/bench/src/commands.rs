@@ -13,8 +13,9 @@ use serde::Serialize;
 
 use crate::args::Common;
 use crate::catalogs::Sizes;
-use crate::node::{Node, free_port};
+use crate::node::Node;
 use crate::{beside, home};
+use kreisnetz_testkit::process::free_port;
 
 /// AGS of the county whose node is queried.
 const COUNTY: &str = "03360";
@@ -68,10 +69,10 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
         folder.path().join(COUNTY).join("charter.cbor"),
         home::charter(founders)?.encode(),
     )?;
-    let mut node = Node::at(folder.path().join(COUNTY))?;
+    let mut node = Node::at(folder.path().join(COUNTY));
     let listen = format!("[\"/ip4/127.0.0.1/tcp/{}\"]", node.port);
     node.call(&["config", "set", "network.listen", &listen])?;
-    let web = format!("127.0.0.1:{}", free_port()?);
+    let web = format!("127.0.0.1:{}", free_port());
     node.call(&["config", "set", "web.listen", &web])?;
     node.call(&["config", "set", "web.enabled", "true"])?;
     let begun = Instant::now();

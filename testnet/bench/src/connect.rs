@@ -17,8 +17,9 @@ use serde_json::Value;
 use crate::args::Common;
 use crate::catalogs::Sizes;
 use crate::memory::Watch;
-use crate::node::{Node, free_port};
+use crate::node::Node;
 use crate::{beside, entries, home};
+use kreisnetz_testkit::process::free_port;
 
 /// AGS of the county whose node serves the catalogs.
 const COUNTY: &str = "03360";
@@ -71,7 +72,7 @@ pub(crate) fn run(given: &Connect) -> anyhow::Result<()> {
     let query = entries::title_words(1, 0, 0);
     let mut rows = Vec::new();
     for run in 0..given.runs {
-        let reader = Node::at(folder.join(format!("reader-{run}")))?;
+        let reader = Node::at(folder.join(format!("reader-{run}")));
         let (connect_seconds, connect_mib) = timed(reader.command(&["connect", &invitation]))?;
         let (search_seconds, _) = timed(reader.command(&["search", &query]))?;
         let total = reader.call(&["search", "baustein"])?["total"].as_u64();
@@ -118,7 +119,7 @@ fn serve(folder: &Path, sizes: &Sizes, entries: usize) -> anyhow::Result<(Node, 
     let (publishers, _) = beside::filled(folder, sizes, &[COUNTY], 0)?;
     let charter = home::charter([home::own(&home)?].into_iter().chain(publishers))?;
     fs::write(home.charter(), charter.encode())?;
-    let mut node = Node::at(folder.join(COUNTY))?;
+    let mut node = Node::at(folder.join(COUNTY));
     let address = format!("/ip4/127.0.0.1/tcp/{}", node.port);
     node.call(&["config", "set", "network.listen", &address])?;
     node.start()?;
@@ -159,7 +160,7 @@ impl GitServer {
         // `git daemon` would run the server as a child, which outlives a kill.
         let programs = git_in(folder, &["--exec-path"]).output()?.stdout;
         let program = Path::new(String::from_utf8(programs)?.trim()).join("git-daemon");
-        let port = free_port()?;
+        let port = free_port();
         let server = Self {
             process: Command::new(program)
                 .args(["--export-all", "--listen=127.0.0.1"])

@@ -1,12 +1,11 @@
 //! Runs a kreisnetz node as a child process with its own home.
 
-use std::fs::File;
-use std::net::TcpListener;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail, ensure};
+use kreisnetz_testkit::process::{Running, free_port, log_to};
 use serde_json::Value;
 
 use crate::beside::PROGRAM;
@@ -20,17 +19,17 @@ const ASK_EVERY: Duration = Duration::from_millis(100);
 pub(crate) struct Node {
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
-    process: Option<Child>,
+    process: Option<Running>,
 }
 
 impl Node {
     /// Creates a node for `home` with a free port. Does not start it.
-    pub(crate) fn at(home: PathBuf) -> anyhow::Result<Self> {
-        Ok(Self {
+    pub(crate) fn at(home: PathBuf) -> Self {
+        Self {
             home,
-            port: free_port()?,
+            port: free_port(),
             process: None,
-        })
+        }
     }
 
     /// Builds a CLI command for this node's home.
@@ -46,16 +45,16 @@ impl Node {
 
     /// Spawns the node process.
     pub(crate) fn start(&mut self) -> anyhow::Result<()> {
-        let log = File::create(self.home.join("node.log"))?;
         let mut command = self.command(&["run"]);
-        self.process = Some(command.stdout(log.try_clone()?).stderr(log).spawn()?);
+        log_to(&mut command, &self.home.join("node.log"))?;
+        self.process = Some(Running(command.spawn()?));
         Ok(())
     }
 
     pub(crate) fn id(&self) -> anyhow::Result<u32> {
         self.process
             .as_ref()
-            .map(Child::id)
+            .map(|process| process.id())
             .context("the node does not run")
     }
 
@@ -84,15 +83,6 @@ impl Node {
     }
 }
 
-impl Drop for Node {
-    fn drop(&mut self) {
-        if let Some(mut process) = self.process.take() {
-            let _ = process.kill();
-            let _ = process.wait();
-        }
-    }
-}
-
 /// Runs `command` with `--json` and returns the `data` field of its output.
 pub(crate) fn answer(mut command: Command) -> anyhow::Result<Value> {
     let output = command
@@ -106,9 +96,4 @@ pub(crate) fn answer(mut command: Command) -> anyhow::Result<Value> {
         Some(data) => Ok(data.clone()),
         None => bail!("{told}"),
     }
-}
-
-/// Returns a port that is currently free.
-pub(crate) fn free_port() -> anyhow::Result<u16> {
-    Ok(TcpListener::bind("127.0.0.1:0")?.local_addr()?.port())
 }

@@ -68,7 +68,7 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     fs::write(&file, unfounded.encode())?;
     let mut terms = unfounded.terms().clone();
     let mut make = |county: &str| {
-        let node = Node::at(folder.join(county))?;
+        let node = Node::at(folder.join(county));
         let mut command = node.command(&[
             "init",
             "--county",
