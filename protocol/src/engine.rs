@@ -35,7 +35,7 @@ use crate::clocks::Clocks;
 use crate::fetch::Fetches;
 use crate::followed::Followed;
 use crate::head_validator::HeadValidator;
-use crate::inquiries::InquiryQueue;
+use crate::inquiries::{InquiryKind, InquiryQueue};
 use crate::intake::Intake;
 use crate::limits::{PEERS_MAX, SELF_ANNOUNCE_MS_MIN};
 use crate::losers::{LoserPulls, Offers};
@@ -289,6 +289,10 @@ impl<P: Clone + Ord> Engine<P> {
             self.syncing.dialled.insert(peer.clone());
             self.sessions.set_owes_greeting(peer, true, self.now.millis);
             self.reconciles.plan(peer, ReconcileStep::Greet);
+            // A node that runs for one command ends before its next announcement is due.
+            if let Some(own) = self.own().filter(|own| !self.is_member(own)) {
+                self.inquire(peer, own, InquiryKind::Introduce);
+            }
         }
     }
 

@@ -18,8 +18,6 @@ use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
-/// Capacity of the announcement queue.
-const HEADS_MAX: usize = 64;
 /// Delay before the first check of which peers have received an update.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
 /// Maximum delay before checking again which peers have received an update. The delay doubles each
@@ -31,7 +29,8 @@ const RECONCILE_INTERVAL: Duration = Duration::from_secs(1);
 /// Announces our catalog updates and tracks which peers have received them.
 #[derive(Clone, Debug)]
 pub(crate) struct Announcer {
-    heads: mpsc::Sender<Command>,
+    /// Unbounded, because the engine learns our heads in no other way. Only local requests fill it.
+    heads: mpsc::UnboundedSender<Command>,
     holders: Arc<Mutex<Holders>>,
     book: AddressBook,
     network: NetworkHandle,
@@ -60,7 +59,7 @@ impl Announcer {
         store_view: StoreView,
         stop: CancellationToken,
     ) -> (Self, impl Future<Output = ()>) {
-        let (heads, commands) = mpsc::channel(HEADS_MAX);
+        let (heads, commands) = mpsc::unbounded_channel();
         let holders = Arc::<Mutex<Holders>>::default();
         let task = run(network.clone(), commands, Arc::clone(&holders), stop);
         (
@@ -81,23 +80,12 @@ impl Announce for Announcer {
         if let Ok(mut holders) = self.holders.lock() {
             *holders = Holders::default();
         }
-        if self
-            .heads
-            .try_send(Command::Announce(Box::new(signed.clone())))
-            .is_err()
-        {
-            tracing::warn!(
-                "announcement queue is full; the head will spread with the next reconciliation"
-            );
-        }
+        // Sending fails only during shutdown.
+        let _ = self.heads.send(Command::Announce(Box::new(signed.clone())));
     }
 
     fn greet_peers(&self) {
-        if self.heads.try_send(Command::GreetAll).is_err() {
-            tracing::warn!(
-                "announcement queue is full; the urgent change will spread with the next reconciliation"
-            );
-        }
+        let _ = self.heads.send(Command::GreetAll);
     }
 
     fn holder_count(&self) -> usize {
@@ -114,7 +102,7 @@ impl Announce for Announcer {
             .is_none_or(|reconciled_at| reconciled_at.elapsed() >= RECONCILE_INTERVAL)
         {
             holders.reconciled_at = Some(Instant::now());
-            let _ = self.heads.try_send(Command::Reconcile);
+            let _ = self.heads.send(Command::Reconcile);
         }
         self.book.members(&holders.peers)
     }
@@ -134,7 +122,7 @@ impl Announce for Announcer {
 
 async fn run(
     network: NetworkHandle,
-    mut commands: mpsc::Receiver<Command>,
+    mut commands: mpsc::UnboundedReceiver<Command>,
     holders: Arc<Mutex<Holders>>,
     stop: CancellationToken,
 ) {
