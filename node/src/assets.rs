@@ -38,6 +38,8 @@ use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::sightings;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
+use crate::timing::Timing;
+
 /// Fetches asset files and tracks which are stored locally.
 #[derive(Clone, Debug)]
 pub(crate) struct Assets {
@@ -47,6 +49,7 @@ pub(crate) struct Assets {
     pub(crate) book: AddressBook,
     pub(crate) storage: StorageHandle,
     pub(crate) clock: Clock,
+    pub(crate) timing: Timing,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
     /// Notified when a failing steward is replaced.
     substituted: Arc<Notify>,
@@ -75,6 +78,7 @@ impl Assets {
         storage: StorageHandle,
         withheld: withheld::WithheldSender,
         clock: Clock,
+        timing: Timing,
     ) -> Self {
         let store_view = book.store_view().clone();
         Self {
@@ -85,6 +89,7 @@ impl Assets {
             book,
             storage,
             clock,
+            timing,
             stewardship: Arc::default(),
             substituted: Arc::default(),
             spare: spare::SpareCopies::default(),

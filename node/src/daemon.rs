@@ -26,6 +26,7 @@ pub mod storing;
 mod sweeping;
 mod watchdog;
 
+pub use crate::timing::Timing;
 pub use embedded::Embedded;
 pub use kreisnetz_net::peer_address::Contact;
 pub use listeners::metrics_token;
@@ -41,6 +42,7 @@ use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
 use kreisnetz_replica::address_book::{forward_changes, forward_silent_peers};
 use tokio::sync::Notify;
+use tracing_subscriber::util::SubscriberInitExt;
 
 use crate::service::Node;
 use crate::{assets, mail, network_memory, supervisor};
@@ -49,7 +51,6 @@ use log::LogControl;
 use log::rate_limit::LogLimiter;
 use notify::{Notifier, StartupGuard};
 use readers::{lock_after_commands, open_after_readers};
-use signals::Signals;
 use startup::{Startup, StorageThread, Tasks};
 
 /// Number of async worker threads.
@@ -72,30 +73,46 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 pub fn run(loaded: LoadedConfig, verbosity: Verbosity) -> Result<(), Failure> {
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
-    let log = log::init(&loaded.config.log, verbosity, &home)?;
+    let (logger, log) = log::new(&loaded.config.log, verbosity, &home, None)?;
+    logger.try_init().map_err(Failure::internal)?;
     supervisor::log_panics();
-    let notifier = Notifier::new(loaded.variables());
-    let startup = Startup::new(loaded, home)?;
+    run_service(Startup::new(loaded, home)?, log, Host::Process)
+}
+
+/// What a service runs in.
+enum Host {
+    /// A process of its own, which is controlled by signals.
+    Process,
+    /// A thread of a test.
+    Thread {
+        reload: Arc<Notify>,
+        on_ready: Box<dyn FnOnce()>,
+    },
+}
+
+fn run_service(startup: Startup, log: LogControl, host: Host) -> Result<(), Failure> {
+    let notifier = Notifier::new(startup.loaded.variables());
     let starting = notifier.starting();
     let _lock = lock_after_commands(&startup.home)?;
     // Opening the store writes to disk. If the disk is full, release the reserve so that the node
     // can start.
     DiskSpace::new(&startup.home).make_space();
-    block_on(serve(startup, log, notifier, starting))
+    block_on(serve(startup, log, host, notifier, starting))
 }
 
 async fn serve(
     startup: Startup,
     log: LogControl,
+    host: Host,
     notifier: Notifier,
     starting: StartupGuard,
 ) -> Result<(), Failure> {
     let (home, stop) = (&startup.home, startup.stop.clone());
     mark_service(home);
-    // These two tasks are not supervised: signals must also be handled during startup and shutdown.
-    let reload = Arc::new(Notify::new());
-    tokio::spawn(Signals::install()?.run(stop.clone(), Arc::clone(&reload)));
-    tokio::spawn(signals::enforce_shutdown_timeout(stop.clone()));
+    let reload = match &host {
+        Host::Process => signals::spawn(&stop)?,
+        Host::Thread { reload, .. } => Arc::clone(reload),
+    };
     let Some(opened) = open_after_readers(home, &stop, || startup.open_storage())? else {
         return Ok(());
     };
@@ -117,6 +134,9 @@ async fn serve(
     let tasks = &node.supervisor;
     tasks.spawn_restartable(Component::Settings, &reloader, settings::reload_on_request);
     drop(reloader);
+    if let Host::Thread { on_ready, .. } = host {
+        on_ready();
+    }
 
     stop.cancelled().await;
     notifier.stopping();
@@ -234,7 +254,9 @@ async fn shut_down(node: Node, storage_thread: StorageThread) -> Result<(), Fail
 }
 
 fn block_on(node: impl Future<Output = Result<(), Failure>>) -> Result<(), Failure> {
+    let log = tracing::dispatcher::get_default(Clone::clone);
     let runtime = tokio::runtime::Builder::new_multi_thread()
+        .on_thread_start(move || std::mem::forget(tracing::dispatcher::set_default(&log)))
         .worker_threads(WORKER_THREADS)
         .enable_all()
         .build()

@@ -19,5 +19,6 @@ mod network_memory;
 mod pictures;
 mod service;
 mod supervisor;
+mod timing;
 
 pub use kreisnetz_net::https::download;

@@ -48,6 +48,7 @@ use tokio::sync::{Semaphore, watch};
 
 use crate::assets::Assets;
 use crate::supervisor::Supervisor;
+use crate::timing::Timing;
 
 /// Default limit on the JSON body of a request.
 pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;
@@ -109,6 +110,7 @@ pub(crate) struct NodeState {
     pub(crate) net: NetworkHandle,
     pub(crate) book: AddressBook,
     pub(crate) clock: Clock,
+    pub(crate) timing: Timing,
     started: Instant,
     readers: Arc<Semaphore>,
     exports: Arc<Semaphore>,
@@ -170,6 +172,7 @@ impl Node {
             storage,
             store_view,
             clock,
+            timing,
             ..
         } = assets.clone();
         let disk_space = DiskSpace::new(&home);
@@ -198,6 +201,7 @@ impl Node {
                 net,
                 book,
                 clock,
+                timing,
                 started,
                 readers: Arc::new(Semaphore::new(READERS_MAX)),
                 exports: Arc::new(Semaphore::new(EXPORTS_MAX)),

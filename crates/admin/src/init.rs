@@ -84,7 +84,7 @@ pub fn init(
     clock: Clock,
     presenter: &mut dyn SheetPresenter,
 ) -> Result<InitOutcome, Failure> {
-    init_with(request, clock, Entropy::from_env, presenter)
+    init_with(request, clock, |_| Entropy::system(), presenter)
 }
 
 /// Like [`init`], but gets its randomness from `source`, which receives the county's official code.

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, ExportRequest, Source, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{Home, HomeLock};
 use kreisnetz_node::daemon::Contact;
 use kreisnetz_query::{Query, StoppedNode};
@@ -225,5 +224,5 @@ pub(super) async fn require_node(session: &Session<'_>) -> Result<Client, Failur
 pub(super) fn open_store(loaded: &LoadedConfig) -> Result<StoppedNode, Failure> {
     let home = Home::new(loaded.home());
     home.require_initialised()?;
-    StoppedNode::open(&home, &loaded.config, Clock::from_env()?.now())
+    StoppedNode::open(&home, &loaded.config, loaded.clock()?.now())
 }

@@ -45,17 +45,19 @@ pub use process::{Process, Terminals};
 use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
-use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_home::system::clock::{Clock, moment_of};
 use rustix::termios::tcgetwinsize;
 
 use commands::GRAMMAR;
 use output::Output;
 
 /// Runs the program with this process's arguments, environment and streams.
-pub fn main(now: Moment) -> ExitCode {
+pub fn main() -> ExitCode {
     kreisnetz_home::system::panics::install_hook();
     let sources = kreisnetz_home::config::Sources::from_process(None);
+    // Tests can override the clock. An invalid override is reported by the commands that sign.
+    let clock = Clock::from_variables(&sources.variables).unwrap_or(Clock::System);
     let (mut input, mut out, mut err) = (BufReader::new(stdin()), stdout(), stderr());
     let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {
@@ -75,7 +77,7 @@ pub fn main(now: Moment) -> ExitCode {
         columns: window.map(|window| window.ws_col),
         rows: window.map(|window| window.ws_row),
         owns_signals: true,
-        now,
+        now: moment_of(clock.now()),
     };
     ExitCode::from(run_process(&mut process))
 }

@@ -9,7 +9,6 @@ use kreisnetz_api::i18n::args;
 use kreisnetz_api::{ApiResponse, Document};
 use kreisnetz_authoring::drafts::DraftsFolder;
 use kreisnetz_home::config::{Config, LoadedConfig};
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{DASH, io_failure, read_prefix};
 use serde::Serialize;
 
@@ -116,7 +115,7 @@ impl<'a> Session<'a> {
     pub(super) fn drafts(&self) -> Result<DraftsFolder<'a>, Failure> {
         Ok(DraftsFolder {
             loaded: self.loaded,
-            clock: Clock::from_env()?,
+            clock: self.loaded.clock()?,
         })
     }
 

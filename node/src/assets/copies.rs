@@ -37,10 +37,6 @@ use kreisnetz_replica::derived::copies::{self, Audit, Audits};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::{StorageHandle, throttle};
 
-/// Initial delay, to let the node connect and catch up.
-const INITIAL_DELAY: Duration = Duration::from_secs(15);
-/// Minimum pause between two audit rounds.
-const ROUND_PAUSE_MIN: Duration = Duration::from_secs(3);
 /// Maximum pause between two audit rounds.
 const ROUND_PAUSE_MAX: Duration = Duration::from_secs(60);
 /// Maximum number of nodes audited concurrently.
@@ -49,8 +45,13 @@ const CONCURRENT_MAX: usize = 8;
 const ADOPTERS_MAX: usize = 8;
 /// Timeout for auditing one peer or fetching one manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// Minimum interval in seconds between audits of an asset that this node is not responsible for.
-const UNWATCHED_RENEW_SECONDS: u64 = 21 * RENEW_SECONDS;
+
+/// Returns the minimum interval between audits of an asset that this node is not responsible for.
+fn unwatched_renew_seconds(last: Option<&Audit>) -> u64 {
+    // Too few copies may only mean that the last audit reached nobody.
+    let is_low = last.is_some_and(|audit| audit.low_since.is_some());
+    RENEW_SECONDS * if is_low { 1 } else { 21 }
+}
 
 /// The assets to audit in one round. The two vectors are parallel.
 #[derive(Debug, Default)]
@@ -80,7 +81,7 @@ pub(super) async fn run(assets: Assets) {
         unwatched_timer: UnwatchedTimer::new(Instant::from_std(assets.started + WARM_UP)),
         ..Auditor::default()
     };
-    sleep(INITIAL_DELAY).await;
+    sleep(assets.timing.audit_delay).await;
     loop {
         (auditor.schedule).set_connected(assets.connected_members().await);
         let (planning, start) = (assets.clone(), Instant::now());
@@ -89,7 +90,7 @@ pub(super) async fn run(assets: Assets) {
             return;
         };
         auditor = returned;
-        let pause = throttle::pause_after(start.elapsed(), ROUND_PAUSE_MIN);
+        let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
         let results = assets.challenge_all(&round).await;
         auditor.record(&assets, &round.due, &results);
         auditor.save(&assets.storage).await;
@@ -132,7 +133,7 @@ impl Auditor {
                     kept.valid == Some(true) || kept.reasons.contains(&RetentionReason::Own)
                 });
                 watched.push(assets.watched_asset(asset, audit, is_held));
-            } else if age > UNWATCHED_RENEW_SECONDS {
+            } else if age > unwatched_renew_seconds(audit) {
                 let adopters = derived.adoptions.for_subject(&asset.subject).len();
                 unwatched.push((Reverse((age, adopters)), asset, audit));
             }
@@ -331,7 +332,7 @@ impl Assets {
         node: &Contact,
         challenges: &[(usize, &Sample)],
     ) -> Vec<(usize, bool)> {
-        let Some(mut stream) = session::open(&self.net, node).await else {
+        let Some(mut stream) = session::open(self, node).await else {
             return Vec::new();
         };
         let mut results: Vec<_> = challenges
@@ -398,6 +399,8 @@ pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Optio
         return Some(true);
     };
     session::request_slice(stream, blob, groups).await.ok()?;
-    let slice = session::read_slice(stream, blob, groups).await.ok()?;
+    let slice = session::read_slice(stream, blob, groups, session::IDLE_TIMEOUT)
+        .await
+        .ok()?;
     Some(slice.is_some_and(|slice| blob.is_valid_slice(groups, &slice)))
 }

@@ -11,7 +11,6 @@ use futures::{AsyncRead, AsyncWrite};
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::{Blob, BlobStore, ReceiveError, WriteError};
-use kreisnetz_protocol::limits::IDLE_MS_MAX;
 use kreisnetz_replica::files::write_failure;
 use tokio::sync::watch;
 use tokio::task::{JoinSet, spawn_blocking};
@@ -57,6 +56,7 @@ pub(super) struct Download<'a> {
     unsynced_bytes: u64,
     /// At most one sync, which runs while more data arrives.
     syncing: JoinSet<Result<(), WriteError>>,
+    idle_timeout: Duration,
 }
 
 impl<'a> Download<'a> {
@@ -72,6 +72,7 @@ impl<'a> Download<'a> {
             unsynced_files: Vec::new(),
             unsynced_bytes: 0,
             syncing: JoinSet::new(),
+            idle_timeout: session::IDLE_TIMEOUT,
         }
     }
 
@@ -91,9 +92,7 @@ impl<'a> Download<'a> {
         }
         let mut in_flight = VecDeque::new();
         let (started, mut last_progress) = (Instant::now(), Instant::now());
-        while started.elapsed() < TURN_MAX
-            && last_progress.elapsed() < Duration::from_millis(IDLE_MS_MAX)
-        {
+        while started.elapsed() < TURN_MAX && last_progress.elapsed() < session::IDLE_TIMEOUT {
             while in_flight.len() < IN_FLIGHT_MAX
                 && let Some((index, groups)) = requests.pop_front()
             {
@@ -107,7 +106,7 @@ impl<'a> Download<'a> {
                 break;
             };
             let Missing { blob, stored } = self.files[index];
-            match session::read_slice(stream, &blob, &groups).await {
+            match session::read_slice(stream, &blob, &groups, self.idle_timeout).await {
                 Ok(Some(slice)) if groups.start == stored => {
                     if !self.store_slice(index, groups, slice).await? {
                         return Ok(Err(PeerError::Corrupt));
@@ -278,6 +277,8 @@ mod tests {
         let progress = watch::Sender::default();
         let files = blobs.map(|blob| Missing { blob, stored: 0 }).to_vec();
         let mut download = Download::new(Arc::clone(&target), files, &progress);
+        // The holders below answer at once or never.
+        download.idle_timeout = Duration::from_millis(10);
         let total = download.missing_bytes();
 
         let result = download.receive_from(&mut holder(&source, answer)).await;

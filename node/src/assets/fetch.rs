@@ -18,9 +18,8 @@ use super::session::PeerError;
 use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
 
-/// A fetch fails if its rounds over all holders yield no verified byte for this long.
-const STALL_TIMEOUT: Duration = Duration::from_secs(20);
-/// Minimum number of such rounds. Hostile holders can stretch one round beyond [`STALL_TIMEOUT`].
+/// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
+/// beyond the `fetch_timeout`.
 const STALLED_ROUNDS_MIN: u32 = 3;
 /// Pause after a round that yielded nothing.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
@@ -166,7 +165,7 @@ impl Assets {
         total: u64,
     ) -> Result<BTreeSet<PublisherId>, Failure> {
         let ask = |contact: Contact| async move {
-            let mut stream = session::open(&self.net, &contact).await?;
+            let mut stream = session::open(self, &contact).await?;
             let have = session::have(&mut stream, asset.summary.digest).await?;
             (have.files > 0).then_some(stream)
         };
@@ -198,7 +197,8 @@ impl Assets {
             stalled_rounds += 1;
             if missing < before {
                 (last_progress, stalled_rounds) = (Instant::now(), 0);
-            } else if stalled_rounds < STALLED_ROUNDS_MIN || last_progress.elapsed() < STALL_TIMEOUT
+            } else if stalled_rounds < STALLED_ROUNDS_MIN
+                || last_progress.elapsed() < self.timing.fetch_timeout
             {
                 sleep(RETRY_INTERVAL).await;
             } else {

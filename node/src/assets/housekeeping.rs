@@ -38,8 +38,6 @@ use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::files::sightings::{Sighting, record, unconfirmed};
 use kreisnetz_replica::storage::throttle;
 
-/// Minimum interval between housekeeping rounds.
-const ROUND_INTERVAL_MIN: Duration = Duration::from_secs(3);
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
 /// Maximum number of failed downloads retried in an idle round.
@@ -125,7 +123,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             return;
         };
         state = returned;
-        let pause = throttle::pause_after(start.elapsed(), ROUND_INTERVAL_MIN);
+        let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
         let due = retries.due(&missing);
         let round = async {
             if assets.fetch_all(due, round_number, &callers).await {
@@ -581,7 +579,7 @@ impl Assets {
         let (mut is_done, started) = (true, Instant::now());
         for (position, assets) in first.iter().chain(&others).enumerate() {
             // At least one of the others gets its turn, so that callers cannot starve them.
-            if position > first.len() && started.elapsed() > ROUND_INTERVAL_MIN {
+            if position > first.len() && started.elapsed() > self.timing.round_pause {
                 let now = self.callers().await;
                 if now.iter().any(|(id, rank)| callers.get(id) != Some(rank)) {
                     return false;

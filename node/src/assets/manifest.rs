@@ -75,7 +75,7 @@ impl Assets {
     }
 
     async fn request_manifest(&self, contact: &Contact, asset: &AssetFiles) -> Option<Vec<u8>> {
-        let mut stream = session::open(&self.net, contact).await?;
+        let mut stream = session::open(self, contact).await?;
         let digest = asset.summary.digest;
         let response =
             session::round_trip(&mut stream, &TransferRequest::Manifest { digest }).await?;

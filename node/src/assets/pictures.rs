@@ -453,12 +453,12 @@ impl Assets {
 
     /// Downloads and verifies a file that fits into one request.
     async fn request_file(&self, holder: &Holder, blob: Blob) -> Option<Vec<u8>> {
-        let mut stream = session::open(&self.net, &holder.contact).await?;
+        let mut stream = session::open(self, &holder.contact).await?;
         let groups = blob.groups();
         session::request_slice(&mut stream, &blob, &groups)
             .await
             .ok()?;
-        let slice = session::read_slice(&mut stream, &blob, &groups)
+        let slice = session::read_slice(&mut stream, &blob, &groups, session::IDLE_TIMEOUT)
             .await
             .ok()??;
         let content = blob.decode(&slice);

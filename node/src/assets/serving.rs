@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use futures::{AsyncReadExt, AsyncWrite, AsyncWriteExt, FutureExt};
 use kreisnetz_blobs::{Blob, BlobStore, SliceError};
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
 use kreisnetz_net::limits::{FILE_RESPONSES_MAX, FILE_RESPONSES_TO_GUESTS_MAX};
@@ -40,16 +41,14 @@ pub(crate) struct FileServer {
 }
 
 impl FileServer {
-    /// Creates a file server. `upload_rate` limits the total upload to all peers, in bytes per
-    /// second.
-    pub(crate) fn new(store: Arc<BlobStore>, upload_rate: Option<u64>) -> Self {
+    pub(crate) fn new(store: Arc<BlobStore>, loaded: &LoadedConfig) -> Self {
         Self {
             store,
             withheld: withheld::WithheldSender::default(),
             guest_limiters: Arc::default(),
             slots: Slots::new(),
-            upload_limiter: UploadLimiter::new(upload_rate),
-            sends_corrupt_data: sends_corrupt_data(),
+            upload_limiter: UploadLimiter::new(loaded.config.assets.upload_rate.bytes()),
+            sends_corrupt_data: loaded.test_variable("KREISNETZ_TEST_FILES") == Some("corrupt"),
         }
     }
 
@@ -311,12 +310,6 @@ fn have(store: &BlobStore, digest: &Digest) -> Have {
         have.bytes += blob.offset(store.stored_groups(&blob).unwrap_or_default());
     }
     have
-}
-
-/// Whether to send corrupt data, for integration tests. Always `false` in release builds.
-fn sends_corrupt_data() -> bool {
-    cfg!(debug_assertions)
-        && std::env::var_os("KREISNETZ_TEST_FILES").is_some_and(|value| value == "corrupt")
 }
 
 /// Limits the rate of `Have` and `Manifest` requests. The limit applies per stream for members, and

@@ -7,15 +7,16 @@ use futures::{AsyncRead, AsyncReadExt, AsyncWrite};
 use kreisnetz_blobs::Blob;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
-use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::{OpenError, SyncStream};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use tokio::time::{Instant, sleep, timeout_at};
 
-/// Timeout for dialling a peer and opening a stream.
-const DIAL_TIMEOUT: Duration = Duration::from_secs(8);
+use super::Assets;
+
+/// How long a peer may send nothing.
+pub(super) const IDLE_TIMEOUT: Duration = Duration::from_millis(IDLE_MS_MAX);
 /// Interval for redialling a peer while waiting for a connection. If both sides dial at once, both
 /// attempts may be dropped.
 const REDIAL_INTERVAL: Duration = Duration::from_secs(2);
@@ -52,8 +53,9 @@ impl From<FrameError> for PeerError {
 }
 
 /// Opens a file transfer stream, dialling the peer first if necessary.
-pub(super) async fn open(net: &NetworkHandle, contact: &Contact) -> Option<SyncStream> {
-    let deadline = Instant::now() + DIAL_TIMEOUT;
+pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<SyncStream> {
+    let net = &assets.net;
+    let deadline = Instant::now() + assets.timing.dial_timeout;
     let mut dialled: Option<Instant> = None;
     loop {
         match timeout_at(deadline, net.open_files(contact.peer()))
@@ -86,7 +88,7 @@ pub(super) async fn round_trip(
     request: &TransferRequest,
 ) -> Option<TransferResponse> {
     write(stream, request).await.ok()?;
-    read_header(stream).await.ok()
+    read_header(stream, idle_deadline()).await.ok()
 }
 
 pub(super) async fn have(stream: &mut SyncStream, digest: Digest) -> Option<Have> {
@@ -115,9 +117,11 @@ pub(super) async fn read_slice(
     stream: &mut (impl AsyncRead + Unpin),
     blob: &Blob,
     groups: &Range<u64>,
+    idle_timeout: Duration,
 ) -> Result<Option<Vec<u8>>, PeerError> {
     let bytes = blob.slice_bytes(groups);
-    match read_header(stream).await? {
+    let idle_deadline = || Instant::now() + idle_timeout;
+    match read_header(stream, idle_deadline()).await? {
         TransferResponse::Follows(announced) if announced == bytes => {}
         TransferResponse::Absent => return Ok(None),
         TransferResponse::Busy => return Err(PeerError::Unavailable),
@@ -145,8 +149,11 @@ async fn write(
     Ok(frames::write(stream, &frame, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?)
 }
 
-async fn read_header(stream: &mut (impl AsyncRead + Unpin)) -> Result<TransferResponse, PeerError> {
-    let frame = frames::read(stream, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?;
+async fn read_header(
+    stream: &mut (impl AsyncRead + Unpin),
+    deadline: Instant,
+) -> Result<TransferResponse, PeerError> {
+    let frame = frames::read(stream, TRANSFER_FRAME_BYTES_MAX, deadline).await?;
     TransferResponse::decode(&frame.ok_or(PeerError::Unavailable)?).map_err(|error| match error {
         MessageError::UnknownType(_) => PeerError::Unavailable,
         MessageError::Malformed(_) => PeerError::Corrupt,
@@ -154,5 +161,5 @@ async fn read_header(stream: &mut (impl AsyncRead + Unpin)) -> Result<TransferRe
 }
 
 pub(super) fn idle_deadline() -> Instant {
-    Instant::now() + Duration::from_millis(IDLE_MS_MAX)
+    Instant::now() + IDLE_TIMEOUT
 }

@@ -12,8 +12,6 @@ use tokio_util::sync::CancellationToken;
 use crate::service::Node;
 use kreisnetz_home::policy;
 
-/// Delay between a change and the recomputation of membership.
-const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Interval for rereading the policy file.
 const POLICY_POLL_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -60,7 +58,7 @@ pub(super) async fn run(node: Node, stop: CancellationToken) {
         if is_notified {
             tokio::select! {
                 () = stop.cancelled() => return,
-                () = tokio::time::sleep(DEBOUNCE) => {}
+                () = tokio::time::sleep(node.timing.debounce) => {}
             }
             due.mark_unchanged();
         }

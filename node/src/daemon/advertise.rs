@@ -21,8 +21,6 @@ use super::network::parse_all;
 use crate::service::Node;
 use kreisnetz_home::config::Config;
 
-/// Interval for polling the listen addresses.
-const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Minimum interval between two publications of this node's addresses. This keeps a flapping
 /// address from flooding the network.
 const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
@@ -191,7 +189,7 @@ pub(super) async fn run(node: Node, addresses: OwnAddresses, stop: CancellationT
     let mut logged: Option<ErrorCode> = None;
     loop {
         let check = async {
-            tokio::time::sleep(POLL_INTERVAL).await;
+            tokio::time::sleep(node.timing.poll_interval).await;
             let now = reach.this_node(&net.status().await.ok()?.listening);
             let is_new = known.send_if_modified(|known| {
                 let is_new = *known != now;
@@ -307,7 +305,7 @@ mod tests {
             checked: Some(start),
             signed: Some(start),
         };
-        assert!(!schedule.is_due(start + POLL_INTERVAL, false));
+        assert!(!schedule.is_due(start + SIGN_INTERVAL_MIN / 2, false));
         assert!(schedule.is_due(start + SIGN_INTERVAL_MIN, false));
         assert!(!schedule.is_due(start + SIGN_INTERVAL_MIN, true));
         assert!(schedule.is_due(start + RECHECK_INTERVAL, true));

@@ -10,8 +10,6 @@ use tokio_util::sync::CancellationToken;
 use crate::service::Node;
 use kreisnetz_home::SpaceLevel;
 
-/// Interval between checks.
-const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Time after which an unresponsive storage thread counts as failed.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -55,7 +53,7 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(POLL_INTERVAL) => {}
+            () = sleep(node.timing.poll_interval) => {}
         }
     }
 }
@@ -70,7 +68,7 @@ pub(super) async fn watch_storage(node: Node, stop: CancellationToken) {
         }
         tokio::select! {
             () = stop.cancelled() => return,
-            () = sleep(POLL_INTERVAL) => {}
+            () = sleep(node.timing.poll_interval) => {}
         }
     }
 }

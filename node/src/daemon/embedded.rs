@@ -1,23 +1,25 @@
-//! A node that runs inside another process for the duration of one command.
+//! A node that runs inside another process: for the duration of one command, or in a test.
 //!
-//! It takes the home lock and serves the control API like any node. It accepts no connection from
+//! The node of a command takes the home lock and serves the control API like any node. It accepts no connection from
 //! the network, logs nothing, fetches no files as a steward, and signs nothing unasked except the
 //! merge after a fork.
 
+use std::fs::File;
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::sync::mpsc;
+use std::sync::{Arc, mpsc};
 use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DiskSpace, Home, HomeLock};
 use kreisnetz_net::peer_address::Contact;
+use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::readers::retry_while_in_use;
 use super::startup::Startup;
-use super::{block_on, shut_down, spawn_common_tasks};
+use super::{Host, Timing, Verbosity, block_on, log, run_service, shut_down, spawn_common_tasks};
 use crate::assets;
 
 /// A temporary node that runs on a thread of the current process. Dropping this value stops the
@@ -25,14 +27,14 @@ use crate::assets;
 #[derive(Debug)]
 pub struct Embedded {
     stop: CancellationToken,
+    reload: Arc<Notify>,
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
-/// The parameters and channels for the thread of an [`Embedded`] node.
+/// The channels for the thread of an [`Embedded`] node.
 struct Link {
     stop: CancellationToken,
-    contacts: Vec<Contact>,
-    has_web: bool,
+    reload: Arc<Notify>,
     /// Signals that the node has started. Carries the address of its web server, if any.
     ready: mpsc::Sender<Option<SocketAddr>>,
 }
@@ -40,14 +42,24 @@ struct Link {
 impl Embedded {
     /// Starts a node, which also dials `extra_contacts`. Blocks until the control API is served.
     pub fn start(loaded: LoadedConfig, extra_contacts: Vec<Contact>) -> Result<Self, Failure> {
-        Self::spawn(loaded, extra_contacts, false).map(|(node, _)| node)
+        Self::spawn(|link| run(loaded, extra_contacts, false, link)).map(|(node, _)| node)
     }
 
     /// Starts a node that also serves the staff pages. Returns the node and the pages' address.
     pub fn start_with_web(loaded: LoadedConfig) -> Result<(Self, SocketAddr), Failure> {
-        let (node, address) = Self::spawn(loaded, Vec::new(), true)?;
+        let (node, address) = Self::spawn(|link| run(loaded, Vec::new(), true, link))?;
         let address = address.ok_or_else(|| Failure::internal("the pages have no address"))?;
         Ok((node, address))
+    }
+
+    /// Starts the whole service, for tests. It logs to `log` and handles no signals.
+    pub fn start_service(loaded: LoadedConfig, timing: Timing, log: File) -> Result<Self, Failure> {
+        Self::spawn(move |link| run_as_service(loaded, timing, log, link)).map(|(node, _)| node)
+    }
+
+    /// Asks a service to reload its settings, like SIGHUP.
+    pub fn reload(&self) {
+        self.reload.notify_one();
     }
 
     /// Stops the node and waits until it has shut down.
@@ -60,23 +72,22 @@ impl Embedded {
     }
 
     fn spawn(
-        loaded: LoadedConfig,
-        contacts: Vec<Contact>,
-        has_web: bool,
+        run: impl FnOnce(Link) -> Result<(), Failure> + Send + 'static,
     ) -> Result<(Self, Option<SocketAddr>), Failure> {
         let (stop, (ready, started)) = (CancellationToken::new(), mpsc::channel());
+        let reload = Arc::new(Notify::new());
         let link = Link {
             stop: stop.clone(),
-            contacts,
-            has_web,
+            reload: Arc::clone(&reload),
             ready,
         };
         let thread = std::thread::Builder::new()
             .name("node".to_owned())
             .stack_size(STACK_BYTES)
-            .spawn(move || run(loaded, link));
+            .spawn(move || run(link));
         let node = Self {
             stop,
+            reload,
             thread: Some(thread.map_err(Failure::internal)?),
         };
         match started.recv() {
@@ -108,14 +119,39 @@ impl Drop for Embedded {
 /// Stack size of the node's thread. Matches the main thread, where a standalone node runs.
 const STACK_BYTES: usize = 8 * 1024 * 1024;
 
-fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
+fn run_as_service(
+    loaded: LoadedConfig,
+    timing: Timing,
+    log: File,
+    link: Link,
+) -> Result<(), Failure> {
+    let home = Home::new(loaded.home()).with_credential(loaded.variables());
+    let (logger, log) = log::new(&loaded.config.log, Verbosity::Normal, &home, Some(log))?;
+    let _logger = tracing::dispatcher::set_default(&logger);
+    let mut startup = Startup::new(loaded, home)?;
+    (startup.stop, startup.timing) = (link.stop, timing);
+    // The process holds many other nodes.
+    startup.memory_bytes_max = usize::MAX;
+    let host = Host::Thread {
+        reload: link.reload,
+        on_ready: Box::new(move || link.ready.send(None).unwrap_or_default()),
+    };
+    run_service(startup, log, host)
+}
+
+fn run(
+    loaded: LoadedConfig,
+    contacts: Vec<Contact>,
+    has_web: bool,
+    link: Link,
+) -> Result<(), Failure> {
     // A user is waiting, so do this while the store opens.
     kreisnetz_net::warm_up_rng();
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
     let mut startup = Startup::new(loaded, home.clone())?;
-    (startup.stop, startup.contacts) = (link.stop, link.contacts);
-    close_listeners(&mut startup.loaded.config, link.has_web);
+    (startup.stop, startup.contacts) = (link.stop, contacts);
+    close_listeners(&mut startup.loaded.config, has_web);
     let _mark = kreisnetz_home::EmbeddedMark::set(&home)?;
     let _lock = retry_while_in_use(|| HomeLock::acquire(&home))?;
     DiskSpace::new(&home).make_space();
@@ -134,7 +170,7 @@ fn run(loaded: LoadedConfig, link: Link) -> Result<(), Failure> {
                 "files",
                 assets::serve_only(node.assets.clone(), node.is_steward()),
             );
-        } else if link.has_web {
+        } else if has_web {
             tasks.spawn_until_stop("sync", node.clone().keep_synced());
         }
         let _ = link.ready.send(web_address);

@@ -24,8 +24,6 @@ use crate::service::Node;
 
 /// Maximum interval between checks for erased or blocked entries.
 const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
-/// Minimum time between two checks.
-const INTERVAL_MIN: Duration = Duration::from_secs(1);
 
 pub(super) async fn run(node: Node) {
     let (store_view, clock) = (&node.store_view, node.clock);
@@ -53,7 +51,7 @@ pub(super) async fn run(node: Node) {
                 .await;
         }
         node.erase_proposals().await;
-        sleep(INTERVAL_MIN).await;
+        sleep(node.timing.debounce).await;
         tokio::select! {
             Ok(()) = memberships.changed() => {}
             Ok(()) = forks.changed() => wake_at = Instant::now(),

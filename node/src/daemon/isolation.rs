@@ -19,7 +19,6 @@ use tokio::time::{sleep, timeout};
 
 use crate::service::Node;
 
-const INITIAL_DELAY: Duration = Duration::from_secs(30);
 const INTERVAL_MAX: Duration = Duration::from_secs(15 * 60);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Number of nodes to ask in one round.
@@ -35,14 +34,15 @@ impl IsolationMonitor {
     /// Polls peers for our own head while no member is connected, to detect misuse of our
     /// signing key. Never returns.
     pub(super) async fn run(self) {
-        let mut interval = INITIAL_DELAY;
+        let delay = self.node.timing.isolation_delay;
+        let mut interval = delay;
         loop {
             // Ignore the error: if the network has stopped, the node is shutting down.
             let status = self.node.net.status().await.unwrap_or_default();
             let isolated_for = status.alone_for.unwrap_or_default();
-            if isolated_for < INITIAL_DELAY {
-                interval = INITIAL_DELAY;
-                sleep(INITIAL_DELAY.saturating_sub(isolated_for)).await;
+            if isolated_for < delay {
+                interval = delay;
+                sleep(delay.saturating_sub(isolated_for)).await;
             } else {
                 self.examine_heads().await;
                 interval = (interval * 2).min(INTERVAL_MAX);

@@ -7,11 +7,12 @@ mod stderr;
 pub(crate) use recent::last_lines;
 pub(crate) use stderr::without_addresses;
 
+use std::fs::File;
 use std::io::IsTerminal;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use tracing::Dispatch;
 use tracing_subscriber::layer::SubscriberExt;
-use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{EnvFilter, Layer, Registry, fmt, reload};
 
 use kreisnetz_home::Home;
@@ -58,21 +59,24 @@ impl LogControl {
     }
 }
 
-/// Installs the global logger.
-pub(super) fn init(
+/// Creates a logger that writes to `file`, or else to stderr.
+pub(super) fn new(
     settings: &Log,
     verbosity: Verbosity,
     home: &Home,
-) -> Result<LogControl, Failure> {
-    let is_journal = is_journal();
+    file: Option<File>,
+) -> Result<(Dispatch, LogControl), Failure> {
+    let is_journal = file.is_none() && is_journal();
+    let is_terminal = file.is_none() && std::io::stderr().is_terminal();
     let stderr = Stderr::new(
         settings.addresses,
         is_journal || settings.format == LogFormat::Journal,
         RecentLog::new(home),
+        file,
     );
     let (filter, handle) = reload::Layer::new(filter(settings, verbosity)?);
     let lines = fmt::layer().with_writer(stderr.clone()).with_target(false);
-    let has_colour = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none();
+    let has_colour = is_terminal && std::env::var_os("NO_COLOR").is_none();
     let lines = match settings.format {
         LogFormat::Json => lines.json().boxed(),
         // The journal adds the time itself.
@@ -81,18 +85,17 @@ pub(super) fn init(
         LogFormat::Auto | LogFormat::Text => lines.with_ansi(has_colour).boxed(),
     };
     let limiter = LogLimiter::default();
-    tracing_subscriber::registry()
+    let logger = tracing_subscriber::registry()
         .with(filter)
         .with(lines)
-        .with(limiter.clone())
-        .try_init()
-        .map_err(Failure::internal)?;
-    Ok(LogControl {
+        .with(limiter.clone());
+    let control = LogControl {
         filter: handle,
         limiter,
         stderr,
         verbosity,
-    })
+    };
+    Ok((logger.into(), control))
 }
 
 fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {

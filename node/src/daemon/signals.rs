@@ -19,8 +19,18 @@ const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Time limit for a graceful shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Starts handling signals. Returns the requests for a reload.
+///
+/// The tasks are not supervised, because signals must also be handled during startup and shutdown.
+pub(super) fn spawn(stop: &CancellationToken) -> Result<Arc<Notify>, Failure> {
+    let reload = Arc::new(Notify::new());
+    tokio::spawn(Signals::install()?.run(stop.clone(), Arc::clone(&reload)));
+    tokio::spawn(enforce_shutdown_timeout(stop.clone()));
+    Ok(reload)
+}
+
 /// The installed signal handlers.
-pub(super) struct Signals {
+struct Signals {
     terminate: Signal,
     interrupt: Signal,
     hangup: Signal,
@@ -30,7 +40,7 @@ pub(super) struct Signals {
 
 impl Signals {
     /// Installs the handlers, replacing the default actions. Must be called inside a tokio runtime.
-    pub(super) fn install() -> Result<Self, Failure> {
+    fn install() -> Result<Self, Failure> {
         let register = |kind| {
             signal(kind).map_err(|error| {
                 Failure::internal(format!("failed to install a signal handler: {error}"))
@@ -50,7 +60,7 @@ impl Signals {
     }
 
     /// Handles signals until the process exits.
-    pub(super) async fn run(mut self, stop: CancellationToken, reload: Arc<Notify>) {
+    async fn run(mut self, stop: CancellationToken, reload: Arc<Notify>) {
         let mut first: Option<Instant> = None;
         let [user_1, user_2, alarm] = &mut self.ignored;
         loop {
@@ -91,7 +101,7 @@ impl Signals {
 }
 
 /// Forces the process to exit if shutdown takes too long.
-pub(super) async fn enforce_shutdown_timeout(stop: CancellationToken) {
+async fn enforce_shutdown_timeout(stop: CancellationToken) {
     stop.cancelled().await;
     // Use an OS thread, since the runtime itself may be stuck.
     thread::spawn(|| {

@@ -12,6 +12,7 @@ use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{Home, charter_file, policy};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::{self, Driver};
+use kreisnetz_net::limits::MEMORY_BYTES_MAX;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::storing::StoreJob;
@@ -29,6 +30,7 @@ use super::{STORE_JOBS_MAX, network, settings};
 use crate::assets::{Assets, FileServer};
 use crate::service::{Announcer, Node};
 use crate::supervisor::Supervisor;
+use crate::timing::Timing;
 
 /// What a node starts from.
 pub(super) struct Startup {
@@ -38,6 +40,9 @@ pub(super) struct Startup {
     /// Peers to dial besides those of the settings, the charter and the catalogs.
     pub(super) contacts: Vec<Contact>,
     pub(super) stop: CancellationToken,
+    pub(super) timing: Timing,
+    /// The memory use of the process at which the node refuses guests.
+    pub(super) memory_bytes_max: usize,
     /// The settings as the administrator wrote them.
     configured: LoadedConfig,
     proxy: Proxy,
@@ -77,12 +82,14 @@ impl Startup {
         home.require_initialised()?;
         Ok(Self {
             home,
+            clock: loaded.clock()?,
             configured: loaded.clone(),
             loaded,
             contacts: Vec::new(),
             stop: CancellationToken::new(),
             proxy,
-            clock: Clock::from_env()?,
+            timing: Timing::DEFAULT,
+            memory_bytes_max: MEMORY_BYTES_MAX,
         })
     }
 
@@ -96,16 +103,19 @@ impl Startup {
         let (home, config, clock) = (self.home, &self.loaded.config, self.clock);
         let (storage, store_view) = opened;
         let (identity, delegation) = (storage.identity().cloned(), storage.delegation().cloned());
-        let (storage, storage_thread) = storage.start()?;
+        let (storage, storage_thread) = storage
+            .with_rewrite_pause(self.timing.rewrite_pause)
+            .start()?;
         let book = AddressBook::new(store_view.clone());
         let files = kreisnetz_replica::files::open_store(&home, &config.assets)?;
-        let server = FileServer::new(Arc::clone(&files), config.assets.upload_rate.bytes());
+        let server = FileServer::new(Arc::clone(&files), &self.loaded);
         let withheld = server.withheld();
 
         let (jobs, store_jobs) = mpsc::channel(STORE_JOBS_MAX);
         let mut driver =
             network::driver_settings(config, &home, &book, clock, delegation, jobs, server)?;
         driver.network.proxy = self.proxy;
+        driver.network.memory_bytes_max = self.memory_bytes_max;
         let contacts = driver.contacts.entry(AddressSource::Settings).or_default();
         contacts.extend(self.contacts);
         let rules = dial_rules(&driver.network);
@@ -136,7 +146,7 @@ impl Startup {
         let node = Node::new(
             settings::channel(self.configured),
             home,
-            Assets::new(files, net, book, storage, withheld, clock),
+            Assets::new(files, net, book, storage, withheld, clock, self.timing),
             announcer,
             addresses.as_ref().map(OwnAddresses::subscribe),
             Supervisor::new(self.stop),

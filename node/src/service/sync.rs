@@ -166,6 +166,20 @@ impl Node {
         }
     }
 
+    /// Deletes obsolete data and tells the network. Returns the publishers whose catalogs are gone.
+    pub(crate) async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
+        let (storage, net) = (self.storage.clone(), self.net.clone());
+        // Storage reports a deletion only once, so this must complete even if the caller is gone.
+        let task = tokio::spawn(async move {
+            let deleted = storage.sweep(is_settled).await?;
+            for publisher in &deleted {
+                net.catalog_deleted(*publisher).await.map_err(stopping)?;
+            }
+            Ok(deleted)
+        });
+        task.await.map_err(Failure::internal)?
+    }
+
     async fn sync(&self) -> ApiResult<SyncData> {
         let _turn = Turn {
             guard: Some(Arc::clone(&self.sync.turn).lock_owned().await),
@@ -174,14 +188,9 @@ impl Node {
         let is_embedded = self.reset_progress();
         let tally = loop {
             let tally = self.fetch_offered().await?;
-            let deleted = self.storage.sweep(tally.failed == 0).await?;
+            let deleted = self.sweep(tally.failed == 0).await?;
             let membership = self.store_view.membership();
-            let needs_refetch = deleted.iter().any(|id| membership.is_member_or_own(id));
-            for publisher in deleted {
-                let reported = self.net.catalog_deleted(publisher).await;
-                reported.map_err(stopping)?;
-            }
-            if !needs_refetch {
+            if !deleted.iter().any(|id| membership.is_member_or_own(id)) {
                 break tally;
             }
         };

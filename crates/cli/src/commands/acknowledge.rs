@@ -6,7 +6,6 @@ use kreisnetz_api::i18n::Args;
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResult, ForeignHeads};
 use kreisnetz_authoring::acknowledge_stopped;
 use kreisnetz_home::Home;
-use kreisnetz_home::system::clock::Clock;
 
 use super::status::foreign_heads;
 use crate::render::layout::{marked_line, message_line};
@@ -42,7 +41,7 @@ async fn send(
     if client.is_running().await {
         return client.call(&request).await;
     }
-    let now = Clock::from_env()?.now();
+    let now = session.loaded.clock()?.now();
     acknowledge_stopped(&Home::new(session.home()), request, now)
 }
 

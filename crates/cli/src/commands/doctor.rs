@@ -10,7 +10,6 @@ use kreisnetz_api::{
     ApiResponse, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest, Source,
     StatusRequest,
 };
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
 use kreisnetz_node::doctor::{Target, diagnose, reachability_check, report, send_test};
 
@@ -69,7 +68,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     }
     let language = session.output.language;
     session.output.note(&language.say("doctor-begins"));
-    let now = Clock::from_env()?.now();
+    let now = session.loaded.clock()?.now();
     let loaded = session.loaded;
     let sends_mail = !args.pre && args.targets.is_empty() && !session.global.dry_run;
     let (checks, reach, mail) = tokio::join!(

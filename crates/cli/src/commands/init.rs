@@ -11,7 +11,8 @@ use kreisnetz_api::{ApiResponse, Application, InitData, Source, terminal};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Sources, load};
-use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_present::wording::labels;
 
 use crate::invocation::Invocation;
@@ -96,8 +97,10 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
         request.found = Some(Founder::new(&hosts, session.config())?);
     }
-    let clock = Clock::from_env()?;
-    let result = init::init(&request, clock, &mut SecretScreen::new(session))?;
+    let clock = session.loaded.clock()?;
+    let variables = session.loaded.variables();
+    let entropy = |label: &str| Entropy::from_variables(variables, label);
+    let result = init::init_with(&request, clock, entropy, &mut SecretScreen::new(session))?;
     if result.unchanged {
         session
             .output

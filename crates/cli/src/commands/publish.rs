@@ -15,7 +15,6 @@ use kreisnetz_api::{
 use kreisnetz_authoring::drafts;
 use kreisnetz_authoring::drafts::published::{PublishedDrafts, read_drafts};
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{PLAIN_MODE, replace};
 use kreisnetz_present::wording::labels;
 use unicode_width::UnicodeWidthStr;
@@ -222,7 +221,7 @@ fn request(loaded: &LoadedConfig, args: &PublishArgs) -> Result<PublishRequest, 
         request.drafts = read_drafts(loaded.home(), &loaded.config.node.drafts)?;
     }
     if args.confirm {
-        let county = drafts::confirm(&mut request.drafts, Clock::from_env()?.today())?;
+        let county = drafts::confirm(&mut request.drafts, loaded.clock()?.today())?;
         request.slugs = vec![county.slug.clone()];
     }
     Ok(request)

@@ -11,7 +11,6 @@ use kreisnetz_admin::sheet::{SHEET_BYTES_MAX, Sheet};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
 use kreisnetz_api::{ApiResponse, CatalogSource, LeafChange, RecoverData};
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{DASH, decode, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_present::wording::labels;
@@ -116,7 +115,7 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
         dry_run: global.dry_run,
         language: screen.language,
     };
-    let response = recover::run(loaded, request, session, Clock::from_env()?)?;
+    let response = recover::run(loaded, request, session, loaded.clock()?)?;
     session.print(&response, |response, screen| {
         render(&response.data, global.yes, screen)
     })?;

@@ -128,20 +128,17 @@ fn systemd_retries_transient_failures() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let read_only = r#"mount -o bind,ro "$KREISNETZ_HOME" "$KREISNETZ_HOME" && exec "$0" "$@""#;
-    node.start_wrapped(
-        &[
-            "unshare",
-            "--map-root-user",
-            "--mount",
-            "sh",
-            "-c",
-            read_only,
-        ],
-        &[],
-    );
+    node.spawn_wrapped(&[
+        "unshare",
+        "--map-root-user",
+        "--mount",
+        "sh",
+        "-c",
+        read_only,
+    ]);
     assert_eq!(node.wait_exit(), Some(14));
     // An address that the machine does not have yet.
-    node.start_with(&[("KREISNETZ_NETWORK__LISTEN", "/ip4/192.0.2.1/tcp/4480")]);
+    node.spawn_with(&[("KREISNETZ_NETWORK__LISTEN", "/ip4/192.0.2.1/tcp/4480")]);
     assert_eq!(node.wait_exit(), Some(13));
     let mut final_codes = UNIT
         .lines()

@@ -131,6 +131,23 @@ fn membership_lasts_until_an_endorsement_is_withdrawn() {
 }
 
 #[test]
+fn lost_application_is_repeated_by_the_next_command() {
+    let mut town = Town::founded(1);
+    let stranger = town.visitor(STRANGER);
+    // No member is running, so the application of `init` reaches nobody.
+    stranger
+        .init("07231", &town.folder().join("charter.cbor"))
+        .ok();
+    stranger.listen();
+    town.nodes[0].start();
+    assert!(pending(&town.nodes[0]).is_none());
+    wait_for("the application", || {
+        stranger.run(&["sync"]).ok();
+        pending(&town.nodes[0]).is_some()
+    });
+}
+
+#[test]
 fn county_with_two_identities_is_not_counted_twice() {
     let mut town = Town::started(2);
     town.join("3354", "luechow-dannenberg");

@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use kreisnetz_api::AdoptRequest;
 use kreisnetz_api::failure::ErrorCode;
@@ -148,7 +148,12 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         .run(&["config", "set", "assets.upload_rate", "none"])
         .ok();
     let (stalling, corrupt, honest) = (2, 3, 4);
-    town.nodes.iter_mut().for_each(Node::start);
+    for index in [1, stalling] {
+        town.nodes[index].spawn();
+    }
+    for index in [0, corrupt, honest] {
+        town.nodes[index].start();
+    }
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], files, all);
     town.nodes[0].publish();
@@ -268,6 +273,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
 #[test]
 fn download_fails_if_the_holder_has_only_the_manifest() {
     let mut town = town(2, "none");
+    town.nodes[1].timing.fetch_timeout = Duration::ZERO;
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], 5, 300_000);
@@ -517,7 +523,7 @@ fn measure_download_throughput() {
         .and_then(|bytes| bytes.parse().ok())
         .unwrap_or(1 << 30);
     let mut town = town(2, "none");
-    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter_mut().for_each(Node::spawn);
     town.nodes.iter().for_each(Node::wait_ready);
     for (slug, files) in [("eine", 1), ("viele", 2_000)] {
         let folder = town.nodes[0].home.join("drafts").join(slug).join("daten");

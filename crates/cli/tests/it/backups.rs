@@ -98,7 +98,7 @@ fn restores_lost_data_from_backup_and_peers() {
             .iter()
             .all(|node| seq_at(node, "uelzen") == Some(newest))
     });
-    town.nodes[0].kill();
+    town.nodes[0].stop();
     let node = &mut town.nodes[0];
     node.run(&["backup", "restore", &file, "--json"])
         .fails(5, "already_initialised");
@@ -160,20 +160,14 @@ fn rejects_corrupt_backup() {
         .json();
     let archive = fs::read(created["data"]["file"].as_str().unwrap()).unwrap();
     let bad = folder.path().join("bad.tar");
-    let empty = folder.path().join("empty");
+    let empty = town.visitor("empty");
     let refused = |bytes: &[u8], code: i32, slug: &str| {
         fs::write(&bad, bytes).unwrap();
         node.run(&["backup", "verify", bad.to_str().unwrap(), "--json"])
             .fails(code, slug);
-        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
-        command.arg("--home").arg(&empty).args([
-            "backup",
-            "restore",
-            bad.to_str().unwrap(),
-            "--json",
-        ]);
-        crate::town::CommandOutput::from(command.output().unwrap()).fails(code, slug);
-        assert!(!empty.join("store.redb").exists());
+        let restore = ["backup", "restore", bad.to_str().unwrap(), "--json"];
+        empty.run(&restore).fails(code, slug);
+        assert!(!empty.home.join("store.redb").exists());
     };
     refused(&archive[..archive.len() / 2], 20, "hash_mismatch");
     let mut altered = archive.clone();
@@ -203,14 +197,20 @@ fn restoring_moves_existing_data_aside() {
     let foreign = folder.join("kreisnetz-uelzen-land-20200101T000000Z.tar");
     fs::write(&foreign, "eines anderen Kreises").unwrap();
     let mut created = Vec::new();
-    for _ in 0..3 {
-        let data = node.run(&["backup", "create", "--json"]).ok().json()["data"].clone();
+    for offset in ["-2s", "-1s", "+0s"] {
+        // Backup file names have a resolution of one second.
+        let data = node
+            .run_with(
+                &["backup", "create", "--json"],
+                &[("KREISNETZ_TEST_NOW", offset)],
+            )
+            .ok()
+            .json()["data"]
+            .clone();
         created.push((
             data["file"].as_str().unwrap().to_owned(),
             data["removed"].clone(),
         ));
-        // Backup file names have a resolution of one second.
-        std::thread::sleep(std::time::Duration::from_millis(1_100));
     }
     assert_eq!(
         created[2].1,

@@ -5,22 +5,13 @@
 use std::fs;
 use std::net::TcpStream;
 use std::path::Path;
-use std::process::{Child, Command};
+use std::process::Command;
 
-use crate::town::{Node, Town, free_port, wait_for};
+use crate::town::{Node, Running, Town, free_port, wait_for};
 
 const SAMPLE: &str = include_str!("../../../../config/nginx.conf");
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../web/browser/year.js");
 const LOGINS: &str = "anna:{PLAIN}geheim\nbernd:{PLAIN}geheim\nclara:{PLAIN}geheim\n";
-
-struct Nginx(Child);
-
-impl Drop for Nginx {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
 
 #[test]
 #[ignore = "needs nginx, Chromium and `npm ci --prefix crates/web/browser`"]
@@ -55,7 +46,7 @@ fn yearly_county_workflow_succeeds_in_chromium() {
 }
 
 /// Starts nginx with the sample configuration for each node, on loopback and without TLS.
-fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Nginx {
+fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
     let logins = folder.join("logins");
     fs::write(&logins, LOGINS).unwrap();
     let servers = nodes.iter().zip(ports).map(|(node, port)| {
@@ -80,7 +71,7 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Nginx {
     fs::write(&file, config).unwrap();
     let mut command = Command::new("nginx");
     command.args(["-e", "stderr", "-p"]).arg(folder);
-    let mut nginx = Nginx(command.arg("-c").arg(file).spawn().unwrap());
+    let mut nginx = Running(command.arg("-c").arg(file).spawn().unwrap());
     wait_for("nginx", || {
         assert!(nginx.0.try_wait().unwrap().is_none(), "nginx has stopped");
         (ports.iter()).all(|port| TcpStream::connect(("127.0.0.1", *port)).is_ok())

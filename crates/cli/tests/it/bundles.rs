@@ -62,7 +62,7 @@ fn air_gapped_node_imports_bundle() {
     fs::write(&altered, altered_bytes).unwrap();
     let refused = luechow.run(&["import", altered.to_str().unwrap(), "--dry-run", "--json"]);
     assert_eq!(refused.code, 20, "{refused:?}");
-    luechow.start();
+    luechow.spawn();
     luechow.wait_ready();
     let checked = luechow
         .run(&["import", &path, "--dry-run", "--json"])
@@ -259,7 +259,7 @@ fn import_can_be_resumed_after_truncation_or_crash() {
     synthetic::write_bundle(&path, network, &counties);
     let bundle = fs::read(&path).unwrap();
     let path = path.to_str().unwrap();
-    node.start();
+    node.spawn();
     node.wait_ready();
 
     fs::write(path, &bundle[..bundle.len() / 5]).unwrap();

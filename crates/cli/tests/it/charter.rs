@@ -179,7 +179,7 @@ fn charter_update_can_block_a_compromised_member() {
     coesfeld.withdraw("lotse", "legal");
     assert!(!is_notified());
 
-    town.nodes[2].kill();
+    town.nodes[2].stop();
     assert_eq!(
         version(&town.nodes[2]),
         3,

@@ -82,8 +82,7 @@ fn read_only_user_can_connect_search_and_sync() {
     assert!(!files.iter().any(|name| name.contains("key")), "{files:?}");
     assert_eq!(invitation(&reader), invitation(uelzen));
 
-    let mut later = reader.command(&["search", "Lotse"]);
-    let later = CommandOutput::from(later.env("KREISNETZ_TEST_NOW", "+3d").output().unwrap());
+    let later = reader.run_with(&["search", "Lotse"], &[("KREISNETZ_TEST_NOW", "+3d")]);
     assert!(later.stderr.contains("kreisnetz sync"), "{later:?}");
 
     write_asset(uelzen, 4, 1_000);

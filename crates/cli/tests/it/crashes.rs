@@ -500,5 +500,5 @@ fn failpoint(node: &Node) -> std::path::PathBuf {
 
 fn start(node: &mut Node) {
     let failpoint = failpoint(node);
-    node.start_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
+    node.spawn_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
 }

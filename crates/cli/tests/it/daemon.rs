@@ -18,7 +18,7 @@ fn sighup_reloads_the_settings_only_if_they_are_valid() {
     let node = &mut town.nodes[0];
     let file = node.home.join("config.toml");
     let before = fs::read_to_string(&file).unwrap();
-    node.start();
+    node.spawn();
     node.wait_ready();
     wait_check_level(node, port, "disk_low", 0);
     node.run(&["config", "set", "health.disk_free_min", "1000TiB"])
@@ -52,14 +52,11 @@ fn node_stops_when_its_terminal_closes() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     // `script` provides a terminal, which closes when `script` is killed.
-    node.start_wrapped(
-        &[
-            "sh",
-            "-c",
-            "exec script --quiet --return --command \"'$0' $*\" /dev/null",
-        ],
-        &[],
-    );
+    node.spawn_wrapped(&[
+        "sh",
+        "-c",
+        "exec script --quiet --return --command \"'$0' $*\" /dev/null",
+    ]);
     node.wait_ready();
     node.kill();
     wait_for("the node to exit", || {

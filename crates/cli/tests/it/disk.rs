@@ -154,7 +154,7 @@ fn exits_on_disk_error_and_recovers() {
     let node = &mut town.nodes[0];
     node.write_draft("raeume", &service("Räume"));
     // A file size limit is the only way to provoke a write error without a dedicated device.
-    node.start_wrapped(&["sh", "-c", "trap '' XFSZ; exec \"$0\" \"$@\""], &[]);
+    node.spawn_wrapped(&["sh", "-c", "trap '' XFSZ; exec \"$0\" \"$@\""]);
     node.wait_ready();
     let limit = std::process::Command::new("prlimit")
         .args(["--fsize=4096:", "--pid", &node.pid().to_string()])

@@ -359,14 +359,14 @@ fn doctor_command_reports_address_reachability() {
         node.run(&["config", "set", key, value]).ok();
     }
     uelzen.start();
-    luechow.start_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
+    luechow.spawn_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
     uelzen.wait_ready();
     uelzen.write_draft("landraeume", &service("LandRäume"));
     uelzen.publish();
     let mut response = Value::Null;
     wait_for("Lüchow to know the addresses", || {
         response = uelzen.run(&["doctor", "--json"]).json();
-        check(&response, "reached")["hint"] != Value::Null
+        response.to_string().contains("but not at")
             && !response.to_string().contains("do not know yet")
     });
     let reached = check(&response, "reached");

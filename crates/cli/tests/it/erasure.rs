@@ -41,8 +41,7 @@ fn start(town: &mut Town) -> Vec<u16> {
         let listen = format!("127.0.0.1:{port}");
         node.run(&["config", "set", "web.listen", &listen]).ok();
         node.run(&["config", "set", "web.enabled", "true"]).ok();
-        let failpoint = node.home.join("failpoint");
-        node.start_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
+        node.start();
         ports.push(port);
     }
     town.nodes.iter().for_each(Node::wait_ready);
@@ -225,6 +224,10 @@ fn wait_retired(node: &Node) {
 fn withdrawn_personal_data_is_eventually_deleted() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
+    let failpoint = town.nodes[2].home.join("failpoint");
+    town.nodes[2].stop();
+    town.nodes[2].spawn_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
+    town.nodes[2].wait_ready();
     let marked = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
     let [publisher, adopter, steward] = &town.nodes[..] else {
         panic!("three nodes")
@@ -250,7 +253,6 @@ fn withdrawn_personal_data_is_eventually_deleted() {
         assert!(traces.contains(&steward.home.join(place)), "{traces:?}");
     }
     // Stall the steward's index.
-    let failpoint = steward.home.join("failpoint");
     fs::write(&failpoint, "index-commit wait").unwrap();
     assert_eq!(count_served(publisher, &marked.manifest), 2);
 

@@ -90,7 +90,9 @@ fn dash_as_output_file_writes_to_stdout() {
 
 #[test]
 fn county_list_can_be_overridden() {
-    let town = Town::founded(1);
+    let mut town = Town::founded(1);
+    // A process reads the list only once.
+    town.nodes[0].uses_processes = true;
     let uelzen = &town.nodes[0];
     let list = include_str!("../../../entries/data/counties.csv");
     let file = uelzen.home.join("counties.csv");

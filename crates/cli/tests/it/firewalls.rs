@@ -32,7 +32,8 @@ fn firewalled_nodes_exchange_files_through_another_node() {
     for node in &town.nodes[1..3] {
         node.run(&["config", "set", "assets.steward", "false"]).ok();
     }
-    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes[..3].iter_mut().for_each(Node::start);
+    town.nodes[3].spawn();
     town.nodes.iter().for_each(Node::wait_ready);
     town.nodes[3].publish();
     write_asset(&town.nodes[0], 12, 3_000_000);

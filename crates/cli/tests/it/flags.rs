@@ -79,11 +79,7 @@ fn run(town: &Town, node: &Node, line: &str) -> CommandOutput {
         .split(' ')
         .partition(|word| word.starts_with("KREISNETZ_"));
     let variables = variables.iter().filter_map(|pair| pair.split_once('='));
-    node.command(&words)
-        .envs(variables)
-        .output()
-        .unwrap()
-        .into()
+    node.run_with(&words, &Vec::from_iter(variables))
 }
 
 fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {

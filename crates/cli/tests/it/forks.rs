@@ -51,7 +51,7 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
     wait_same_head(&[uelzen, luechow]);
     let lost = head(luechow);
     luechow.stop();
-    uelzen.kill();
+    uelzen.stop();
 
     uelzen.restore(&snapshot);
     uelzen.start();
@@ -79,7 +79,7 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
     // The conflicting pair of heads spreads by reconciliation. Restart the nodes to trigger
     // reconciliation early.
     for node in [&mut *uelzen, luechow, coesfeld] {
-        node.kill();
+        node.stop();
         node.start();
         node.wait_ready();
         let shown = node.run(&["show", "uelzen/raeume", "--json"]);
@@ -128,7 +128,6 @@ fn nodes_sharing_a_key_converge() {
             for twin in [&*uelzen, &clone] {
                 twin.run(&["sync", "--timeout", "2s"]);
             }
-            std::thread::sleep(std::time::Duration::from_secs(1));
             nodes.iter().all(|node| {
                 let has = |slug| node.title(&format!("uelzen/{slug}")).is_some();
                 slugs.iter().all(has) && head(node) == head(uelzen)

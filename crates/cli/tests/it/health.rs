@@ -1,7 +1,6 @@
 //! Health problems, including clock skew, are reported consistently by `status`, `/health/ready`
 //! and the metrics.
 
-use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::portals::get;
@@ -179,7 +178,7 @@ fn reports_pending_reload() {
     uelzen.wait_ready();
     uelzen.run(&["config", "set", "backup.keep", "5"]).ok();
     wait_check_level(uelzen, port, "reload_needed", 1);
-    uelzen.signal(Signal::HUP);
+    uelzen.reload();
     wait_check_level(uelzen, port, "reload_needed", 0);
 }
 
@@ -196,7 +195,7 @@ fn reports_index_rebuild() {
     std::fs::remove_dir_all(uelzen.home.join("index")).unwrap();
     let failpoint = uelzen.home.join("failpoint");
     std::fs::write(&failpoint, "index-commit wait").unwrap();
-    uelzen.start_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
+    uelzen.spawn_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
     wait_check_level(uelzen, port, "index_rebuilding", 1);
     std::fs::remove_file(&failpoint).unwrap();
     wait_check_level(uelzen, port, "index_rebuilding", 0);
@@ -280,7 +279,10 @@ fn addresses_can_be_redacted_from_the_log() {
         assert_eq!(node.stop(), 0);
         std::fs::remove_file(node.home.join("node.log")).unwrap();
         // `-vv` enables all log output from dependencies.
-        node.start_with_args(&["run", "-vv"], &[("KREISNETZ_LOG__ADDRESSES", "none")]);
+        node.spawn_command(
+            node.command(&["run", "-vv"]),
+            &[("KREISNETZ_LOG__ADDRESSES", "none")],
+        );
     }
     town.nodes[0].wait_peers(1);
     town.nodes[1].stop();
@@ -304,7 +306,7 @@ fn journal_lines_have_priority_prefix() {
         .unwrap()
         .metadata()
         .unwrap();
-    uelzen.start_with(&[("JOURNAL_STREAM", &format!("{}:{}", log.dev(), log.ino()))]);
+    uelzen.spawn_with(&[("JOURNAL_STREAM", &format!("{}:{}", log.dev(), log.ino()))]);
     uelzen.wait_ready();
     assert_eq!(uelzen.stop(), 0);
     assert!(
@@ -318,7 +320,7 @@ fn journal_lines_have_priority_prefix() {
     );
     std::fs::remove_file(uelzen.home.join("node.log")).unwrap();
     // An inherited `JOURNAL_STREAM` that does not match our output is ignored.
-    uelzen.start_with(&[("JOURNAL_STREAM", "1:1")]);
+    uelzen.spawn_with(&[("JOURNAL_STREAM", "1:1")]);
     uelzen.wait_ready();
     assert!(!uelzen.log().contains("<6>"), "{}", uelzen.log());
 }

@@ -338,7 +338,7 @@ fn copies_in_memory(process: u32, wanted: &[u8]) -> usize {
 
 #[test]
 fn core_dumps_are_disabled() {
-    let town = Town::started(1);
+    let town = Town::spawned(1);
     let node = &town.nodes[0];
     let limits = fs::read_to_string(format!("/proc/{}/limits", node.pid())).unwrap();
     let core = limits
@@ -356,7 +356,7 @@ fn core_dumps_are_disabled() {
 #[ignore = "needs root"]
 fn secret_keys_are_not_copied_in_memory() {
     require_root();
-    let town = Town::started(1);
+    let town = Town::spawned(1);
     let node = &town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));
     node.publish();

@@ -1,18 +1,9 @@
 //! Several nodes on one machine. `packaging/trial` covers their units.
 
-use std::process::{Child, Command};
+use std::process::Command;
 
 use crate::prerequisites::require_root;
-use crate::town::{CommandOutput, NOBODY, Tmpfs, Town, wait_for, wrap_command};
-
-struct Running(Child);
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
+use crate::town::{CommandOutput, NOBODY, Running, Tmpfs, Town, wait_for, wrap_command};
 
 #[test]
 #[ignore = "needs root and namespaces"]

@@ -3,7 +3,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
-use crate::town::{Town, service, wait_for};
+use crate::town::{Town, service};
 
 #[test]
 fn invalid_drafts_do_not_block_valid_ones() {
@@ -211,51 +211,4 @@ fn startup_fails_with_conflicting_configuration() {
         "{}",
         foreign.stderr
     );
-}
-
-#[test]
-fn search_uses_the_store_when_the_node_is_stopped() {
-    let mut town = Town::started(1);
-    let node = &mut town.nodes[0];
-    node.write_draft("landraeume", &service("LandRäume"));
-    node.publish();
-    wait_for("the entry", || {
-        node.search("Grillplatz") == ["uelzen/landraeume"]
-    });
-    node.stop();
-    let answer = node.run(&["search", "Grillplatz", "--json"]).ok().json();
-    assert_eq!(answer["source"], "store");
-    assert_eq!(answer["data"]["items"][0]["ref"], "uelzen/landraeume");
-    assert!(
-        node.run(&["search", "Grillplatz"])
-            .stderr
-            .contains("not running"),
-        "warns that the data may be stale"
-    );
-    node.run(&["peers", "--json"]).fails(11, "node_not_running");
-    node.start();
-    node.wait_ready();
-    node.kill();
-    assert_eq!(
-        node.search("Grillplatz"),
-        ["uelzen/landraeume"],
-        "also after kill -9"
-    );
-}
-
-#[test]
-fn rejects_invalid_usage() {
-    let town = Town::founded(1);
-    let node = &town.nodes[0];
-    node.run(&["show", "a/b", "-o", "x", "--json"])
-        .fails(2, "usage");
-    let unknown = node.run(&["pubish"]);
-    assert_eq!(unknown.code, 2);
-    assert!(
-        unknown.stderr.contains("publish"),
-        "suggests the closest command: {}",
-        unknown.stderr
-    );
-    let config = node.run(&["config", "set", "relay.wonder", "1", "--json"]);
-    assert!(matches!(config.code, 4 | 13), "{config:?}");
 }

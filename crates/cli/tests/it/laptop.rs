@@ -130,7 +130,7 @@ fn municipality_publishes_files_without_a_server() {
         .unwrap();
     let port = url.trim().strip_prefix("http://127.0.0.1:").unwrap();
     let status = get(port.trim_end_matches('/').parse().unwrap(), "/", &[]).0;
-    third.start();
+    third.spawn();
     wait_for("the service to wait", || {
         third.log().contains("waiting_for_command")
     });

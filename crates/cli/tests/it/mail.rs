@@ -2,19 +2,21 @@
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
 use crate::prerequisites::python;
-use crate::town::{CommandOutput, Node, Town, free_port, service, wait_for};
+use crate::town::{CommandOutput, Node, Running, Town, free_port, service, wait_for};
 
 const STAFF: &str = "team-digital@kreis.example";
 const ADMINS: &str = "it@kreis.example";
 const PAGE: &str = "https://intranet.kreis.example/katalog";
 
 /// An SMTP server process that runs `testnet/tests/foreign/smtp_relay.py`.
-struct Relay(Child);
+struct Relay {
+    _process: Running,
+}
 
 impl Relay {
     fn start(folder: &Path, port: u16) -> Self {
@@ -28,14 +30,9 @@ impl Relay {
             .unwrap();
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
         assert_eq!(lines.next().unwrap().unwrap(), "ready");
-        Self(child)
-    }
-}
-
-impl Drop for Relay {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
+        Self {
+            _process: Running(child),
+        }
     }
 }
 
@@ -86,7 +83,7 @@ fn mail_survives_an_outage_and_restarts() {
     set(user, "mail.page", PAGE);
     set(user, "health.disk_free_min", "1000TiB");
     maker.start();
-    user.start_with(&trust);
+    user.spawn_with(&trust);
     maker.wait_ready();
     user.wait_responsive();
     // Only hits that appear after the search was first run are new.
@@ -114,7 +111,7 @@ fn mail_survives_an_outage_and_restarts() {
     });
     user.kill();
     let _relay = Relay::start(&folder, port);
-    user.start_with(&trust);
+    user.spawn_with(&trust);
 
     let recall = wait_mail(&folder, "Rückruf: uelzen/raeume");
     assert_eq!(recall["recipients"], json!([STAFF]));
@@ -140,7 +137,7 @@ fn mail_survives_an_outage_and_restarts() {
     set(user, "mail.to", STAFF);
     town.advance_days(8);
     let user = &mut town.nodes[1];
-    user.start_with(&trust);
+    user.spawn_with(&trust);
     wait_for("the hit in a digest", || {
         let digests = received(&folder, "Zusammenfassung");
         (digests.iter()).any(|it| {

@@ -1,4 +1,6 @@
-//! End-to-end tests that run real node processes on loopback and use them as a user would.
+//! End-to-end tests that run real nodes on loopback and use them as a user would.
+//!
+//! Tests start in alphabetical order. One that waits for a long timeout belongs in an early module.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -11,12 +13,15 @@ mod access;
 mod addresses;
 mod admission;
 mod assets;
+mod availability;
 mod backups;
 mod browser_year;
 mod browsing;
 mod bundles;
 mod charter;
+mod compromised_keys;
 mod connecting;
+mod connections;
 mod control_api;
 mod crashes;
 mod daemon;
@@ -55,19 +60,16 @@ mod proxy;
 mod public_page;
 mod recall;
 mod recipes;
-mod reconnecting;
 mod recovery;
 mod release;
 mod replication;
 mod retention;
+mod sessions;
 mod settings;
 mod sheets;
 mod signing;
-mod silence;
 mod status_coverage;
-mod stolen_key_files;
 mod succession;
-mod suggestions;
 mod syncing;
 mod synthetic;
 mod systemd;

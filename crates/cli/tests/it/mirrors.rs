@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use serde_json::{Value, json};
 
 use crate::prerequisites::publiccode_files;
-use crate::town::{CommandOutput, Node, Town, wait_for, wait_until};
+use crate::town::{Node, Town, wait_for, wait_until};
 
 const MIRROR: &str = "uelzen/rufbus";
 
@@ -130,8 +130,7 @@ fn user_can_switch_from_mirrored_to_original_entry() {
         );
     }
 
-    let mut search = reader.command(&["search", "Rufbus"]);
-    let accessible = CommandOutput::from(search.env("ACCESSIBLE", "1").output().unwrap());
+    let accessible = reader.run_with(&["search", "Rufbus"], &[("ACCESSIBLE", "1")]);
     assert!(
         accessible.stdout.contains("mirrored from openCode"),
         "{accessible:?}"

@@ -6,8 +6,6 @@ use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
 use std::os::unix::net::UnixStream;
 use std::process::Command;
 
-use rustix::process::Signal;
-
 use crate::assets::{wait_known, write_asset};
 use crate::portals::{get, restart_with_web};
 use crate::town::{CURL_STALL, Node, Town, free_port, wait_for};
@@ -190,7 +188,7 @@ fn serves_hundred_concurrent_readers() {
 }
 
 #[test]
-fn reloads_web_settings_on_sighup() {
+fn reloads_web_settings() {
     let town = town(1);
     let uelzen = &town.nodes[0];
     let has = |path, text| {
@@ -204,7 +202,7 @@ fn reloads_web_settings_on_sighup() {
         .fails(13, "config_invalid");
     set(uelzen, "web.feedback", "barrieren@uelzen.example");
     set(uelzen, "web.lang", "de");
-    uelzen.signal(Signal::HUP);
+    uelzen.reload();
     wait_for("a German page", || has("/", "<html lang=\"de\""));
     assert!(has("/?lang=en", "<html lang=\"en\""));
     assert!(has("/accessibility", "mailto:barrieren@uelzen.example"));

@@ -4,9 +4,9 @@ use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::os::unix::net::UnixStream;
-use std::process::{Child, Stdio};
+use std::process::Stdio;
 
-use crate::town::{Node, Town, service, wait_for};
+use crate::town::{Node, Running, Town, service, wait_for};
 
 /// Headers of a request forwarded by the county's web server.
 const BROWSER: &str = "Host: intranet.example\r\nOrigin: https://intranet.example\r\n\
@@ -129,15 +129,6 @@ fn peak_memory_mib(node: &Node) -> usize {
     kib.parse::<usize>().unwrap() / 1024
 }
 
-struct KillOnDrop(Child);
-
-impl Drop for KillOnDrop {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
 #[test]
 fn web_editing_withstands_malicious_requests() {
     let mut town = Town::founded(2);
@@ -151,7 +142,8 @@ fn web_editing_withstands_malicious_requests() {
     ] {
         town.nodes[0].run(&["config", "set", key, value]).ok();
     }
-    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes[0].spawn();
+    town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);
     let (county, form) = (&town.nodes[0], &format!("{PROPOSAL}/form"));
     county.publish_service("bus", "Rufbus");
@@ -292,7 +284,7 @@ fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
     command
         .stdout(Stdio::piped())
         .stderr(fs::File::create(&log).unwrap());
-    let mut web = KillOnDrop(command.spawn().unwrap());
+    let mut web = Running(command.spawn().unwrap());
     let link = BufReader::new(web.0.stdout.take().unwrap()).lines().next();
     let link = link.unwrap().unwrap();
     let (host, link) = link["http://".len()..].split_at(link.rfind('/').unwrap() - "http://".len());

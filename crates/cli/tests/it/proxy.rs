@@ -174,7 +174,7 @@ fn works_behind_tls_intercepting_proxy() {
 
     uelzen.start();
     let trust = [("SSL_CERT_FILE", authority.to_str().unwrap())];
-    luechow.start_with(&trust);
+    luechow.spawn_with(&trust);
     luechow.wait_responsive();
     wait_for("the proxy to refuse the password", || {
         peer(luechow)["unreached"]["reason"] == "proxy_password"
@@ -182,7 +182,7 @@ fn works_behind_tls_intercepting_proxy() {
     assert_ne!(luechow.stop(), -1);
 
     fs::write(luechow.home.join("proxy.txt"), "luechow:geheim\n").unwrap();
-    luechow.start_with(&trust);
+    luechow.spawn_with(&trust);
     luechow.wait_peers(1);
     let route = peer(luechow);
     assert_eq!(

@@ -37,7 +37,7 @@ fn recovery_key_restores_a_deleted_node() {
         has_all_files(luechow) && luechow.title("uelzen/raeume").is_none()
     });
     uelzen.recover(&[]).fails(5, "home_in_use");
-    uelzen.kill();
+    uelzen.stop();
     fs::remove_dir_all(&uelzen.home).unwrap();
 
     let recovered = uelzen.recover(&[]).ok().json();
@@ -81,7 +81,7 @@ fn recovers_offline_from_bundle() {
     uelzen.publish_service("raeume", "Räume");
     uelzen.publish_service("lotse", "Lotse");
     uelzen.run(&["export", "bundle", "-o", &bundle]).ok();
-    uelzen.kill();
+    uelzen.stop();
     fs::remove_dir_all(&uelzen.home).unwrap();
 
     let from = [
@@ -201,7 +201,7 @@ fn erased_catalog_can_be_recovered_from_an_export() {
         let reference = format!("uelzen/{slug}");
         wait_for("the erasure", || holder.title(&reference).is_none());
     }
-    uelzen.kill();
+    uelzen.stop();
     fs::remove_dir_all(&uelzen.home).unwrap();
     holder.run(&export).ok();
     uelzen.recover(&["--from", &bundle]).ok();

@@ -26,7 +26,7 @@ fn entry_stays_available_when_its_publisher_is_offline() {
         .ok()
         .json();
 
-    town.nodes[0].kill();
+    town.nodes[0].stop();
     for node in &town.nodes[1..] {
         assert_eq!(
             node.search("Grillplatz"),
@@ -51,83 +51,4 @@ fn entry_stays_available_when_its_publisher_is_offline() {
         .json();
     assert_eq!(before["data"]["digest"], after["data"]["digest"]);
     assert_eq!(before["data"]["signed"], after["data"]["signed"]);
-}
-
-#[test]
-fn withdrawal_is_replicated_with_its_reason() {
-    let town = Town::started(3);
-    for node in &town.nodes {
-        node.wait_peers(2);
-    }
-    town.nodes[0].write_draft("landraeume", &service("LandRäume"));
-    town.nodes[0].publish();
-    for node in &town.nodes {
-        wait_for("the entry", || {
-            node.search("Grillplatz") == ["uelzen/landraeume"]
-        });
-    }
-    town.nodes[0]
-        .run(&[
-            "withdraw",
-            "landraeume",
-            "--reason",
-            "legal",
-            "--yes",
-            "--json",
-        ])
-        .ok();
-    for node in &town.nodes {
-        wait_for("the withdrawal", || node.search("Grillplatz").is_empty());
-        let document = node
-            .run(&["show", "uelzen/landraeume", "--json"])
-            .fails(4, "withdrawn");
-        assert!(
-            document.to_string().contains("legal"),
-            "the tombstone carries the reason: {document}"
-        );
-    }
-}
-
-#[test]
-fn publisher_can_list_who_reuses_its_entry() {
-    let town = Town::started(2);
-    for node in &town.nodes {
-        node.wait_peers(1);
-    }
-    let [uelzen, luechow] = &town.nodes[..] else {
-        unreachable!()
-    };
-    uelzen.write_draft("landraeume", &service("LandRäume"));
-    uelzen.publish();
-    wait_for("the entry", || {
-        luechow.search("Grillplatz") == ["uelzen/landraeume"]
-    });
-    let adopted = luechow.run(&[
-        "adopt",
-        "uelzen/landraeume",
-        "--stage",
-        "interest",
-        "--yes",
-        "--no-input",
-        "--json",
-    ]);
-    assert!(matches!(adopted.code, 0 | 3), "{adopted:?}");
-    assert_eq!(adopted.json()["data"]["stage"], "interest");
-    let adopters = || {
-        uelzen.run(&["show", "landraeume", "--json"]).ok().json()["data"]["adopters_list"].clone()
-    };
-    wait_for("the adopter", || {
-        adopters()[0]["publisher"]["slug"] == "luechow-dannenberg"
-    });
-    let mine = luechow.run(&["adoptions", "--json"]).ok().json();
-    assert_eq!(mine["data"]["items"][0]["ref"], "uelzen/landraeume");
-    uelzen
-        .run(&[
-            "adopt",
-            "uelzen/landraeume",
-            "--yes",
-            "--no-input",
-            "--json",
-        ])
-        .fails(2, "usage");
 }

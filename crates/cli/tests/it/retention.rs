@@ -4,7 +4,7 @@ use std::fs;
 
 use kreisnetz_blobs::RetentionReason::{Adopted, Retired, Stewarded};
 
-use crate::stolen_key_files::{publish_asset, retained_for};
+use crate::compromised_keys::{publish_asset, retained_for};
 use crate::town::{Node, Town, wait_for};
 
 /// Whether the node stores the file that `publish_asset` writes for `version`.

@@ -34,11 +34,13 @@ fn extract_key(text: &str) -> String {
 }
 
 fn recover(node: &Node, sheets: &[&Path]) -> CommandOutput {
-    let mut command = node.command(&["recover", "--offline", "--yes", "--no-input", "--json"]);
-    for sheet in sheets {
-        command.arg("--sheet").arg(sheet);
-    }
-    command.output().unwrap().into()
+    let mut words = vec!["recover", "--offline", "--yes", "--no-input", "--json"];
+    words.extend(
+        sheets
+            .iter()
+            .flat_map(|sheet| ["--sheet", sheet.to_str().unwrap()]),
+    );
+    node.run(&words)
 }
 
 /// Starts a command in a terminal, and redirects its output to a file.

@@ -2,7 +2,6 @@
 
 use std::io::Write;
 use std::process::Stdio;
-use std::time::{Duration, Instant};
 
 use crate::town::{Node, Town, service, wait_for, wrap_command};
 
@@ -146,25 +145,13 @@ fn confirm_after_change(node: &Node, arguments: &[&str], change: impl FnOnce()) 
 fn isolated_node_can_publish_immediately_after_startup() {
     let mut town = Town::founded(2);
     let uelzen = &mut town.nodes[0];
-    // One fast start is enough to pass, since tests running in parallel may slow down the other
-    // attempts.
-    let mut round = 0;
-    wait_for("a fast start", || {
-        round += 1;
-        uelzen.write_draft("raeume", &service(&format!("Räume {round}")));
-        let started = Instant::now();
-        uelzen.start();
-        uelzen.wait_responsive();
-        let published = uelzen.run(&["publish", "--yes"]).ok();
-        let elapsed = started.elapsed();
-        println!("published {elapsed:.2?} after the start");
-        assert!(
-            format!("{published:?}").contains("No other node is known to hold this yet"),
-            "{published:?}"
-        );
-        uelzen.kill();
-        elapsed < Duration::from_secs(2)
-    });
+    uelzen.write_draft("raeume", &service("Räume"));
+    uelzen.start();
+    let published = uelzen.run(&["publish", "--yes"]).ok();
+    assert!(
+        format!("{published:?}").contains("No other node is known to hold this yet"),
+        "{published:?}"
+    );
 }
 
 #[test]

@@ -28,7 +28,7 @@ impl Systemd {
         let socket = UnixDatagram::bind_addr(&address.unwrap()).unwrap();
         socket.set_nonblocking(true).unwrap();
         let failpoint = node.home.join("failpoint");
-        node.start_with(&[
+        node.spawn_with(&[
             ("NOTIFY_SOCKET", name),
             ("WATCHDOG_USEC", "600000"),
             ("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap()),

@@ -1,17 +1,26 @@
-//! Test harness. A `Town` is a small network of nodes, each with its own home and process.
+//! Test harness. A `Town` is a small network of nodes, each with its own home.
+//!
+//! Nodes and commands run inside the test process, with short pauses. A test whose subject is the
+//! operating system uses [`Node::spawn`] and [`Node::command`], which run the real program.
 
+use std::collections::BTreeMap;
 use std::io::{Read, Write};
-use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Output, Stdio};
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::process::{Command, ExitStatus, Output, Stdio};
+use std::sync::LazyLock;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use kreisnetz_catalog::{Chain, Trustee};
+use kreisnetz_cli::{Process, Terminals, run_process};
+use kreisnetz_home::config::{Sources, find_home, load};
+use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_node::daemon::{Embedded, Timing};
+pub(crate) use kreisnetz_testkit::process::{Running, free_port};
+use kreisnetz_testkit::process::{command, is_free, log_to};
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use tempfile::TempDir;
@@ -20,8 +29,19 @@ use tempfile::TempDir;
 pub(crate) const STALL_TIMEOUT: Duration = Duration::from_secs(400);
 /// `STALL_TIMEOUT` in seconds, for `curl --speed-time`.
 pub(crate) const CURL_STALL: &str = "400";
-const POLL_MIN: Duration = Duration::from_millis(50);
-const POLL_MAX: Duration = Duration::from_secs(1);
+const POLL_MIN: Duration = Duration::from_millis(20);
+const POLL_MAX: Duration = Duration::from_millis(500);
+/// Short pauses. The timeouts stay, because a busy machine would reach shorter ones.
+const QUICK: Timing = Timing {
+    poll_interval: Duration::from_millis(500),
+    debounce: Duration::from_millis(50),
+    settle_time: Duration::from_secs(2),
+    rewrite_pause: Duration::from_millis(200),
+    round_pause: Duration::from_millis(200),
+    audit_delay: Duration::from_millis(500),
+    isolation_delay: Duration::from_secs(2),
+    ..Timing::DEFAULT
+};
 /// The uid of `nobody`.
 pub(crate) const NOBODY: u32 = 65_534;
 pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz");
@@ -68,11 +88,22 @@ pub(crate) struct Node {
     pub(crate) slug: &'static str,
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
-    process: Option<Child>,
+    /// Applies when the node is next started inside the test process.
+    pub(crate) timing: Timing,
+    /// Environment variables for the node and its commands.
+    pub(crate) variables: BTreeMap<String, String>,
+    daemon: Option<Daemon>,
+    /// Whether the node and all its commands run as processes.
+    pub(crate) uses_processes: bool,
     clock_offset_days: u32,
     /// The uid to run commands as. `None` means the current user.
     pub(crate) user: Option<u32>,
     tmpfs: Option<Tmpfs>,
+}
+
+enum Daemon {
+    Thread(Embedded),
+    Process(Running),
 }
 
 /// Output and exit code of a command.
@@ -128,8 +159,21 @@ impl Town {
         town
     }
 
+    /// Like [`Self::started`], but each node is a process.
+    pub(crate) fn spawned(count: usize) -> Self {
+        let mut town = Self::founded(count);
+        town.nodes.iter_mut().for_each(Node::spawn);
+        town.nodes.iter().for_each(Node::wait_ready);
+        town
+    }
+
     /// Creates a network of `count` nodes without starting them.
     pub(crate) fn founded(count: usize) -> Self {
+        Self::founded_with(count, &[])
+    }
+
+    /// Like [`Self::founded`], with environment variables for all nodes and commands.
+    pub(crate) fn founded_with(count: usize, variables: &[(&str, &str)]) -> Self {
         let folder = Folder::new();
         let file = folder.path().join("charter.cbor");
         let network = kreisnetz_identity::NetworkId::derive("testnet", &[1; 16]);
@@ -138,7 +182,8 @@ impl Town {
         // The first county is initialised last, so that its sheet lists the others' addresses.
         for (ags, slug) in COUNTIES.into_iter().take(count).rev() {
             std::fs::write(&file, charter.encode()).unwrap();
-            let node = Node::new(slug, folder.path().join(ags));
+            let mut node = Node::new(slug, folder.path().join(ags));
+            node.variables.extend(owned(variables));
             let created = node.init(ags, &file).ok().json();
             let (peer, port) = (created["data"]["peer_id"].as_str().unwrap(), node.port);
             let inception = std::fs::read(node.home.join("identity.cbor")).unwrap();
@@ -225,7 +270,7 @@ impl Town {
         copy_home(&node.home, &home);
         let _ = std::fs::remove_dir_all(home.join("run"));
         let mut clone = Node::new(node.slug, home);
-        (clone.clock_offset_days, clone.user) = (node.clock_offset_days, node.user);
+        clone.clock_offset_days = node.clock_offset_days;
         clone.listen();
         clone
     }
@@ -260,7 +305,10 @@ impl Node {
             slug,
             home,
             port: free_port(),
-            process: None,
+            timing: QUICK,
+            variables: BTreeMap::new(),
+            daemon: None,
+            uses_processes: false,
             clock_offset_days: 0,
             user: None,
             tmpfs: None,
@@ -268,16 +316,27 @@ impl Node {
     }
 
     pub(crate) fn init(&self, ags: &str, network: &Path) -> CommandOutput {
-        let mut command = self.init_command(ags, network);
-        command.args(["--no-input", "--json", "--sheet", &self.sheet()]);
-        command.output().unwrap().into()
+        let (arguments, sheet) = (self.init_arguments(ags, network), self.sheet());
+        let mut arguments = Vec::from_iter(arguments.iter().map(String::as_str));
+        arguments.extend(["--no-input", "--json", "--sheet", &sheet]);
+        self.run(&arguments)
     }
 
     pub(crate) fn init_command(&self, ags: &str, network: &Path) -> Command {
-        let contact = format!("digital@{}.example", self.slug);
-        let mut command = self.command(&["init", "--county", ags, "--contact", &contact]);
-        command.args(["--proxy", "none", "--network"]).arg(network);
+        let mut command = self.command(&[]);
+        command.args(self.init_arguments(ags, network));
         command
+    }
+
+    fn init_arguments(&self, ags: &str, network: &Path) -> Vec<String> {
+        let line = format!(
+            "init --county {ags} --contact digital@{}.example --proxy none --network",
+            self.slug
+        );
+        line.split(' ')
+            .chain(network.to_str())
+            .map(str::to_owned)
+            .collect()
     }
 
     /// Returns the path of the recovery sheet.
@@ -288,10 +347,9 @@ impl Node {
     /// Runs `recover` with the `extra` arguments. The node must be stopped.
     pub(crate) fn recover(&self, extra: &[&str]) -> CommandOutput {
         let args = ["recover", "--sheet", &self.sheet(), "--yes", "--json"];
-        let mut command = self.command(&[&args, extra].concat());
         // A deleted home has no settings that allow loopback.
-        command.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
-        command.output().unwrap().into()
+        let loopback = ("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
+        self.run_with(&[&args, extra].concat(), &[loopback])
     }
 
     /// Copies the home of a stopped node.
@@ -375,34 +433,33 @@ impl Node {
         std::fs::write(path, settings.to_string()).unwrap();
     }
 
-    pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(PROGRAM);
-        command
-            .env("KREISNETZ_HOME", &self.home)
-            .args(arguments)
-            .stdin(Stdio::null());
-        for name in [
-            "HTTPS_PROXY",
-            "https_proxy",
-            "SSLKEYLOGFILE",
-            "LC_ALL",
-            "LC_MESSAGES",
-            "RUNTIME_DIRECTORY",
-        ] {
-            command.env_remove(name);
-        }
-        command
-            .env("LANG", "en_GB.UTF-8")
-            .env("PAGER", "")
-            .env("KREISNETZ_NODE__RESERVE", "0B");
-        if let Some(user) = self.user {
-            command.uid(user).gid(user);
-        }
+    /// Returns the environment of the node and its commands.
+    fn environment(&self, extra: &[(&str, &str)]) -> BTreeMap<String, String> {
+        let mut variables = BTreeMap::from_iter(owned(&[
+            ("KREISNETZ_HOME", self.home.to_str().unwrap()),
+            ("KREISNETZ_NODE__RESERVE", "0B"),
+            ("LANG", "en_GB.UTF-8"),
+            ("PAGER", ""),
+        ]));
         if self.clock_offset_days > 0 {
-            command.env(
-                "KREISNETZ_TEST_NOW",
+            variables.insert(
+                "KREISNETZ_TEST_NOW".to_owned(),
                 format!("+{}d", self.clock_offset_days),
             );
+        }
+        variables.extend(self.variables.clone());
+        variables.extend(owned(extra));
+        variables
+    }
+
+    /// Returns a command that runs the real program.
+    pub(crate) fn command(&self, arguments: &[&str]) -> Command {
+        let mut command = command(PROGRAM, &self.home);
+        command.args(arguments).stdin(Stdio::null());
+        command.env_remove("LC_ALL").env_remove("LC_MESSAGES");
+        command.envs(self.environment(&[]));
+        if let Some(user) = self.user {
+            command.uid(user).gid(user);
         }
         match &self.tmpfs {
             Some(tmpfs) => wrap_command(&tmpfs.nsenter_prefix(), &command),
@@ -423,11 +480,61 @@ impl Node {
                 .unwrap()
                 .success()
         );
-        self.user = Some(user);
+        (self.user, self.uses_processes) = (Some(user), true);
     }
 
     pub(crate) fn run(&self, arguments: &[&str]) -> CommandOutput {
-        self.command(arguments).output().unwrap().into()
+        self.run_with(arguments, &[])
+    }
+
+    /// Runs a command with extra environment variables.
+    pub(crate) fn run_with(&self, arguments: &[&str], variables: &[(&str, &str)]) -> CommandOutput {
+        // `run` takes over the signals and the log of its process.
+        if self.uses_processes || arguments.first() == Some(&"run") {
+            let mut command = self.command(arguments);
+            return command
+                .envs(variables.iter().copied())
+                .output()
+                .unwrap()
+                .into();
+        }
+        let (mut stdout, mut stderr) = (Vec::new(), Vec::new());
+        let code = self.invoke(
+            arguments,
+            variables,
+            Terminals::default(),
+            [&mut stdout, &mut stderr],
+        );
+        CommandOutput {
+            code: code.into(),
+            stdout: String::from_utf8_lossy(&stdout).into_owned(),
+            stderr: String::from_utf8_lossy(&stderr).into_owned(),
+        }
+    }
+
+    /// Runs a command inside the test process, and returns its exit code.
+    pub(crate) fn invoke(
+        &self,
+        arguments: &[&str],
+        variables: &[(&str, &str)],
+        terminals: Terminals,
+        [stdout, stderr]: [&mut dyn Write; 2],
+    ) -> u8 {
+        let env = self.environment(variables);
+        run_process(&mut Process {
+            args: arguments.iter().map(|word| (*word).to_owned()).collect(),
+            now: moment_of(Clock::from_variables(&env).unwrap().now()),
+            env,
+            system_dir: self.home.with_extension("etc"),
+            stdin: &mut std::io::empty(),
+            stdout,
+            stderr,
+            terminals,
+            tty_path: self.home.with_extension("tty"),
+            columns: terminals.stdout.then_some(100),
+            rows: None,
+            owns_signals: false,
+        })
     }
 
     pub(crate) fn start(&mut self) {
@@ -436,43 +543,56 @@ impl Node {
 
     /// Starts the node with extra environment variables.
     pub(crate) fn start_with(&mut self, variables: &[(&str, &str)]) {
-        self.start_with_args(&["run"], variables);
-    }
+        /// With a single logger, `tracing` disables a message for good if a thread without a logger
+        /// reaches it first.
+        static SECOND_LOGGER: LazyLock<tracing::Dispatch> =
+            LazyLock::new(|| tracing::Dispatch::new(tracing::subscriber::NoSubscriber::new()));
 
-    /// Starts the node with custom arguments and extra environment variables.
-    pub(crate) fn start_with_args(&mut self, args: &[&str], variables: &[(&str, &str)]) {
-        let log = std::fs::OpenOptions::new()
+        if self.uses_processes {
+            return self.spawn_with(variables);
+        }
+        LazyLock::force(&SECOND_LOGGER);
+        let (variables, system) = (self.environment(variables), self.home.with_extension("etc"));
+        let location = find_home(None, &variables, &system);
+        let loaded = load(Sources {
+            location,
+            system,
+            variables,
+        })
+        .unwrap();
+        let log = std::fs::File::options()
             .create(true)
             .append(true)
-            .open(self.home.join("node.log"))
-            .unwrap();
-        let mut command = self.command(args);
-        command
-            .stdout(log.try_clone().unwrap())
-            .stderr(log)
-            .envs(variables.iter().copied());
-        self.process = Some(command.spawn().unwrap());
+            .open(self.log_file());
+        let node = Embedded::start_service(loaded, self.timing, log.unwrap());
+        self.daemon = Some(Daemon::Thread(node.unwrap()));
+    }
+
+    /// Starts the node as a process, with its real pauses.
+    pub(crate) fn spawn(&mut self) {
+        self.spawn_with(&[]);
+    }
+
+    pub(crate) fn spawn_with(&mut self, variables: &[(&str, &str)]) {
+        self.spawn_command(self.command(&["run"]), variables);
     }
 
     /// Starts the node through the program `wrapper`.
-    pub(crate) fn start_wrapped(&mut self, wrapper: &[&str], variables: &[(&str, &str)]) {
-        let log = std::fs::OpenOptions::new()
-            .create(true)
-            .append(true)
-            .open(self.home.join("node.log"))
-            .unwrap();
-        let mut command = wrap_command(wrapper, &self.command(&["run"]));
-        command
-            .stdout(log.try_clone().unwrap())
-            .stderr(log)
-            .envs(variables.iter().copied());
-        self.process = Some(command.spawn().unwrap());
+    pub(crate) fn spawn_wrapped(&mut self, wrapper: &[&str]) {
+        self.spawn_command(wrap_command(wrapper, &self.command(&["run"])), &[]);
+    }
+
+    pub(crate) fn spawn_command(&mut self, mut command: Command, variables: &[(&str, &str)]) {
+        log_to(&mut command, &self.log_file()).unwrap();
+        let child = command.envs(variables.iter().copied()).spawn().unwrap();
+        self.daemon = Some(Daemon::Process(Running(child)));
     }
 
     /// Moves a folder of the home to a private tmpfs. `None` moves the entire home.
     pub(crate) fn mount_tmpfs(&mut self, folder: Option<&str>, mebibytes: u32) {
         let folder = folder.map_or_else(|| self.home.clone(), |folder| self.home.join(folder));
         self.tmpfs = Some(Tmpfs::mount(&folder, mebibytes));
+        self.uses_processes = true;
     }
 
     /// Returns the path of a file in the node's tmpfs, as seen from the test.
@@ -531,40 +651,19 @@ impl Node {
 
     /// Waits for the process to exit on its own, and returns its exit code.
     pub(crate) fn wait_exit(&mut self) -> Option<i32> {
-        let mut process = self.process.take().unwrap();
-        let mut ended = None;
-        wait_for("the process to exit", || {
-            ended = process.try_wait().unwrap();
-            ended.is_some()
-        });
-        ended.and_then(|status| status.code())
-    }
-
-    pub(crate) fn signal(&self, signal: Signal) {
-        kill_process(Pid::from_child(self.process.as_ref().unwrap()), signal).unwrap();
-    }
-
-    pub(crate) fn pid(&self) -> u32 {
-        self.process.as_ref().unwrap().id()
-    }
-
-    pub(crate) fn log(&self) -> String {
-        std::fs::read_to_string(self.home.join("node.log")).unwrap_or_default()
-    }
-
-    /// Kills the process with SIGKILL.
-    pub(crate) fn kill(&mut self) {
-        let mut process = self.process.take().unwrap();
-        process.kill().unwrap();
-        process.wait().unwrap();
+        let exited = self.exited_within(STALL_TIMEOUT);
+        exited.expect("the process exits").code()
     }
 
     /// Waits up to `time` for the process to exit on its own, and returns its status.
     pub(crate) fn exited_within(&mut self, time: Duration) -> Option<ExitStatus> {
+        let Some(Daemon::Process(process)) = &mut self.daemon else {
+            panic!("{} was not spawned", self.slug)
+        };
         let end = Instant::now() + time;
         loop {
-            if let Some(status) = self.process.as_mut().unwrap().try_wait().unwrap() {
-                self.process = None;
+            if let Some(status) = process.try_wait().unwrap() {
+                self.daemon = None;
                 return Some(status);
             }
             if Instant::now() >= end {
@@ -574,18 +673,76 @@ impl Node {
         }
     }
 
-    /// Stops the process with SIGTERM, and returns its exit code.
-    pub(crate) fn stop(&mut self) -> i32 {
-        self.signal(Signal::TERM);
-        let mut process = self.process.take().unwrap();
-        let end = Instant::now() + STALL_TIMEOUT;
-        loop {
-            if let Some(status) = process.try_wait().unwrap() {
-                return status.code().unwrap_or(-1);
-            }
-            assert!(Instant::now() < end, "{} did not stop", self.slug);
-            sleep(Duration::from_millis(20));
+    pub(crate) fn signal(&self, signal: Signal) {
+        let pid = Pid::from_raw(self.pid().try_into().unwrap());
+        kill_process(pid.unwrap(), signal).unwrap();
+    }
+
+    pub(crate) fn pid(&self) -> u32 {
+        match &self.daemon {
+            Some(Daemon::Process(process)) => process.id(),
+            _ => panic!("{} was not spawned", self.slug),
         }
+    }
+
+    /// Makes the node reload its settings.
+    pub(crate) fn reload(&self) {
+        match &self.daemon {
+            Some(Daemon::Thread(node)) => node.reload(),
+            _ => self.signal(Signal::HUP),
+        }
+    }
+
+    fn log_file(&self) -> PathBuf {
+        self.home.join("node.log")
+    }
+
+    pub(crate) fn log(&self) -> String {
+        std::fs::read_to_string(self.log_file()).unwrap_or_default()
+    }
+
+    /// Kills the process with SIGKILL.
+    pub(crate) fn kill(&mut self) {
+        let daemon = self.daemon.take();
+        assert!(
+            matches!(daemon, Some(Daemon::Process(_))),
+            "{} was not spawned",
+            self.slug
+        );
+    }
+
+    /// Stops the node gracefully, and returns its exit code.
+    pub(crate) fn stop(&mut self) -> i32 {
+        let is_thread = |daemon: &mut Daemon| matches!(daemon, Daemon::Thread(_));
+        let Some(Daemon::Thread(node)) = self.daemon.take_if(is_thread) else {
+            self.signal(Signal::TERM);
+            return self.wait_exit().unwrap_or(-1);
+        };
+        let ports = self.listening_ports();
+        let stopped = node.stop();
+        // A program that another test is starting shares our sockets until it has been loaded.
+        for port in ports {
+            wait_for("the port to be released", || is_free(port));
+        }
+        stopped.map_or_else(|failure| failure.exit_code().into(), |()| 0)
+    }
+
+    /// Returns the loopback ports in the node's settings file on which a node can listen.
+    fn listening_ports(&self) -> Vec<u16> {
+        let settings = std::fs::read_to_string(self.home.join("config.toml")).unwrap_or_default();
+        let lines = settings.lines().filter(|line| {
+            line.split(' ')
+                .next()
+                .is_some_and(|key| key.ends_with("listen"))
+        });
+        let port = |line: &str| {
+            line.rsplit([':', '/'])
+                .next()?
+                .trim_end_matches(['"', ']'])
+                .parse()
+                .ok()
+        };
+        lines.filter_map(port).collect()
     }
 
     pub(crate) fn write_draft(&self, slug: &str, text: &str) {
@@ -624,12 +781,9 @@ impl Node {
 
 impl Drop for Node {
     fn drop(&mut self) {
-        if let Some(mut process) = self.process.take() {
-            let _ = process.kill();
-            let _ = process.wait();
-        }
+        self.daemon = None;
         if std::thread::panicking() {
-            let log = std::fs::read_to_string(self.home.join("node.log")).unwrap_or_default();
+            let log = self.log();
             let tail: Vec<&str> = log.lines().rev().take(15).collect();
             eprintln!(
                 "── {}\n{}",
@@ -642,7 +796,7 @@ impl Drop for Node {
 
 /// A small tmpfs in a private mount namespace, kept alive by a child process.
 #[derive(Debug)]
-pub(crate) struct Tmpfs(Child);
+pub(crate) struct Tmpfs(Running);
 
 impl Tmpfs {
     /// Mounts a tmpfs on `folder`, preserving its contents.
@@ -677,7 +831,7 @@ impl Tmpfs {
             .unwrap();
         let read = holder.stdout.as_mut().unwrap().read(&mut [0]).unwrap();
         assert_eq!(read, 1, "failed to set up the mount namespace");
-        Self(holder)
+        Self(Running(holder))
     }
 
     /// Returns the `nsenter` command prefix that enters the namespace.
@@ -705,11 +859,9 @@ impl Tmpfs {
     }
 }
 
-impl Drop for Tmpfs {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
+fn owned(variables: &[(&str, &str)]) -> impl Iterator<Item = (String, String)> {
+    let pairs = variables.iter();
+    pairs.map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
 }
 
 /// Writes to a file until the disk is full.
@@ -793,26 +945,6 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
     let errors = String::from_utf8_lossy(&copied.stderr).into_owned();
     let is_index = |line: &str| line.contains("/index/");
     assert!(errors.lines().all(is_index), "{errors}");
-}
-
-/// Returns a port that is currently free.
-///
-/// The port must stay free while its node is stopped, so it is chosen below Linux's ephemeral range
-/// and above the range of `cargo testnet`.
-pub(crate) fn free_port() -> u16 {
-    const FIRST: u32 = 20_000;
-    const COUNT: u32 = 12_000;
-    const PID_STRIDE: u32 = 37;
-    static TRIED: AtomicU32 = AtomicU32::new(0);
-    loop {
-        let offset = std::process::id()
-            .wrapping_mul(PID_STRIDE)
-            .wrapping_add(TRIED.fetch_add(1, Ordering::Relaxed));
-        let port = u16::try_from(FIRST + offset % COUNT).unwrap();
-        if TcpListener::bind(("127.0.0.1", port)).is_ok() {
-            return port;
-        }
-    }
 }
 
 /// Returns a service draft that passes `draft lint`.

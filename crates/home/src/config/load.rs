@@ -12,6 +12,7 @@ use toml::{Table, Value};
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
 use super::location::{HomeLocation, find_home, first_folder};
 use super::settings::Config;
+use crate::system::clock::Clock;
 use crate::{Home, Instance, SYSTEM_HOME, is_absent};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
@@ -249,6 +250,18 @@ impl LoadedConfig {
     /// Returns the environment variables captured at load time.
     pub const fn variables(&self) -> &BTreeMap<String, String> {
         &self.sources.variables
+    }
+
+    /// Returns the value of a `KREISNETZ_TEST_` variable. Builds without debug assertions refuse to
+    /// load settings that contain one.
+    pub fn test_variable(&self, name: &str) -> Option<&str> {
+        let value = self.variables().get(name).map(String::as_str);
+        value.filter(|_| cfg!(debug_assertions))
+    }
+
+    /// Returns the clock to use, which tests can override.
+    pub fn clock(&self) -> Result<Clock, Failure> {
+        Clock::from_variables(self.variables())
     }
 
     /// Checks that no two listeners share an address or socket path.

@@ -5,6 +5,7 @@ mod comparison;
 pub use comparison::ClockComparison;
 pub use comparison::EARLIEST_PLAUSIBLE;
 
+use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use jiff::civil::Date;
@@ -34,17 +35,15 @@ impl Clock {
     /// # Errors
     ///
     /// `config_invalid` if the variable is malformed.
-    pub fn from_env() -> Result<Self, Failure> {
-        let value = if cfg!(debug_assertions) {
-            std::env::var(NOW_VARIABLE).ok()
-        } else {
-            None
-        };
-        let read = |text: String| {
+    pub fn from_variables(variables: &BTreeMap<String, String>) -> Result<Self, Failure> {
+        let value = variables
+            .get(NOW_VARIABLE)
+            .filter(|_| cfg!(debug_assertions));
+        let read = |text: &String| {
             if text.starts_with(['+', '-']) {
-                Self::shifted(&text)
+                Self::shifted(text)
             } else {
-                Self::fixed(&text)
+                Self::fixed(text)
             }
         };
         value.map_or(Ok(Self::System), read)

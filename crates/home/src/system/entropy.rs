@@ -1,5 +1,6 @@
 //! Entropy for secret keys: the operating system, or a seed for reproducible test networks.
 
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -40,14 +41,15 @@ impl Entropy {
     /// Returns the operating system's random source, unless a test has set a seed.
     ///
     /// `label` is mixed into the seed, so that each test node gets different keys.
-    pub fn from_env(label: &str) -> Result<Self, Failure> {
-        let seed = if cfg!(debug_assertions) {
-            std::env::var_os(SEED_VARIABLE)
-        } else {
-            None
-        };
-        match seed {
-            Some(seed) => Ok(Self::from_seed(seed.as_encoded_bytes(), label)),
+    pub fn from_variables(
+        variables: &BTreeMap<String, String>,
+        label: &str,
+    ) -> Result<Self, Failure> {
+        match variables
+            .get(SEED_VARIABLE)
+            .filter(|_| cfg!(debug_assertions))
+        {
+            Some(seed) => Ok(Self::from_seed(seed.as_bytes(), label)),
             None => Self::system(),
         }
     }

@@ -67,9 +67,10 @@ impl Indexer {
         self,
         on_failure: impl Fn() + Send + 'static,
     ) -> Result<JoinHandle<()>, Failure> {
+        let log = tracing::dispatcher::get_default(Clone::clone);
         let thread = std::thread::Builder::new()
             .name(THREAD_NAME.to_owned())
-            .spawn(move || self.run(&on_failure));
+            .spawn(move || tracing::dispatcher::with_default(&log, || self.run(&on_failure)));
         thread.map_err(Failure::internal)
     }
 

@@ -3,6 +3,7 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 use std::thread::JoinHandle;
+use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{Delegation, Identity, PublisherId, Signed, Signer};
@@ -39,6 +40,12 @@ impl Storage {
         self.backlog.pause();
     }
 
+    /// Sets the minimum time between two rewrites of the store file.
+    pub fn with_rewrite_pause(mut self, pause: Duration) -> Self {
+        self.erasure.rewrite_pause = pause;
+        self
+    }
+
     /// Starts the storage and index threads. They exit cleanly when the last handle is dropped, or
     /// with an error if the disk fails.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
@@ -56,9 +63,11 @@ impl Storage {
             .take()
             .map(|indexer| indexer.start(wake))
             .transpose()?;
+        let log = tracing::dispatcher::get_default(Clone::clone);
         let thread = std::thread::Builder::new()
             .name(THREAD_NAME.to_owned())
             .spawn(move || {
+                let _log = tracing::dispatcher::set_default(&log);
                 let backlog = self.backlog.clone();
                 let result = self.run(queue);
                 backlog.shut_down();

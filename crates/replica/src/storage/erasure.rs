@@ -23,8 +23,6 @@ use kreisnetz_home::{DiskSpace, Home, SpaceLevel, io_failure};
 const DAY: u64 = 24 * 60 * 60;
 /// Number of days for which a former member's catalog is kept.
 const FORMER_MEMBER_RETENTION_DAYS: u64 = 366;
-/// Minimum time between two rewrites of the store file.
-const REWRITE_INTERVAL_MIN: Duration = Duration::from_secs(if cfg!(test) { 0 } else { 10 });
 /// How long a replaced store file stays open, so that reads in progress can finish.
 const REPLACED_FILE_GRACE: Duration = Duration::from_secs(60);
 
@@ -275,7 +273,7 @@ impl Storage {
             }
         };
         self.erasure.rewrite_after =
-            Instant::now() + pause_after(start.elapsed(), REWRITE_INTERVAL_MIN);
+            Instant::now() + pause_after(start.elapsed(), self.erasure.rewrite_pause);
         Ok(is_done)
     }
 

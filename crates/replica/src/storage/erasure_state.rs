@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
@@ -31,6 +31,7 @@ pub(crate) struct ErasureState {
     /// Deleted catalogs that the network task has not been told about yet.
     pub(super) deleted: Vec<PublisherId>,
     pub(super) rewrite_after: Instant,
+    pub(super) rewrite_pause: Duration,
     pub(super) replaced: Vec<(Instant, ReplacedFile)>,
     pub(super) is_overdue: Arc<AtomicBool>,
 }
@@ -57,6 +58,7 @@ impl ErasureState {
             former_members: reader.former_members().map_err(read_failure)?,
             deleted: Vec::new(),
             rewrite_after: Instant::now(),
+            rewrite_pause: Duration::ZERO,
             replaced: Vec::new(),
             is_overdue: Arc::default(),
         })

@@ -5,6 +5,7 @@
 //! addresses.
 
 use std::borrow::Cow;
+use std::fs::File;
 use std::io::{self, Write};
 use std::net::{IpAddr, SocketAddrV4};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -29,6 +30,8 @@ pub(super) struct Stderr {
     addresses: Arc<Mutex<LogAddresses>>,
     has_priority: bool,
     recent: Arc<Mutex<RecentLog>>,
+    /// Replaces stderr, if set.
+    file: Option<Arc<File>>,
 }
 
 /// A writer for a single log line.
@@ -37,14 +40,21 @@ pub(super) struct LineWriter {
     addresses: LogAddresses,
     priority: Option<u8>,
     recent: Arc<Mutex<RecentLog>>,
+    file: Option<Arc<File>>,
 }
 
 impl Stderr {
-    pub(super) fn new(addresses: LogAddresses, has_priority: bool, recent: RecentLog) -> Self {
+    pub(super) fn new(
+        addresses: LogAddresses,
+        has_priority: bool,
+        recent: RecentLog,
+        file: Option<File>,
+    ) -> Self {
         Self {
             addresses: Arc::new(Mutex::new(addresses)),
             has_priority,
             recent: Arc::new(Mutex::new(recent)),
+            file: file.map(Arc::new),
         }
     }
 
@@ -68,6 +78,7 @@ impl MakeWriter<'_> for Stderr {
                 .unwrap_or_else(PoisonError::into_inner),
             priority: None,
             recent: Arc::clone(&self.recent),
+            file: self.file.clone(),
         }
     }
 
@@ -103,7 +114,10 @@ impl Write for LineWriter {
             Some(priority) => Cow::Owned(with_priority(&text, priority)),
             None => text,
         };
-        io::stderr().lock().write_all(text.as_bytes())?;
+        match self.file.as_deref() {
+            Some(mut file) => file.write_all(text.as_bytes())?,
+            None => io::stderr().lock().write_all(text.as_bytes())?,
+        }
         Ok(line.len())
     }
 

@@ -1,8 +1,7 @@
 //! Disconnected nodes reconnect without a restart or manual action.
 
 use std::collections::BTreeMap;
-use std::thread::sleep;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use rustix::process::Signal;
 
@@ -23,11 +22,13 @@ fn connected_peers(node: &Node) -> BTreeMap<String, String> {
 }
 
 /// Creates and starts a test network with one address per node.
-fn found_and_start(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
+fn found_and_start(
+    town: &mut Town,
+    start: fn(&mut Node),
+    address: impl Fn(usize, &Node) -> String,
+) {
     town.found(address);
-    for node in &mut town.nodes {
-        node.start();
-    }
+    town.nodes.iter_mut().for_each(start);
     let others = town.nodes.len() - 1;
     for node in &town.nodes {
         node.wait_ready();
@@ -47,8 +48,6 @@ fn found_and_start(town: &mut Town, address: impl Fn(usize, &Node) -> String) {
                 == 0
         });
     }
-    // The address book is refreshed shortly after a catalog is stored.
-    sleep(Duration::from_secs(2));
 }
 
 #[test]
@@ -59,16 +58,21 @@ fn founders_reconnect_after_outage() {
         .iter()
         .map(|node| Forwarder::start(node.port))
         .collect();
-    found_and_start(&mut town, |index, _| {
+    found_and_start(&mut town, Node::start, |index, _| {
         format!("/ip4/127.0.0.1/tcp/{}", forwarders[index].port)
     });
-    // One brief outage, and one long enough for dial back-off to set in.
-    for cut in [0, 20] {
+    // One brief outage, and one that lasts until every dial has failed.
+    for is_long in [false, true] {
         let before: Vec<_> = town.nodes.iter().map(connected_peers).collect();
         forwarders.iter().for_each(Forwarder::cut);
-        sleep(Duration::from_secs(cut));
+        for node in town.nodes.iter().filter(|_| is_long) {
+            wait_for("failed dials", || {
+                let peers = node.run(&["peers", "--json"]).json()["data"]["items"].take();
+                let peers = peers.as_array().unwrap().iter();
+                peers.filter(|peer| peer["unreached"].is_object()).count() == 2
+            });
+        }
         forwarders.iter().for_each(Forwarder::restore);
-        let restored = Instant::now();
         for (node, before) in town.nodes.iter().zip(&before) {
             wait_for(&format!("both peers of {} to be back", node.slug), || {
                 let now = connected_peers(node);
@@ -78,10 +82,6 @@ fn founders_reconnect_after_outage() {
                         .all(|(peer, since)| before.get(peer) != Some(since))
             });
         }
-        println!(
-            "all were connected {:.1} s after a cut of {cut} s",
-            restored.elapsed().as_secs_f64()
-        );
     }
 }
 
@@ -90,7 +90,7 @@ fn founders_reconnect_after_outage() {
 fn unresponsive_peer_is_dropped_and_redialled() {
     let mut town = Town::unfounded(3);
     // The first node is unreachable. It dials the other two.
-    found_and_start(&mut town, |index, node| match index {
+    found_and_start(&mut town, Node::spawn, |index, node| match index {
         0 => format!("/ip4/127.0.0.1/tcp/{}", free_port()),
         _ => format!("/ip4/127.0.0.1/tcp/{}", node.port),
     });
