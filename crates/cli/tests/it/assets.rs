@@ -403,6 +403,7 @@ fn download_resumes_after_disk_full() {
 #[test]
 fn adopt_command_fails_while_files_are_unavailable() {
     let mut town = town(2, "none");
+    town.nodes[1].timing.dial_timeout = Duration::from_secs(2);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], 5, 300_000);

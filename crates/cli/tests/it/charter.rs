@@ -131,6 +131,7 @@ fn charter_update_can_block_a_compromised_member() {
     ] {
         town.nodes[3].run(&["config", "set", key, value]).ok();
     }
+    town.nodes[2].uses_processes = true;
     start(&mut town.nodes);
     let [uelzen, thief, coesfeld, loerrach] = &town.nodes[..] else {
         unreachable!()
@@ -179,7 +180,7 @@ fn charter_update_can_block_a_compromised_member() {
     coesfeld.withdraw("lotse", "legal");
     assert!(!is_notified());
 
-    town.nodes[2].stop();
+    town.nodes[2].kill();
     assert_eq!(
         version(&town.nodes[2]),
         3,

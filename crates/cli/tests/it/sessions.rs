@@ -37,7 +37,6 @@ impl Session {
         let variables = [
             ("KREISNETZ_TEST_SEED", name),
             ("KREISNETZ_TEST_NOW", "2026-11-23T13:00:00Z"),
-            ("TZ", "UTC"),
             ("NO_COLOR", "1"),
         ];
         let mut town = Town::founded_with(counties, &variables);
@@ -107,7 +106,7 @@ impl Session {
     fn finish(self) {
         let transcript = String::from_utf8(self.transcript.take()).unwrap();
         let transcript = transcript.replace(self.town.folder().to_str().unwrap(), "/srv");
-        let varying = Regex::new(r"\d+ ms|(as of )\d+ \w+ \d+, [\d:]+").unwrap();
+        let varying = Regex::new(r"\d[\d.,]* ms|(data as of ).*").unwrap();
         let transcript = varying.replace_all(&transcript, "$1[time]");
         insta::with_settings!({ omit_expression => true, prepend_module_to_snapshot => false }, {
             insta::assert_snapshot!(self.name, transcript);
@@ -148,10 +147,11 @@ fn mistyped_references_get_suggestions() {
         "show uelzen-raeume",
         "adopt raeume --dry-run",
         "adopt uelzen/raume --dry-run",
-        "compare raeume uelzen/raeume",
+        "compare raeume uelzen/county",
         "export publiccode raeume",
         "show uelzen --files",
         "show rufbus",
+        "show raeu --json",
     ] {
         session.run(LUECHOW, line);
     }

@@ -142,7 +142,7 @@ fn confirm_after_change(node: &Node, arguments: &[&str], change: impl FnOnce()) 
 }
 
 #[test]
-fn isolated_node_can_publish_immediately_after_startup() {
+fn node_can_publish_without_any_peer() {
     let mut town = Town::founded(2);
     let uelzen = &mut town.nodes[0];
     uelzen.write_draft("raeume", &service("Räume"));

@@ -14,6 +14,7 @@ use std::sync::LazyLock;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_cli::{Process, Terminals, run_process};
 use kreisnetz_home::config::{Sources, find_home, load};
@@ -719,7 +720,7 @@ impl Node {
             return self.wait_exit().unwrap_or(-1);
         };
         let ports = self.listening_ports();
-        let stopped = node.stop();
+        let stopped = stop_thread(node).expect("the node stops");
         // A program that another test is starting shares our sockets until it has been loaded.
         for port in ports {
             wait_for("the port to be released", || is_free(port));
@@ -779,9 +780,22 @@ impl Node {
     }
 }
 
+/// Stops a node inside the test process. Returns `None` if it is stuck.
+fn stop_thread(node: Embedded) -> Option<Result<(), Failure>> {
+    let (sender, stopped) = std::sync::mpsc::channel();
+    std::thread::spawn(move || drop(sender.send(node.stop())));
+    stopped.recv_timeout(STALL_TIMEOUT).ok()
+}
+
 impl Drop for Node {
     fn drop(&mut self) {
-        self.daemon = None;
+        if let Some(Daemon::Thread(node)) = self.daemon.take() {
+            assert!(
+                stop_thread(node).is_some() || std::thread::panicking(),
+                "{} did not stop",
+                self.slug
+            );
+        }
         if std::thread::panicking() {
             let log = self.log();
             let tail: Vec<&str> = log.lines().rev().take(15).collect();
