@@ -89,6 +89,20 @@ fn fetches_announced_catalog_after_its_publisher_joins() {
 }
 
 #[test]
+fn newcomer_applies_to_each_peer_that_it_dials() {
+    let newcomer = County::new(UELZEN);
+    let mut engine = engine_of(&newcomer);
+    let admission = Arc::new(admission(COESFELD..3));
+    outputs(&mut engine, Input::AdmissionChanged { admission });
+    // The first announcement is due before there is a peer.
+    outputs(&mut engine, Input::DeadlineReached);
+    let (peer, outbound) = (COESFELD, true);
+    let sent = requests(&outputs(&mut engine, Input::Connected { peer, outbound }));
+    let application = Request::Introduce(newcomer.identity().bytes().to_vec());
+    assert!(sent.contains(&(COESFELD, application)), "{sent:?}");
+}
+
+#[test]
 fn newcomer_repeats_a_lost_application_until_admitted() {
     let newcomer = County::new(UELZEN);
     let mut engine = engine_of(&newcomer);
