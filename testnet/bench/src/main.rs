@@ -35,7 +35,6 @@ mod table;
 use std::process::ExitCode;
 
 use clap::Parser;
-use kreisnetz_api::Moment;
 
 /// All implementations use the same allocator as a kreisnetz node.
 #[global_allocator]
@@ -43,7 +42,7 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> ExitCode {
     if beside::PROGRAM.is_node() {
-        return kreisnetz_cli::main(Moment::now());
+        return kreisnetz_cli::main();
     }
     tracing_subscriber::fmt()
         .with_env_filter(tracing_subscriber::EnvFilter::from_default_env())
