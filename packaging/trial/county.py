@@ -33,6 +33,7 @@ def prepare():
         peer = sh(rf"grep -om1 '12D3\w*' /srv/{name}/home/drafts/node.toml")
         addresses += f" --trustee /srv/{name}/home/identity.cbor --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
     sh(f"{founder('celle')} charter propose {addresses} -o charter.cbor")
+    sh(f"{founder('celle')} charter sign charter.cbor --sheet /srv/celle/sheet.txt")
     for name in FOUNDERS:
         sh(f"{founder(name)} charter take charter.cbor; systemd-run --unit {name} --service-type notify {founder(name)} run")
     for name in FOUNDERS:

@@ -108,8 +108,8 @@ pub enum Output<P> {
         /// The full catalog.
         delta: Box<Delta>,
     },
-    /// The node has reconciled with a peer and is not waiting for a newer version of its own
-    /// catalog.
+    /// The node has reconciled with a peer, or is the only member, and is not waiting for a newer
+    /// version of its own catalog.
     ///
     /// Signing before this event could fork the catalog. The event is emitted once, and only on
     /// nodes with a signing key.

@@ -38,7 +38,7 @@ pub(crate) fn charter(
     let terms = Terms {
         name: NAME.to_owned(),
         trustees: founders.by_ref().take(TRUSTEES_MAX).collect(),
-        former_trustees: founders.map(|it| it.publisher()).chain(others).collect(),
+        further_members: founders.map(|it| it.publisher()).chain(others).collect(),
         ..Terms::default()
     };
     Chain::found(network_id(seed), terms)

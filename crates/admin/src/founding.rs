@@ -1,24 +1,16 @@
-//! Founding: the addresses of a founder, and the file that founders exchange.
-//!
-//! Every founder builds the first charter from the same files, so all get the same check digits.
+//! Founding: the addresses of the founder, and the first charter.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs};
-use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use ipnet::IpNet;
-use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM};
-use kreisnetz_entries::naming::Claim;
+use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_home::config::Config;
-use kreisnetz_home::{Home, io_failure, read_text, store};
-use kreisnetz_identity::{Class, Identity};
+use kreisnetz_identity::Identity;
 use kreisnetz_net::dial_rules::{DialRules, PORT_MIN, Refusal, socket_of};
 use kreisnetz_net::invitation::is_local;
-use kreisnetz_net::peer_address::Contact;
 
-const FILE_BYTES_MAX: u64 = 64 * 1024;
 pub const DEFAULT_PORT: u16 = 4480;
 const HTTPS_PORT: u16 = 443;
 /// Default value of the setting `network.https_listen`.
@@ -59,14 +51,24 @@ impl Founder {
         Ok(founder)
     }
 
-    /// Returns the text of the file to send to the other founders.
-    pub(crate) fn file(&self, identity: &Identity, peer: &str) -> String {
-        let (name, inception) = (identity.name(), hex::encode(identity.bytes()));
-        let mut text = format!("# kreisnetz charter found: {name}\nidentity {inception}\n");
-        for address in &self.addresses {
-            text.push_str(&format!("address {address}/p2p/{peer}\n"));
-        }
-        text
+    /// Returns the first charter of a network whose only trustee is the founder.
+    pub(crate) fn charter(
+        &self,
+        unfounded: &Chain,
+        identity: &Arc<Identity>,
+        peer: &str,
+    ) -> Result<Chain, Failure> {
+        let mut terms = unfounded.terms().clone();
+        terms.add_trustee(Trustee {
+            identity: Arc::clone(identity),
+            addresses: Vec::from_iter(self.addresses.iter().map(|it| format!("{it}/p2p/{peer}"))),
+        });
+        Chain::found(unfounded.network(), terms).map_err(|error| {
+            Failure::new(ErrorCode::Usage)
+                .detail("charter_invalid")
+                .hint("charter_invalid")
+                .with("why", error)
+        })
     }
 }
 
@@ -127,84 +129,14 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
     Ok(addresses)
 }
 
-/// Returns the private IPs in `addresses` that are outside the allowed `ranges`.
-pub fn private_ips<'a>(
-    addresses: impl IntoIterator<Item = &'a String>,
-    ranges: &[String],
-) -> BTreeSet<IpAddr> {
-    let ranges: Vec<IpNet> = ranges.iter().filter_map(|it| it.parse().ok()).collect();
-    let rules = DialRules::new(&ranges, &[]);
+/// Returns the private IPs in `addresses`.
+pub fn private_ips(addresses: &[String]) -> BTreeSet<IpAddr> {
+    let rules = DialRules::new(&[], &[]);
     let private = |text: &String| match rules.check(&text.parse().ok()?) {
         Err(Refusal::NotPublic(ip)) => Some(ip),
         _ => None,
     };
-    addresses.into_iter().filter_map(private).collect()
-}
-
-/// Returns the path of the file to send to the other founders.
-pub(crate) fn file_path(home: &Home, identity: &Identity) -> PathBuf {
-    let claim = Claim {
-        class: identity.class(),
-        ags: identity.ags(),
-        name: identity.name(),
-    };
-    home.resolve(format!(
-        "gruendung-{}.txt",
-        claim.slug(&identity.publisher())
-    ))
-}
-
-/// Builds the proposal for a network's first charter from the other founders' `files`.
-///
-/// # Errors
-///
-/// `import_invalid` for a damaged file; `usage` if there are too few founders or none has an
-/// address.
-pub fn proposal(home: &Home, files: &[PathBuf]) -> Result<CharterProposal, Failure> {
-    let own = file_path(home, &store::own_identity(home)?);
-    let mut founders = BTreeMap::new();
-    for path in files.iter().chain([&own]) {
-        let (identity, addresses) = read(path)?;
-        founders.insert(identity.publisher(), (identity, addresses));
-    }
-    let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail).hint(detail);
-    let counties = founders.values().filter(|it| it.0.class() == Class::County);
-    let counties: BTreeSet<_> = counties.filter_map(|it| it.0.ags()).collect();
-    let laender: BTreeSet<_> = counties.iter().map(|ags| ags.land().to_owned()).collect();
-    if counties.len() < QUORUM || laender.len() < LAENDER_MIN {
-        return Err(usage("found_few")
-            .with("need", QUORUM)
-            .with("need_laender", LAENDER_MIN)
-            .with("have", counties.len())
-            .with("laender", laender.len()));
-    }
-    let mut proposal = CharterProposal::default();
-    for (id, (identity, addresses)) in founders {
-        proposal.identities.push(hex::encode(identity.bytes()));
-        (proposal.address).extend(addresses.iter().map(|address| format!("{id}={address}")));
-    }
-    if proposal.address.is_empty() {
-        return Err(usage("found_unreachable"));
-    }
-    Ok(proposal)
-}
-
-fn read(path: &Path) -> Result<(Identity, Vec<String>), Failure> {
-    let text = read_text(path, FILE_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
-    let values = |key| {
-        text.lines()
-            .filter_map(move |line| line.trim().strip_prefix(key))
-    };
-    let addresses: Vec<String> = values("address ").map(str::to_owned).collect();
-    let identity = values("identity ")
-        .next()
-        .and_then(|digits| Identity::verify_in_any_network(&hex::decode(digits).ok()?).ok())
-        .filter(|_| addresses.iter().all(|it| Contact::parse(it).is_ok()));
-    let identity = identity.ok_or_else(|| {
-        let failure = Failure::new(ErrorCode::ImportInvalid).with("file", path.display());
-        failure.detail("founder").hint("founder")
-    })?;
-    Ok((identity, addresses))
+    addresses.iter().filter_map(private).collect()
 }
 
 fn sockets(addresses: &[String]) -> impl Iterator<Item = SocketAddr> {

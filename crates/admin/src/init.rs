@@ -27,7 +27,6 @@ use kreisnetz_identity::{
     FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
 };
 
-use crate::founding;
 use crate::sheet::NewSheet;
 use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_authoring::initial_drafts as draft;
@@ -35,7 +34,7 @@ use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{
     FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
-    peer_id, read_key, replace, store, write_key, write_new,
+    peer_id, read_key, store, write_key, write_new,
 };
 use plan::Plan;
 
@@ -99,7 +98,7 @@ pub fn init_with(
         let _lock = HomeLock::acquire(&home)?;
         Journal::roll_back(&home)?;
     }
-    let plan = Plan::from_request(request)?;
+    let mut plan = Plan::from_request(request)?;
     if home.is_initialised() && !home.is_reader() {
         return check_existing(&plan, &home, request);
     }
@@ -110,7 +109,7 @@ pub fn init_with(
         dry_run_data(&plan, &home, request)
     } else {
         let entropy = source(&plan.holder.key())?;
-        create(&plan, &home, request, clock, entropy, presenter)?
+        create(&mut plan, &home, request, clock, entropy, presenter)?
     };
     Ok(InitOutcome {
         data,
@@ -119,7 +118,7 @@ pub fn init_with(
 }
 
 fn create(
-    plan: &Plan,
+    plan: &mut Plan,
     home: &Home,
     request: &InitRequest,
     clock: Clock,
@@ -131,6 +130,11 @@ fn create(
         .collect();
     let signer = first_signer(plan, &keys, request.root_keys, entropy.secret_key())?;
     let (identity, transport) = (signer.identity(), entropy.secret_key());
+    let peer = peer_id(&transport);
+    if let Some(founder) = &request.found {
+        plan.charter = founder.charter(&plan.charter, identity, &peer)?;
+    }
+    let plan = &*plan;
     let sheets = (1..).zip(&keys).map(|(number, key)| NewSheet {
         key,
         number,
@@ -142,13 +146,10 @@ fn create(
 
     create_folder(home.root(), FOLDER_MODE)?;
     let _lock = HomeLock::acquire(home)?;
-    let (mut files, sheet_files) = (files(plan, home), sheet_files(request));
-    let founder_file = founding::file_path(home, identity);
-    files.extend((request.found.is_some()).then(|| (founder_file.clone(), "founder")));
+    let (files, sheet_files) = (files(plan, home), sheet_files(request));
     let paths = files.iter().map(|(path, _)| path).chain(&sheet_files);
     let new_store = (!home.is_reader()).then(|| home.store());
     Journal::begin(home, &paths.cloned().chain(new_store).collect::<Vec<_>>())?;
-    let peer = peer_id(&transport);
     let write = || {
         for (index, sheet) in sheets.enumerate() {
             match sheet_files.get(index) {
@@ -157,10 +158,6 @@ fn create(
             }
         }
         write_plain_files(plan, home, request, identity, &peer)?;
-        if let Some(founder) = &request.found {
-            let text = founder.file(identity, &peer);
-            write_new(&founder_file, PLAIN_MODE, text.as_bytes())?;
-        }
         write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
         home.write_signer(&signer)?;
         settings::write(home, &settings::render(plan, home, request)?)?;
@@ -317,29 +314,33 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     if settings::read_contact(home)?.is_some_and(|contact| contact != request.contact) {
         return Err(differs("contact"));
     }
-    let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
-    let mut data = init_data(plan, home, &identity.publisher(), peer_id(&transport));
-    // A founder can correct its address until the network is founded.
-    if let Some(founder) = &request.found
-        && !founder.addresses.is_empty()
-        && !charter_file::is_founded(&plan.charter)
-        && !request.dry_run
-    {
-        let path = founding::file_path(home, &identity);
-        settings::write(home, &settings::render(plan, home, request)?)?;
-        let text = founder.file(&identity, &data.peer_id);
-        replace(&path, PLAIN_MODE, text.as_bytes())?;
-        data.files = describe_files(home, vec![(path, "founder")]);
+    let trustee = plan.charter.trustee(&identity.publisher());
+    let mut addresses = request.found.iter().flat_map(|founder| &founder.addresses);
+    let is_in_charter = |address: &String| {
+        let mut known = trustee.iter().flat_map(|trustee| &trustee.addresses);
+        known.any(|known| known.starts_with(&format!("{address}/")))
+    };
+    if !addresses.all(is_in_charter) {
+        return Err(differs("address").hint("address"));
     }
+    let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
     Ok(InitOutcome {
-        unchanged: data.files.is_empty(),
-        data,
+        data: init_data(plan, home, &identity.publisher(), peer_id(&transport)),
+        unchanged: true,
     })
 }
 
 fn dry_run_data(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
     let data = init_data(plan, home, &PublisherId::from_bytes([0; 32]), String::new());
     InitData {
+        // The charter of a new network depends on the keys.
+        network: InitNetwork {
+            check_digits: request
+                .found
+                .as_ref()
+                .map_or(data.network.check_digits, |_| String::new()),
+            ..data.network
+        },
         publisher: Publisher {
             id: String::new(),
             ..data.publisher
@@ -378,21 +379,21 @@ fn init_data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String)
         sheets: Vec::new(),
         application: None,
         undo: None,
-        next: next_steps(plan, home),
+        next: next_steps(plan, home, publisher),
     }
 }
 
-fn next_steps(plan: &Plan, home: &Home) -> Vec<String> {
-    let steps: &[&str] = if plan.is_file_unused {
-        &["kreisnetz charter take FILE", home.start_command()]
-    } else if charter_file::is_founded(&plan.charter) {
-        match home.start_command() {
-            // A home without a service needs no running node.
-            "kreisnetz run" => &["kreisnetz sync", "kreisnetz draft new", "kreisnetz publish"],
-            start => &[start, "kreisnetz draft new", "kreisnetz publish"],
-        }
+fn next_steps(plan: &Plan, home: &Home, publisher: &PublisherId) -> Vec<String> {
+    let start = home.start_command();
+    let steps: &[&str] = if plan.is_file_unused || !charter_file::is_founded(&plan.charter) {
+        &["kreisnetz charter take FILE", start]
+    } else if plan.charter.trustee(publisher).is_some() {
+        &[start, "kreisnetz publish", "kreisnetz invite"]
+    } else if start == "kreisnetz run" {
+        // A home without a service needs no running node.
+        &["kreisnetz sync", "kreisnetz draft new", "kreisnetz publish"]
     } else {
-        &["kreisnetz charter found FILE…", home.start_command()]
+        &[start, "kreisnetz draft new", "kreisnetz publish"]
     };
     steps.iter().map(ToString::to_string).collect()
 }

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest};
-use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX, VouchStatus};
+use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VouchStatus};
 use kreisnetz_catalog::{Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -256,7 +256,7 @@ fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<()
     }
     let (detail, limit) = match vouch.class() {
         Class::Municipality => ("municipalities", MUNICIPALITY_VOUCHES_MAX),
-        Class::County | Class::Partner => ("counties", VOUCHES_MAX),
+        Class::County | Class::Partner => ("counties", register.vouches_max(&own)),
     };
     Err(Failure::new(ErrorCode::VouchLimit)
         .detail(detail)

@@ -1,4 +1,4 @@
-//! `identity.cbor`: a signed inception. It is public; founders exchange it for `charter propose`.
+//! `identity.cbor`: a signed inception. It is public; `charter propose --trustee` reads it.
 
 use std::path::Path;
 

@@ -241,6 +241,9 @@ impl QueryView {
                 UnmetRequirement::Laender { have, need } => {
                     (AdmissionCondition::Laender, *have, *need)
                 }
+                UnmetRequirement::Trustees { have, need } => {
+                    (AdmissionCondition::Trustees, *have, *need)
+                }
                 UnmetRequirement::OwnCounty => (AdmissionCondition::OwnCounty, 0, 1),
                 UnmetRequirement::Capacity => (AdmissionCondition::Capacity, 0, 1),
             };

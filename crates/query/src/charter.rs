@@ -24,6 +24,8 @@ use report::NameResolver;
 
 /// Recommended number of trustees. With five, a majority remains even if two lose their keys.
 const TRUSTEES_ADVISED: usize = 5;
+/// The smallest number of trustees in which none decides alone and none is indispensable.
+const TRUSTEES_FIRST: usize = 3;
 const LAENDER_ADVISED: usize = 3;
 
 impl Query for CharterRequest {
@@ -61,7 +63,11 @@ impl QueryView {
                     contents: Some(hex::encode(chain.encode())),
                     ..self.examine(&chain)
                 };
-                return Ok((self.warn_missing_addresses(self.respond(data)), None));
+                let mut response = self.warn_missing_addresses(self.respond(data));
+                if chain.county_trustees().count() == 2 {
+                    response = response.warn("charter_two_trustees", None);
+                }
+                return Ok((response, None));
             }
             CharterOperation::Take(request) => self.plan_apply(request)?,
         };
@@ -213,14 +219,23 @@ impl QueryView {
         let meets_threshold =
             |(counties, laender)| counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED;
         let trustees = chain.trustees.iter().map(|it| &*it.identity);
+        let trustees = proposal::count_counties_and_laender(trustees);
+        let members = proposal::count_counties_and_laender(members.map(|(_, it)| &*it.identity));
+        let trustees_advised = if !meets_threshold(trustees) && meets_threshold(members) {
+            Some(TRUSTEES_ADVISED)
+        } else {
+            // Two trustees are stuck when one falls silent.
+            let is_due = trustees.0 == 2 || (trustees.0 == 1 && members.0 >= TRUSTEES_FIRST);
+            is_due.then_some(TRUSTEES_FIRST)
+        };
+        let sole_trustee = chain.county_trustees().next().filter(|_| trustees.0 == 1);
+        let sole_trustee = sole_trustee.and_then(|it| self.derived.publisher(&it.publisher()));
         CharterStatus {
             version: chain.number(),
             check_digits: chain.check_digits().to_string(),
             trustees: chain.trustees.len() as u64,
-            needs_trustees: !meets_threshold(proposal::count_counties_and_laender(trustees))
-                && meets_threshold(proposal::count_counties_and_laender(
-                    members.map(|(_, it)| &*it.identity),
-                )),
+            trustees_advised: trustees_advised.map(|count| count as u64),
+            sole_trustee: sole_trustee.map(|known| self.membership.publisher(known)),
         }
     }
 

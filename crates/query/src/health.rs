@@ -144,7 +144,9 @@ impl QueryView {
 
     fn check_network(&self, checks: &mut Checks, node: &RuntimeStatus) {
         let network = &node.network;
-        if network.alone_for >= Some(NO_PEERS_AFTER) {
+        let own = self.membership.own;
+        let has_company = self.membership.admission.members().any(|id| id != own);
+        if has_company && network.alone_for >= Some(NO_PEERS_AFTER) {
             let failures = dial_failures(network, checks.language());
             checks.report(
                 CheckId::NoPeers,

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus};
-use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_MAX, VOUCHES_RECOMMENDED};
+use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::system::clock::midnight;
@@ -33,6 +33,7 @@ struct Candidate {
     county: &'static County,
     /// Whether the county should be asked last, for example because it is inactive.
     is_last_resort: bool,
+    is_trustee: bool,
 }
 
 impl QueryView {
@@ -79,7 +80,8 @@ impl QueryView {
             Some(Candidate {
                 id,
                 county,
-                is_last_resort: vouches.count() >= VOUCHES_MAX
+                is_trustee: self.membership.charter.trustee(&id).is_some(),
+                is_last_resort: vouches.count() >= self.membership.register.vouches_max(&id)
                     || known.is_some_and(|it| it.is_disputed || it.is_silent(self.now)),
             })
         };
@@ -135,7 +137,8 @@ impl QueryView {
 
 /// Selects the counties that should vouch for `newcomer`, nearest first.
 ///
-/// The first [`QUORUM`] counties span enough federal states for the newcomer to be admitted.
+/// The first [`QUORUM`] counties span enough federal states for the newcomer to be admitted. If
+/// all members are in one state, the trustees come first.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let (id, ags) = (newcomer.publisher(), newcomer.ags());
     let mut rest = candidates.to_vec();
@@ -151,7 +154,9 @@ fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
             rest.sort_by_cached_key(|it| Digest::of(&[*id.as_bytes(), *it.id.as_bytes()].concat()));
         }
     }
-    rest.sort_by_key(|it| it.is_last_resort);
+    let laender: BTreeSet<_> = rest.iter().map(|it| it.county.land_code()).collect();
+    let needs_trustees = laender.len() < LAENDER_MIN;
+    rest.sort_by_key(|it| (it.is_last_resort, needs_trustees && !it.is_trustee));
     let mut selected: Vec<Candidate> = Vec::new();
     while selected.len() < VOUCHES_RECOMMENDED && !rest.is_empty() {
         let laender: BTreeSet<_> = selected.iter().map(|it| it.county.land_code()).collect();

@@ -19,7 +19,7 @@ pub fn charter(name: &str, founders: &[Arc<Identity>], trustees: usize) -> Chain
     let terms = Terms {
         name: name.to_owned(),
         trustees: trustees.iter().map(trustee).collect(),
-        former_trustees: others.iter().map(|other| other.publisher()).collect(),
+        further_members: others.iter().map(|other| other.publisher()).collect(),
         ..Terms::default()
     };
     Chain::found(founders[0].network(), terms).expect("valid charter")

@@ -29,6 +29,10 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn finish_startup(&mut self) {
+        // The only member of a network has nobody to compare with.
+        if matches!(self.startup, Startup::Comparing) && self.is_only_member() {
+            self.record_comparison();
+        }
         let Startup::Pulling(deadline) = self.startup else {
             return;
         };
@@ -41,6 +45,11 @@ impl<P: Clone + Ord> Engine<P> {
                 self.out(Output::CaughtUp);
             }
         }
+    }
+
+    fn is_only_member(&self) -> bool {
+        self.own()
+            .is_some_and(|own| self.admission.members().eq([own]))
     }
 
     /// Handles timeouts and starts a reconciliation round if one is due.

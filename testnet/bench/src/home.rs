@@ -55,7 +55,7 @@ pub(crate) fn network_id() -> NetworkId {
 pub(crate) fn charter(founders: impl IntoIterator<Item = PublisherId>) -> anyhow::Result<Chain> {
     let terms = Terms {
         name: NETWORK.to_owned(),
-        former_trustees: founders.into_iter().collect(),
+        further_members: founders.into_iter().collect(),
         ..Terms::default()
     };
     Ok(Chain::found(network_id(), terms)?)

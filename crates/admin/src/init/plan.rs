@@ -53,10 +53,7 @@ impl Plan {
         }
         let has_charter = existing.is_some();
         let charter = match (existing.as_deref().cloned().or(given), &request.found) {
-            (Some(charter), Some(_))
-                if charter_file::is_founded(&charter)
-                    && (home.is_reader() || !home.is_initialised()) =>
-            {
+            (Some(charter), Some(_)) if home.is_reader() || !home.is_initialised() => {
                 return Err(Failure::new(ErrorCode::Usage)
                     .detail("found_connected")
                     .hint("found_connected")

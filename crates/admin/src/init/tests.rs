@@ -22,7 +22,7 @@ fn request(folder: &Path) -> InitRequest {
         sheet: Some(folder.join("sheet.txt")),
         language: Language::English,
         network: None,
-        found: Some(founding::Founder::default()),
+        found: Some(crate::founding::Founder::default()),
         proxy: "none".to_owned(),
         dry_run: false,
     }
@@ -439,8 +439,22 @@ fn init_defaults_to_the_production_network() {
     let folder = TempDir::new().unwrap();
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();
-    assert_eq!((data.network.id, data.network.trustees), (real, 0));
-    assert_eq!(data.next[0], "kreisnetz charter found FILE…");
+    assert_eq!((data.network.id, data.network.trustees), (real, 1));
+    assert_eq!(data.next[2], "kreisnetz invite");
+}
+
+#[test]
+fn founder_cannot_change_its_address_by_repeating_init() {
+    let folder = TempDir::new().unwrap();
+    let mut request = request(folder.path());
+    let mut init_at = |port: u16| {
+        request.found.as_mut().unwrap().addresses = vec![format!("/ip4/84.10.0.1/tcp/{port}")];
+        init_seeded(&request)
+            .map(|it| it.unchanged)
+            .map_err(|it| it.code())
+    };
+    assert_eq!([init_at(4480), init_at(4480)], [Ok(false), Ok(true)]);
+    assert_eq!(init_at(448), Err(ErrorCode::AlreadyInitialised));
 }
 
 #[test]

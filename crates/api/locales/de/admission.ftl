@@ -39,9 +39,14 @@ lack-laender =
         [one] eine Bürgschaft aus einem weiteren Land
        *[other] eine Bürgschaft aus jedem von { $missing } Ländern
     } (Länder bisher: { $have }, erforderlich: { $need })
+lack-trustees =
+    oder stattdessen { $missing ->
+        [one] die Bürgschaft eines Treuhänders
+       *[other] die Bürgschaft von { $missing } Treuhändern
+    } (vorhanden: { $have }, erforderlich: { $need })
 lack-own_county = die Bürgschaft des eigenen Kreises; sie genügt
 
-publisher-admitted = laut Satzung Treuhänder oder früherer Treuhänder
+publisher-admitted = in der Satzung als Mitglied genannt
 publisher-allowed = nur auf diesem Knoten zugelassen, durch eine lokale Regel
 publisher-vouched = aufgenommen, weil Mitglieder für ihn bürgen
 publisher-missing = Es fehlt
@@ -111,12 +116,12 @@ error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 hint-missing_input-network =
     für den Beitritt bei einem Mitglied eine Einladung anfordern, dann zuerst: kreisnetz verbinden EINLADUNG
     stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
-    mit anderen Kreisen ein neues Netz gründen: kreisnetz init --found
+    ein neues Netz gründen: kreisnetz init --found
 join-ask =
     { $count ->
         [0] Derzeit kann kein Mitglied für Sie bürgen. Eine Gemeinde benötigt die Bürgschaft ihres Kreises; dieser muss zuerst beitreten.
         [one] Bitten Sie dieses Mitglied um eine Bürgschaft:
-       *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern, empfohlen fünf:
+       *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern oder mehr als die Hälfte der Treuhänder; weitere geben Sicherheit:
     }
 join-no-mailbox = Postfach: siehe Internetseite
 join-notified = Ihre Anfrage liegt dem Knoten vor

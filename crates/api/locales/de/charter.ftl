@@ -4,7 +4,7 @@ charter-name = Netz
 charter-version = Fassung
 charter-digits = Prüfziffern
 charter-trustees = Treuhänder
-charter-former = Frühere Treuhänder (Mitglieder ohne Bürgschaften)
+charter-former = Weitere Mitglieder ohne Bürgschaften
 charter-blocked = Gesperrte Anbieter
 charter-blocked-entries = Gesperrte Einträge
 charter-changes = Gegenüber Fassung { $version } ({ $digits })
@@ -38,10 +38,18 @@ charter-sign-go-on = Diese Änderungen mit Ihrem Wiederherstellungsschlüssel un
 charter-take-go-on = Diese Satzung ist Ihre erste, oder es fehlen Unterschriften der bisherigen Treuhänder. Rufen Sie einen ihrer Treuhänder unter der Nummer von dessen amtlicher Internetseite an. Stimmen die Prüfziffern der Satzung überein? [j/N]
 warning-charter_no_node = Hier ist kein Knoten dieses Netzes eingerichtet. Die Datei wurde daher nicht mit der geltenden Satzung verglichen, und ausscheidende Mitglieder werden nicht genannt
 warning-bundle_charter = Die Datei enthielt eine neue Fassung der Satzung: kreisnetz satzung
+warning-charter_two_trustees = Zwei Kreise als Treuhänder müssen sich stets einig sein; fällt einer aus, ist keine Entscheidung mehr möglich. Empfohlen sind drei
+hint-already_initialised-address = die Adresse ändern: kreisnetz config set network.external /ip4/ADRESSE/tcp/4480
 warning-charter_no_address = Für den neuen Treuhänder { $where } ist keine Adresse bekannt; beitretende Knoten können ihn nicht anwählen. Nimmt er Verbindungen an, erstellen Sie den Vorschlag neu mit --address { $where }=ADRESSE
 status-charter = Satzung
 status-charter-version = Fassung { $version }, Treuhänder: { $trustees }
-status-charter-advice = { $charter }; empfohlen sind fünf Treuhänder aus drei Ländern
+status-charter-advice =
+    { $charter }; { $count ->
+        [3] empfohlen sind drei, damit keiner allein entscheidet und keiner unentbehrlich ist
+       *[other] empfohlen sind fünf Treuhänder aus drei Ländern
+    }
+status-sole-trustee = Aufnahme
+status-sole-trustee-decides = { $name } kann allein Mitglieder aufnehmen und diejenigen ausschließen, für die sonst niemand bürgt
 
 check-charter_rival = Treuhänder haben auch eine konkurrierende Fassung { $version } der Satzung unterzeichnet ({ $digits }); Knoten mit dieser Fassung sehen möglicherweise andere Mitglieder
 check-charter_rival-hint = die Treuhänder verständigen; ihre nächste Fassung löst beide ab: kreisnetz hilfe charter_rival
@@ -87,8 +95,8 @@ error-usage-charter_permanent = Die Sperre eines Eintrags ist endgültig
 hint-usage-charter_permanent = der Anbieter kann ihn unter einem anderen Namen veröffentlichen
 error-usage-charter_not_blocked = { $name } ist durch die Satzung nicht gesperrt
 hint-usage-charter_not_blocked = die Kennungen gesperrter Anbieter nennt: kreisnetz satzung --json
-error-usage-charter_no_start = { $name } ist weder Treuhänder noch früherer Treuhänder
-hint-usage-charter_no_start = andere Mitglieder scheiden durch Rücknahme der Bürgschaften oder durch --block aus
+error-usage-charter_no_start = { $name } ist kein Mitglied
+hint-usage-charter_no_start = kreisnetz list counties
 error-usage-charter_no_trustee = { $name } ist kein Treuhänder
 hint-usage-charter_no_trustee = kreisnetz satzung
 error-usage-charter_no_member = { $name } ist kein Mitglied
@@ -101,29 +109,15 @@ error-usage-charter_address = „{ $value }“ ist keine Knotenadresse eines Tre
 hint-usage-charter_address = zum Beispiel --address uelzen=kreisnetz.example.de; ist noch keine Adresse des Knotens bekannt, mit Peer-ID: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 error-usage-charter_twice = Zwei Treuhänder hätten den AGS { $ags }: { $first } und { $second }
 hint-usage-charter_twice = einen davon weglassen oder mit --drop KENNUNG streichen
-error-usage-charter_few = Treuhänder müssen mindestens { $need } Kreise aus { $need_laender } Ländern sein, damit sie weitere aufnehmen können; hier sind es { $have } aus { $laender }
+error-usage-charter_few = Mindestens ein Treuhänder muss ein Kreis sein, damit weitere Mitglieder aufgenommen werden können
 hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee DATEI deren identity.cbor
 
 # Gründung.
 found-address = Hostname, unter dem andere diesen Knoten erreichen (leer, wenn nicht erreichbar):
-found-send = Senden Sie diese Datei an die anderen Gründungskreise. Sie enthält nichts Geheimes: { $file }
 warning-founder_private = { $where } ist eine private Adresse. Kreise außerhalb Ihres eigenen Netzes erreichen sie nicht
-found-go-on = Jeder Gründungskreis führt diesen Befehl mit denselben Dateien aus. Rufen Sie die anderen unter der Nummer von deren amtlicher Internetseite an. Sehen alle diese Prüfziffern der Satzung? [j/N]
-found-done = Das Netz ist gegründet.
-found-private = Hinweis: network.private_ranges erlaubt jetzt die privaten Adressen der Gründungskreise: { $addresses }
-found-invitation = Sobald der Knoten eines Gründungskreises läuft, können andere so suchen und beitreten:
-found-next = Weiter: { $commands }
 error-usage-host = „{ $value }“ ist keine Adresse eines Knotens
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
 error-not_found-unresolved = Der Hostname in „{ $value }“ lässt sich nicht auflösen: { $why }
 hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
 error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
-error-usage-found_twice = Das Netz „{ $name }“ ist bereits gegründet
-hint-usage-found_twice = die Einladung zeigt kreisnetz einladen; die Treuhänder ändert kreisnetz charter propose
-error-import_invalid-founder = { $file } ist keine Gründungsdatei oder ist beschädigt
-hint-import_invalid-founder = kreisnetz init --found legt sie als gruendung-KREIS.txt im Datenordner ab
-error-usage-found_few = Zur Gründung sind { $need } Kreise aus { $need_laender } Ländern nötig, damit sie weitere aufnehmen können; angegeben sind { $have } aus { $laender }
-hint-usage-found_few = die Dateien aller anderen Gründungskreise angeben: kreisnetz charter found DATEI DATEI…
-error-usage-found_unreachable = Kein Gründungskreis hat eine Adresse; die Knoten könnten einander nicht finden
-hint-usage-found_unreachable = mindestens ein Kreis wiederholt kreisnetz init --found mit --address HOST und versendet die neue Datei

@@ -26,7 +26,8 @@ note-old = Hinweis: Stand der Daten: { $as_of }; aktualisieren mit: kreisnetz ab
 
 error-not_found-invitation = Für eine Einladung ist keine Adresse eines Mitglieds bekannt
 hint-not_found-invitation =
-    das Netz braucht eine Satzung und einen von außen erreichbaren Knoten: kreisnetz doctor
+    die öffentliche Adresse dieses Knotens angeben: kreisnetz config set network.external /ip4/ADRESSE/tcp/4480
+    danach den Knoten neu starten; er veröffentlicht die Adresse nach wenigen Sekunden
     ohne Verbindung eine Datei weitergeben: kreisnetz export bundle -o DATEI
 error-usage-invitation = Die Einladung ist unvollständig oder beschädigt
 hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen

@@ -303,7 +303,7 @@ help-command-vouch =
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
     Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
     frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
-    Höchstens: 24 Kreise und Partner, dazu 300 eigene Gemeinden.
+    Höchstens: 24 Kreise und Partner (als Treuhänder 400), dazu 60 eigene Gemeinden.
 
       --withdraw           die Bürgschaft für KREIS zurücknehmen
 
@@ -375,13 +375,11 @@ help-command-import =
 help-command-charter =
     kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
 
-      charter found DATEI...     gründet ein Netz mit diesen anderen Kreisen
-        --name NAME              der Name des Netzes, bei allen derselbe
       charter show -o DATEI      speichert die geltende Satzung
       charter propose -o DATEI   entwirft die nächste Fassung
         --trustee KREIS|DATEI    neuer Treuhänder; DATEI ist seine identity.cbor
         --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
-        --drop KREIS             ein (früherer) Treuhänder braucht Bürgschaften
+        --drop KREIS             dieses Mitglied braucht Bürgschaften
         --address KREIS=HOST     ersetzt die Adressen eines Treuhänders; mehrfach
         --block KREIS|EINTRAG    sperrt einen Anbieter oder endgültig einen Eintrag
         --unblock KREIS          hebt die Sperre eines Anbieters auf
@@ -392,9 +390,8 @@ help-command-charter =
       charter take DATEI         setzt sie in Kraft; die Knoten geben sie weiter
         --without-majority       obwohl Unterschriften fehlen
 
-    Mehr als die Hälfte der Treuhänder unterzeichnet. Zur Gründung führt jeder
-    Kreis kreisnetz init --found aus, sendet den anderen die erzeugte Datei und
-    ruft kreisnetz charter found mit deren Dateien auf. Anleitung: docs/founding.md
+    Mehr als die Hälfte der Treuhänder unterzeichnet. Ein Kreis kann ein Netz allein
+    gründen und ist dann einziger Treuhänder. Anleitung: docs/founding.md
 
 help-command-paper =
     kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
@@ -477,10 +474,11 @@ help-topic-admission =
     Aufnahme
 
     Durchsucht und weitergegeben werden nur Kataloge von Mitgliedern. Mitglied
-    sind die heutigen und früheren Treuhänder der Satzung sowie jeder Kreis und
-    Partner, für den 3 Mitgliedskreise aus 2 Ländern bürgen. Eine Gemeinde
-    braucht den eigenen Kreis. Nur Kreise bürgen. Eine Bürgschaft gilt bis zur
-    Rücknahme, auch wenn der Bürge seinen Knoten abschaltet.
+    ist, wen die Satzung nennt, sowie jeder Kreis und Partner, für den
+    3 Mitgliedskreise aus 2 Ländern bürgen oder mehr als die Hälfte der Kreise, die
+    Treuhänder sind. Eine Gemeinde braucht den eigenen Kreis. Nur Kreise bürgen.
+    Eine Bürgschaft gilt bis zur Rücknahme, auch wenn der Bürge seinen Knoten
+    abschaltet.
 
     Was Sie tun: kreisnetz verbinden und kreisnetz init ausführen und die dabei
     entworfene E-Mail versenden (buergschaft.txt im Datenordner). Die Mitglieder

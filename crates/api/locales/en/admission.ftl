@@ -39,9 +39,14 @@ lack-laender =
         [one] a vouch from another Land
        *[other] vouches from { $missing } different Länder
     } (Länder so far: { $have }, needs { $need })
+lack-trustees =
+    or instead { $missing ->
+        [one] the vouch of 1 trustee
+       *[other] the vouches of { $missing } trustees
+    } (has { $have }, needs { $need })
 lack-own_county = the vouch of its own county, which is enough
 
-publisher-admitted = the charter names it as a trustee or former trustee
+publisher-admitted = the charter names it as a member
 publisher-allowed = admitted by this node alone: the local policy allows it
 publisher-vouched = admitted because members vouch for it
 publisher-missing = Missing
@@ -111,12 +116,12 @@ error-missing_input-network = this machine is not connected to a network yet
 hint-missing_input-network =
     to join one, ask a member for an invitation and run first: kreisnetz connect INVITATION
     with a charter file instead: kreisnetz init --network FILE
-    to found a new network with other counties: kreisnetz init --found
+    to found a new network: kreisnetz init --found
 join-ask =
     { $count ->
         [0] No member can vouch for you at present. A municipality needs the vouch of its own county, which must join first.
         [one] Ask this member for a vouch:
-       *[other] Ask these members for a vouch. You need three from two Länder; five are better:
+       *[other] Ask these members for a vouch. You need three from two Länder, or more than half of the trustees; more are better:
     }
 join-no-mailbox = mailbox: see its website
 join-notified = its node has your request

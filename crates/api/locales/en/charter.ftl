@@ -4,7 +4,7 @@ charter-name = Network
 charter-version = Version
 charter-digits = Digits
 charter-trustees = Trustees
-charter-former = Former trustees, which need no vouches
+charter-former = Further members without vouches
 charter-blocked = Blocked publishers
 charter-blocked-entries = Blocked entries
 charter-changes = Compared with version { $version } ({ $digits })
@@ -38,10 +38,18 @@ charter-sign-go-on = Sign these changes with your recovery key? [y/N]
 charter-take-go-on = The trustees of this node's charter have not approved this one, or it lacks signatures, or it is your first. Call one of its trustees on the number from their official website. Are the digits of the charter equal? [y/N]
 warning-charter_no_node = there is no node of this network here, so the file was not compared with the charter in force, and members that would lapse are not listed
 warning-bundle_charter = the bundle brought a new version of the charter: kreisnetz charter show
+warning-charter_two_trustees = two counties as trustees must always agree, and are stuck when one falls silent. Three are advised
+hint-already_initialised-address = to change the address: kreisnetz config set network.external /ip4/ADDRESS/tcp/4480
 warning-charter_no_address = no address is known for the new trustee { $where }, so joining nodes cannot dial it. If it accepts connections, propose again with --address { $where }=ADDRESS
 status-charter = Charter
 status-charter-version = version { $version }, trustees: { $trustees }
-status-charter-advice = { $charter }; five trustees of three Länder are advised
+status-charter-advice =
+    { $charter }; { $count ->
+        [3] three are advised, so that none decides alone and none is indispensable
+       *[other] five trustees of three Länder are advised
+    }
+status-sole-trustee = Admission
+status-sole-trustee-decides = { $name } alone can admit members, and expel those that only it vouches for
 
 check-charter_rival = trustees also signed a competing version { $version } of the charter ({ $digits }); nodes that hold it may see other members
 check-charter_rival-hint = tell the trustees; their next version names both: kreisnetz help charter_rival
@@ -87,8 +95,8 @@ error-usage-charter_permanent = the block of an entry is permanent
 hint-usage-charter_permanent = its publisher can publish it under another slug
 error-usage-charter_not_blocked = the charter does not block { $name }
 hint-usage-charter_not_blocked = kreisnetz charter show --json lists the ids of blocked publishers
-error-usage-charter_no_start = { $name } is neither a trustee nor a former one
-hint-usage-charter_no_start = other members leave when their vouches are withdrawn, or by --block
+error-usage-charter_no_start = { $name } is not a member
+hint-usage-charter_no_start = kreisnetz list counties
 error-usage-charter_no_trustee = { $name } is not a trustee
 hint-usage-charter_no_trustee = kreisnetz charter show
 error-usage-charter_no_member = { $name } is not a member
@@ -101,29 +109,15 @@ error-usage-charter_address = "{ $value }" is not the address of a trustee's nod
 hint-usage-charter_address = for example --address uelzen=kreisnetz.example.de; if no address of its node is known yet, with the peer id: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 error-usage-charter_twice = two trustees would have the AGS { $ags }: { $first } and { $second }
 hint-usage-charter_twice = leave one out, or remove it with --drop ID
-error-usage-charter_few = a charter needs { $need } counties of { $need_laender } Länder as trustees, so that they can admit others; this one has { $have } of { $laender }
+error-usage-charter_few = at least one trustee must be a county, so that it can admit others
 hint-usage-charter_few = add one with --trustee COUNTY, or --trustee FILE for its identity.cbor
 
 # Founding.
 found-address = Host name at which others reach this node (empty if they cannot):
-found-send = Send this file to the other founders. It contains no secret: { $file }
 warning-founder_private = { $where } is a private address. Counties outside your own network cannot reach it
-found-go-on = Every founder runs this command with the same files. Call the others on the numbers from their official websites. Do all of them see these digits of the charter? [y/N]
-found-done = The network is founded.
-found-private = note: network.private_ranges now allows the founders' private addresses: { $addresses }
-found-invitation = Once a founder's node runs, others can look and join with:
-found-next = Next: { $commands }
 error-usage-host = "{ $value }" is not an address of a node
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
 error-not_found-unresolved = the host name in "{ $value }" cannot be resolved: { $why }
 hint-not_found-unresolved = check the name, or give the public IP address
 error-usage-found_connected = this home already belongs to the network "{ $name }"
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
-error-usage-found_twice = the network "{ $name }" is already founded
-hint-usage-found_twice = kreisnetz invite prints its invitation; kreisnetz charter propose changes its trustees
-error-import_invalid-founder = { $file } is not a founder's file, or it is damaged
-hint-import_invalid-founder = kreisnetz init --found writes it to the data folder as gruendung-COUNTY.txt
-error-usage-found_few = founding takes { $need } counties of { $need_laender } Länder, so that they can admit others; these are { $have } of { $laender }
-hint-usage-found_few = name the files of all other founders: kreisnetz charter found FILE FILE…
-error-usage-found_unreachable = no founder has an address, so the nodes could not find each other
-hint-usage-found_unreachable = at least one founder repeats its kreisnetz init --found with --address HOST, and sends the new file

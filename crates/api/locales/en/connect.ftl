@@ -26,7 +26,8 @@ note-old = note: data as of { $as_of }; to refresh it: kreisnetz sync
 
 error-not_found-invitation = no address of a member is known, so there is nothing to invite to
 hint-not_found-invitation =
-    the network needs a charter and one node that others can reach: kreisnetz doctor
+    name the public address of this node: kreisnetz config set network.external /ip4/ADDRESS/tcp/4480
+    then restart the node; it publishes the address within seconds
     without a connection, pass on a file: kreisnetz export bundle -o FILE
 error-usage-invitation = the invitation is incomplete or damaged
 hint-usage-invitation = copy all of it, from "kreisnetz:" to the 64 characters after the last comma; put it in quotes if it spans several lines

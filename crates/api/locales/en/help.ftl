@@ -293,7 +293,7 @@ help-command-vouch =
     asks whether you compared them, and publishes the vouch. It is valid until
     withdrawn, and replaces your vouch for an earlier identity with the same AGS.
     Any publishers that would lose membership are listed first. You can vouch for
-    up to 24 counties and partners, and 300 of your own municipalities.
+    up to 24 counties and partners (400 as a trustee), and 60 own municipalities.
 
       --withdraw           withdraw your vouch for COUNTY
 
@@ -364,13 +364,11 @@ help-command-import =
 help-command-charter =
     kreisnetz charter [show [FILE]]: show or change trustees and blocks
 
-      charter found FILE...       found a network with these other founders
-        --name NAME               the network's name; all founders give the same
       charter show -o FILE        save the charter in force
       charter propose -o FILE     draft the next version
         --trustee COUNTY|FILE     add a trustee; FILE is its identity.cbor
         --remove-trustee COUNTY   remove a trustee; it stays a member
-        --drop COUNTY             require vouches from a (former) trustee
+        --drop COUNTY             require vouches from this member
         --address COUNTY=HOST     replace a trustee's addresses; repeatable
         --block COUNTY|REF        block a publisher, or an entry permanently
         --unblock COUNTY          unblock a publisher
@@ -381,9 +379,8 @@ help-command-charter =
       charter take FILE           apply it; nodes pass it on
         --without-majority        apply it even if signatures are missing
 
-    A majority of the trustees must sign. To found a network, each founder runs
-    kreisnetz init --found, sends the others the file that it writes, and runs
-    kreisnetz charter found with theirs. See docs/founding.md.
+    A majority of the trustees must sign. To found a network, with you as its
+    only trustee, see docs/founding.md.
 
 help-command-paper =
     kreisnetz paper REF… -o FILE: write a decision paper for the council
@@ -464,11 +461,12 @@ help-topic-accessibility =
 help-topic-admission =
     Admission
 
-    Only the catalogs of members are searched and relayed. Members are the current
-    and former trustees of the charter, and every county or partner that has
-    vouches from 3 member counties in at least 2 Länder. A municipality needs a
-    vouch from its own county. Only counties can vouch. A vouch is valid until it
-    is withdrawn, even if the vouching county shuts down its node.
+    Only the catalogs of members are searched and relayed. Members are those that
+    the charter names, and every county or partner that has vouches from 3 member
+    counties in at least 2 Länder, or from more than half of the counties that are
+    trustees. A municipality needs a vouch from its own county. Only counties can
+    vouch. A vouch is valid until it is withdrawn, even if the vouching county
+    shuts down its node.
 
     To join, run kreisnetz connect and kreisnetz init, and send the e-mail that init
     writes (buergschaft.txt in the data folder). The members compare check digits

@@ -147,6 +147,8 @@ pub enum AdmissionCondition {
     Counties,
     /// The counties that vouch for the publisher come from too few federal states.
     Laender,
+    /// Too few trustees vouch for the publisher. Their vouches would replace the two conditions above.
+    Trustees,
     /// The publisher is a municipality, and its own county does not vouch for it.
     OwnCounty,
     /// The network has its maximum number of members.

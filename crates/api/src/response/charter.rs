@@ -83,8 +83,8 @@ pub struct CharterData {
     pub check_digits: String,
     /// The current trustees. The list is empty until the network is founded.
     pub trustees: Vec<CharterTrustee>,
-    /// Former trustees, which remain members without needing vouches.
-    pub former_trustees: Vec<CharterParty>,
+    /// Further members that need no vouches, such as former trustees.
+    pub further_members: Vec<CharterParty>,
     pub blocked: Vec<CharterParty>,
     pub blocked_entries: Vec<CharterEntry>,
     /// The charter versions that this version directly follows.

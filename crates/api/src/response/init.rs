@@ -67,8 +67,8 @@ pub struct InitNetwork {
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct InitFile {
     pub path: String,
-    /// Purpose of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `charter`,
-    /// `identity` or `founder`.
+    /// Purpose of the file: `config`, `draft`, `signing`, `delegation`, `transport`, `charter`
+    /// or `identity`.
     pub role: String,
 }
 

@@ -74,11 +74,14 @@ pub struct CharterStatus {
     pub check_digits: String,
     /// Number of trustees; 0 until the network is founded.
     pub trustees: u64,
-    /// Whether the network should appoint more trustees.
+    /// The number of trustees that the network should have; `null` if it has enough.
     ///
-    /// The target is five trustees from three federal states. It applies once the network has five
-    /// member counties from three states.
-    pub needs_trustees: bool,
+    /// It is three in place of two counties, or of one once there are three member counties. It is five, from
+    /// three federal states, once there are five member counties from three states.
+    pub trustees_advised: Option<u64>,
+    /// The only county among the trustees. It can admit members alone, and end the membership of
+    /// those that only it vouches for.
+    pub sole_trustee: Option<Publisher>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

@@ -277,7 +277,7 @@ async fn membership_is_recomputed_only_after_relevant_changes() {
 
 #[tokio::test]
 async fn enforces_endorsement_limit() {
-    let [uelzen] = network(["uelzen"]);
+    let [_trustee, uelzen] = network(["coesfeld", "uelzen"]);
     for number in 0..VOUCHES_MAX {
         let county = add_identity(&uelzen, &format!("099{number:02}"), "Kreis").await;
         vouch(&uelzen, &county.to_string()).await.unwrap();

@@ -7,13 +7,13 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::members::{Admission, Membership, MembershipReason, Row};
 use super::profile::Profile;
-use super::rule::{MEMBERS_MAX, Tally, UnmetRequirement};
+use super::rule::{MEMBERS_MAX, Tally, Thresholds, UnmetRequirement};
 
 /// A graph with publishers as nodes and vouches as edges.
 pub(super) struct Graph {
     /// The publishers, sorted by id. Edges are indices into this list.
     pub(super) nodes: Vec<Node>,
-    pub(super) quorum: usize,
+    pub(super) thresholds: Thresholds,
 }
 
 pub(super) struct Node {
@@ -22,6 +22,7 @@ pub(super) struct Node {
     pub(super) profile: Option<Profile>,
     /// A membership status that overrides any vouches, such as "blocked".
     pub(super) fixed_status: Option<MembershipReason>,
+    pub(super) is_trustee: bool,
     pub(super) vouches_for: Vec<usize>,
 }
 
@@ -29,7 +30,7 @@ pub(super) struct Node {
 #[derive(Clone, Default)]
 struct Support {
     tally: Tally,
-    /// Indices of the members that vouch for the publisher, one per county.
+    /// Indices of the members that vouch for the publisher, and whose vouches count.
     vouchers: Vec<usize>,
     /// Number of vouches that the publisher had when it was admitted. `None` if not admitted.
     admitted_with: Option<usize>,
@@ -71,7 +72,7 @@ impl Graph {
                     unmet: vec![UnmetRequirement::Capacity],
                 },
                 _ => MembershipReason::Pending {
-                    unmet: support.tally.unmet(node.class(), self.quorum).collect(),
+                    unmet: support.tally.unmet(node.class(), self.thresholds).collect(),
                 },
             },
             vouchers: (support.vouchers.iter())
@@ -130,12 +131,12 @@ impl Graph {
                 let (node, support) = (&self.nodes[index], &mut supports[index]);
                 let is_relevant =
                     target.is_none_or(|it| it == index) || node.class() == Class::County;
-                if !is_relevant || !support.tally.add(county) {
+                if !is_relevant || !support.tally.add(county, self.nodes[author].is_trustee) {
                     continue;
                 }
                 support.vouchers.push(author);
                 let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
-                if is_undecided && support.tally.unmet(node.class(), self.quorum).count() == 0 {
+                if is_undecided && support.tally.unmet(node.class(), self.thresholds).count() == 0 {
                     support.admitted_with = Some(support.vouchers.len());
                     members.push(index);
                 }

@@ -9,7 +9,7 @@ use super::rule::UnmetRequirement;
 /// Whether a publisher is a member of the network, and on what grounds.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Membership {
-    /// A current or former trustee of the charter. Needs no vouches.
+    /// Named by the charter. Needs no vouches.
     Founding,
     /// On the local allowlist. Needs no vouches.
     Allowed,
@@ -31,7 +31,7 @@ impl Membership {
 /// The reason for a publisher's [`Membership`] status.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum MembershipReason {
-    /// The charter lists the publisher as a current or former trustee.
+    /// The charter names the publisher as a trustee or a further member.
     Founding,
     /// On the local allowlist.
     Allowed,
@@ -118,7 +118,8 @@ impl Admission {
         self.rows.iter().map(|row| (row.id, &row.reason))
     }
 
-    /// Returns the members that vouch for `publisher`, at most one per county.
+    /// Returns the members that vouch for `publisher`. Of two members with one AGS, the second is
+    /// listed only if it is a trustee.
     pub fn vouchers(&self, publisher: &PublisherId) -> &[PublisherId] {
         self.row(publisher).map_or(&[], |row| &row.vouchers)
     }

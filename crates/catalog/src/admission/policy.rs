@@ -40,7 +40,8 @@ impl Policy {
     }
 
     /// Sets how many counties must vouch for a county or partner organisation. Values below
-    /// [`QUORUM`] are treated as [`QUORUM`].
+    /// [`QUORUM`] are treated as [`QUORUM`]. With a higher value, a majority of the trustees is not
+    /// enough.
     pub fn with_quorum(mut self, vouchers: usize) -> Self {
         self.quorum = vouchers.max(QUORUM);
         self

@@ -10,8 +10,8 @@ use super::graph::{Graph, Node};
 use super::members::{Admission, MembershipReason};
 use super::policy::Policy;
 use super::profile::Profile;
-use super::rule::{MUNICIPALITY_VOUCHES_MAX, VOUCHES_MAX};
-use crate::charter::Terms;
+use super::rule::{MUNICIPALITY_VOUCHES_MAX, QUORUM, TRUSTEE_VOUCHES_MAX, Thresholds, VOUCHES_MAX};
+use crate::charter::{Terms, Trustee};
 
 /// Maximum number of founding members whose identities are requested individually.
 const MISSING_FOUNDERS_MAX: usize = 32;
@@ -38,6 +38,8 @@ pub enum VouchStatus {
 #[derive(Clone, Debug, Default)]
 pub struct Register {
     starting_points: BTreeSet<PublisherId>,
+    /// The trustees that are counties.
+    trustees: BTreeSet<PublisherId>,
     blocked: BTreeSet<PublisherId>,
     policy: Policy,
     profiles: BTreeMap<PublisherId, Profile>,
@@ -60,10 +62,25 @@ impl Register {
         }
     }
 
-    /// Updates the founding members and the blocked publishers from `charter`.
+    /// Updates the founding members, the trustees and the blocked publishers from `charter`.
     pub fn set_charter(&mut self, charter: &Terms) {
         self.starting_points = charter.starting_points().collect();
         self.blocked.clone_from(&charter.blocked);
+        self.set_trustees(charter.county_trustees().map(Trustee::publisher));
+    }
+
+    /// Sets the trustees that are counties. This does not make them members.
+    pub fn set_trustees(&mut self, trustees: impl IntoIterator<Item = PublisherId>) {
+        self.trustees = trustees.into_iter().collect();
+    }
+
+    /// Returns for how many counties and partners `author` can vouch.
+    pub fn vouches_max(&self, author: &PublisherId) -> usize {
+        if self.trustees.contains(author) {
+            TRUSTEE_VOUCHES_MAX
+        } else {
+            VOUCHES_MAX
+        }
     }
 
     /// Replaces the local policy.
@@ -147,6 +164,26 @@ impl Register {
         self.graph().admit()
     }
 
+    /// Returns the counties and partners that are no members only because the trustees are not
+    /// `former_trustees` any more. Leaves out the `dropped` ones, and those that depend on them.
+    pub fn lapsed_with_trustees(
+        &self,
+        former_trustees: impl IntoIterator<Item = PublisherId>,
+        dropped: &[PublisherId],
+    ) -> Vec<PublisherId> {
+        let (now, mut before) = (self.admit(), self.clone());
+        before.set_trustees(former_trustees);
+        before
+            .blocked
+            .extend(dropped.iter().filter(|id| !now.membership(id).is_member()));
+        let mut lapsed = before.admit().lapsed_in(&now);
+        lapsed.retain(|id| {
+            self.identity(id)
+                .is_some_and(|it| it.class() != Class::Municipality)
+        });
+        lapsed
+    }
+
     /// Returns the members on which the membership of `publisher` depends, sorted by id. Losing any
     /// one of them would end that membership.
     pub fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
@@ -167,7 +204,7 @@ impl Register {
             let (used, limit) = if is_own {
                 (&mut municipalities, MUNICIPALITY_VOUCHES_MAX)
             } else {
-                (&mut others, VOUCHES_MAX)
+                (&mut others, self.vouches_max(author))
             };
             if !subjects.insert(vouch.ags().ok_or(vouch.publisher())) {
                 return (*vouch, VouchStatus::Duplicate);
@@ -199,14 +236,20 @@ impl Register {
             id: *id,
             profile: self.identity(id).copied(),
             fixed_status: self.fixed_status(id),
+            is_trustee: self.trustees.contains(id),
             vouches_for: (self.evaluate_vouches(id))
                 .filter(|(_, status)| *status == VouchStatus::Effective)
                 .filter_map(|(vouch, _)| ids.binary_search(&vouch.publisher()).ok())
                 .collect(),
         };
+        // An administrator who asks for more vouches does not want fewer trustees to be enough.
+        let follows_trustees = self.policy.quorum() == QUORUM && !self.trustees.is_empty();
         Graph {
             nodes: ids.iter().map(node).collect(),
-            quorum: self.policy.quorum(),
+            thresholds: Thresholds {
+                counties: self.policy.quorum(),
+                trustees: follows_trustees.then_some(self.trustees.len() / 2 + 1),
+            },
         }
     }
 
@@ -225,8 +268,7 @@ impl Register {
 }
 
 impl Admission {
-    /// Returns a membership state in which the charter's current and former trustees are the only
-    /// members.
+    /// Returns a membership state whose only members are those that the charter names.
     pub fn from_charter(charter: &Terms) -> Self {
         Register::new(charter).admit()
     }

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Ags, Class};
 
-/// Number of vouches that a county or partner organisation needs to become a member.
+/// Number of vouches that a county or partner organisation needs to become a member, unless most
+/// trustees vouch for it.
 pub const QUORUM: usize = 3;
 /// Minimum number of federal states (Länder) that the vouching counties must come from.
 pub const LAENDER_MIN: usize = 2;
@@ -13,8 +14,10 @@ pub const VOUCHES_RECOMMENDED: usize = 5;
 /// Maximum number of vouches that one county can give. Vouches for its own municipalities have a
 /// separate limit.
 pub const VOUCHES_MAX: usize = 24;
+/// Replaces [`VOUCHES_MAX`] for a trustee, so that the trustees alone can admit every county.
+pub const TRUSTEE_VOUCHES_MAX: usize = 400;
 /// Maximum number of vouches that a county can give to its own municipalities.
-pub const MUNICIPALITY_VOUCHES_MAX: usize = 300;
+pub const MUNICIPALITY_VOUCHES_MAX: usize = 60;
 /// Maximum number of members in a network.
 pub const MEMBERS_MAX: usize = 16_384;
 
@@ -35,10 +38,25 @@ pub enum UnmetRequirement {
         /// Number of federal states required.
         need: usize,
     },
+    /// Too few trustees vouch for the publisher. Meeting this replaces the two requirements above.
+    Trustees {
+        /// Number of trustees that vouch for the publisher.
+        have: usize,
+        /// More than half of the trustees that are counties.
+        need: usize,
+    },
     /// The publisher is a municipality, and its own county has not vouched for it.
     OwnCounty,
     /// The network already has [`MEMBERS_MAX`] members.
     Capacity,
+}
+
+/// How many vouches admit a county or partner organisation. Either number is enough.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Thresholds {
+    pub(super) counties: usize,
+    /// `None` if the trustees have no special weight.
+    pub(super) trustees: Option<usize>,
 }
 
 /// The distinct counties that vouch for one publisher.
@@ -46,17 +64,21 @@ pub enum UnmetRequirement {
 pub(super) struct Tally {
     counties: BTreeSet<Ags>,
     laender: usize,
+    trustees: usize,
 }
 
 impl Tally {
-    /// Adds a vouching county. Returns `false` if the county was already counted.
-    pub(super) fn add(&mut self, county: Ags) -> bool {
+    /// Adds a vouching county. Returns whether its vouch counts.
+    ///
+    /// A trustee always counts as one, even if another identity with its AGS has vouched before.
+    pub(super) fn add(&mut self, county: Ags, is_trustee: bool) -> bool {
+        self.trustees += usize::from(is_trustee);
         // Counties of the same Land are adjacent in the set.
         let before = self.counties.range(..county).next_back();
         let after = self.counties.range(county..).next();
         let is_known_land = (before.into_iter().chain(after)).any(|it| it.land() == county.land());
         self.laender += usize::from(!is_known_land);
-        self.counties.insert(county)
+        self.counties.insert(county) || is_trustee
     }
 
     /// Returns the membership requirements that are not met yet.
@@ -65,19 +87,30 @@ impl Tally {
     pub(super) fn unmet(
         &self,
         class: Class,
-        quorum: usize,
+        need: Thresholds,
     ) -> impl Iterator<Item = UnmetRequirement> + use<> {
-        let (counties, laender) = (self.counties.len(), self.laender);
+        let (counties, laender, trustees) = (self.counties.len(), self.laender, self.trustees);
+        let has_quorum = counties >= need.counties && laender >= LAENDER_MIN;
+        let has_majority = need.trustees.is_some_and(|need| trustees >= need);
         let unmet = match class {
-            Class::Municipality => [(counties == 0).then_some(UnmetRequirement::OwnCounty), None],
+            Class::Municipality => [
+                (counties == 0).then_some(UnmetRequirement::OwnCounty),
+                None,
+                None,
+            ],
+            Class::County | Class::Partner if has_quorum || has_majority => [None; 3],
             Class::County | Class::Partner => [
-                (counties < quorum).then_some(UnmetRequirement::Counties {
+                (counties < need.counties).then_some(UnmetRequirement::Counties {
                     have: counties,
-                    need: quorum,
+                    need: need.counties,
                 }),
                 (laender < LAENDER_MIN).then_some(UnmetRequirement::Laender {
                     have: laender,
                     need: LAENDER_MIN,
+                }),
+                need.trustees.map(|need| UnmetRequirement::Trustees {
+                    have: trustees,
+                    need,
                 }),
             ],
         };

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Ags, Identity, PublisherId};
+use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
 
 pub const TRUSTEES_MAX: usize = 32;
 /// Maximum number of addresses of one trustee.
@@ -37,8 +37,9 @@ pub struct Terms {
     pub name: String,
     /// The trustees, sorted by id once they are part of a [`Charter`](super::Charter).
     pub trustees: Vec<Trustee>,
-    /// Former trustees. They remain members without needing vouches.
-    pub former_trustees: BTreeSet<PublisherId>,
+    /// Further members that need no vouches: former trustees, and those whose vouches stopped being
+    /// enough when the trustees changed.
+    pub further_members: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
     /// Entries whose content no node may store.
@@ -46,11 +47,17 @@ pub struct Terms {
 }
 
 impl Terms {
-    /// Returns the publishers that are members without needing vouches: the current and former
-    /// trustees.
+    /// Returns the publishers that are members without needing vouches.
     pub fn starting_points(&self) -> impl Iterator<Item = PublisherId> + '_ {
         let trustees = self.trustees.iter().map(Trustee::publisher);
-        trustees.chain(self.former_trustees.iter().copied())
+        trustees.chain(self.further_members.iter().copied())
+    }
+
+    /// Returns the trustees that are counties. Only they can vouch.
+    pub fn county_trustees(&self) -> impl Iterator<Item = &Trustee> {
+        self.trustees
+            .iter()
+            .filter(|it| it.identity.class() == Class::County)
     }
 
     /// Looks up a trustee by id.
@@ -67,7 +74,7 @@ impl Terms {
 
     pub fn add_trustee(&mut self, trustee: Trustee) {
         self.remove_trustee(&trustee.publisher());
-        self.former_trustees.remove(&trustee.publisher());
+        self.further_members.remove(&trustee.publisher());
         self.trustees.push(trustee);
         self.trustees.sort_by_key(Trustee::publisher);
     }
@@ -76,7 +83,7 @@ impl Terms {
     pub fn remove_trustee(&mut self, publisher: &PublisherId) {
         if self.trustee(publisher).is_some() {
             self.trustees.retain(|it| it.publisher() != *publisher);
-            self.former_trustees.insert(*publisher);
+            self.further_members.insert(*publisher);
         }
     }
 
@@ -93,9 +100,9 @@ impl Terms {
                 self.add_trustee(trustee.clone());
             }
         }
-        for former in &other.former_trustees {
+        for former in &other.further_members {
             if self.trustee(former).is_none() {
-                self.former_trustees.insert(*former);
+                self.further_members.insert(*former);
             }
         }
         for blocked in &self.blocked | &other.blocked {

@@ -80,7 +80,7 @@ struct Payload {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     blocked_entries: Vec<EntryField>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    former_trustees: Vec<PublisherId>,
+    further_members: Vec<PublisherId>,
 }
 
 #[derive(Deserialize, Serialize)]
@@ -177,7 +177,7 @@ impl Charter {
             blocked_entries: (terms.blocked_entries.into_iter())
                 .map(|(publisher, slug)| EntryField { slug, publisher })
                 .collect(),
-            former_trustees: terms.former_trustees.into_iter().collect(),
+            further_members: terms.further_members.into_iter().collect(),
         };
         let bytes = cose::sign(&payload, &[]);
         if bytes.len() > UNSIGNED_BYTES_MAX {
@@ -226,7 +226,7 @@ impl Charter {
             terms: Terms {
                 name: payload.name,
                 trustees,
-                former_trustees: payload.former_trustees.into_iter().collect(),
+                further_members: payload.further_members.into_iter().collect(),
                 blocked: payload.blocked.into_iter().collect(),
                 blocked_entries: (payload.blocked_entries.into_iter())
                     .map(|entry| (entry.publisher, entry.slug))

@@ -89,6 +89,58 @@ fn membership_needs_three_counties_from_two_states() {
 }
 
 #[test]
+fn majority_of_the_trustees_admits() {
+    let trustees = ["03360", "03354", "03351"];
+    let mut net = Network::founded_by(&trustees);
+    net.register.set_trustees(sorted(&trustees));
+    net.vouch(&["03360"], "03355");
+    let lacking = UnmetRequirement::Trustees { have: 1, need: 2 };
+    assert_eq!(net.unmet("03355").last(), Some(&lacking));
+    net.vouch(&["03354"], "03355");
+    assert_eq!(net.unmet("03355"), []);
+
+    // A local block does not lower the majority, and a higher quorum switches the rule off.
+    for policy in [
+        Policy::default().blocking(sorted(&trustees[1..])),
+        Policy::default().with_quorum(4),
+    ] {
+        net.register.set_policy(policy);
+        assert_ne!(net.unmet("03355"), []);
+    }
+}
+
+#[test]
+fn old_key_of_one_of_three_trustees_expels_nobody() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    net.register.set_trustees(sorted(&FOUNDERS));
+    net.vouch(&FOUNDERS, "08336");
+    net.vouch(&FOUNDERS, "09374");
+    net.vouch(&["08336"], "09374");
+    net.vouch(&["09374"], "08336");
+    let before = net.register.admit();
+    net.register.set_vouches(id_of(FOUNDERS[0]), []);
+    assert_eq!(before.lapsed_in(&net.register.admit()), []);
+}
+
+#[test]
+fn dropping_members_also_drops_those_they_admitted() {
+    let mut net = Network::founded_by(&FOUNDERS);
+    let (admitted, indirect) = (["08336", "09374", "12069"], "13075");
+    for name in admitted {
+        net.vouch(&FOUNDERS[..1], name);
+    }
+    net.vouch(&admitted, indirect);
+    net.vouch(&[indirect], "13075001");
+    net.register.set_trustees(sorted(&FOUNDERS));
+    let lapsed = |dropped| {
+        net.register
+            .lapsed_with_trustees(sorted(&FOUNDERS[..1]), &sorted(dropped))
+    };
+    assert_eq!(lapsed(&[]), sorted(&["08336", "09374", "12069", indirect]));
+    assert_eq!(lapsed(&["08336"]), sorted(&["09374", "12069"]));
+}
+
+#[test]
 fn municipality_needs_endorsement_from_its_county() {
     let mut net = Network::founded_by(&FOUNDERS);
     net.vouch(&["03354", "05558"], "03360025");
@@ -142,7 +194,7 @@ fn endorsements_over_the_limit_are_ignored() {
     refused.retain(|(_, status)| *status != VouchStatus::Effective);
     let expected = [
         (vouch_for("09024"), VouchStatus::OverLimit),
-        (vouch_for("03360300"), VouchStatus::OverLimit),
+        (vouch_for("03360060"), VouchStatus::OverLimit),
         (vouch_for("09000/new"), VouchStatus::Duplicate),
     ];
     assert_eq!(refused, expected);
@@ -154,7 +206,7 @@ fn blocking_a_founder_revokes_its_endorsements() {
     net.vouch(&FOUNDERS, "08336");
     let before = net.register.admit();
     net.register.set_charter(&Terms {
-        former_trustees: FOUNDERS.map(id_of).into(),
+        further_members: FOUNDERS.map(id_of).into(),
         blocked: [id_of("05558")].into(),
         ..Terms::default()
     });
@@ -178,11 +230,11 @@ fn finds_endorsers_that_a_member_indirectly_depends_on() {
 fn counties_have_priority_at_the_member_limit() {
     let mut net = Network::founded_by(&FOUNDERS);
     let mut counties = FOUNDERS.map(str::to_owned).to_vec();
-    for number in 0..60 {
-        let name = format!("{:02}9{number:02}", 1 + number % 16);
+    for number in 0..270 {
+        let name = format!("{:02}{:03}", 1 + number % 16, 600 + number);
         let authors: Vec<&str> = counties.iter().rev().take(3).map(String::as_str).collect();
         net.vouch(&authors, &name);
-        for town in 0..MUNICIPALITY_VOUCHES_MAX - VOUCHES_MAX {
+        for town in 0..MUNICIPALITY_VOUCHES_MAX {
             net.vouch(&[&name], &format!("{name}{town:03}"));
         }
         counties.push(name);
@@ -190,7 +242,7 @@ fn counties_have_priority_at_the_member_limit() {
     let admission = net.register.admit();
     assert_eq!(admission.members().count(), MEMBERS_MAX);
     assert!((counties.iter()).all(|name| admission.membership(&id_of(name)).is_member()));
-    assert_eq!(net.unmet("12959275"), [UnmetRequirement::Capacity]);
+    assert_eq!(net.unmet("14869059"), [UnmetRequirement::Capacity]);
 }
 
 #[test]

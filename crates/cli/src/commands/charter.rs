@@ -1,8 +1,8 @@
-//! `charter`: founds a network, and shows, proposes, signs and accepts charter versions.
+//! `charter`: shows, proposes, signs and accepts charter versions.
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_admin::{charter, connect, founding};
+use kreisnetz_admin::{charter, founding};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
@@ -11,15 +11,12 @@ use kreisnetz_api::{
     terminal,
 };
 use kreisnetz_catalog::Chain;
-use kreisnetz_home::{
-    Home, PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new,
-};
+use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new};
 use kreisnetz_present::wording::labels;
 
 use super::recover::{drop_root_with_sheets, read_sheet};
 use crate::connect::{Backend, open};
 use crate::invocation::{Invocation, block_on};
-use crate::render::command_names::translate_joined;
 use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
@@ -42,13 +39,6 @@ enum CharterAction {
         file: Option<PathBuf>,
         #[arg(short = 'o', value_name = "FILE", conflicts_with = "file")]
         output: Option<PathBuf>,
-    },
-    #[command(aliases = ["gruenden", "gründen"])]
-    Found {
-        #[arg(value_name = "FILE", required = true)]
-        files: Vec<PathBuf>,
-        #[arg(long, value_name = "NAME")]
-        name: Option<String>,
     },
     #[command(alias = "vorschlagen")]
     Propose(Box<ProposeArgs>),
@@ -110,7 +100,6 @@ async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure
             Action::Show,
             examine(session, &charter_file::read(&file)?).await?,
         ),
-        Some(CharterAction::Found { files, name }) => return found(session, &files, name).await,
         Some(CharterAction::Propose(args)) => (Action::Propose, propose(session, *args).await?),
         Some(CharterAction::Sign { file, sheet }) => {
             (Action::Sign, sign(session, &file, &sheet).await?)
@@ -159,79 +148,6 @@ async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData>
         }
         response => response,
     }
-}
-
-/// Builds the first charter from the founders' files, installs it and prints an invitation.
-async fn found(
-    session: &mut Session<'_>,
-    files: &[PathBuf],
-    name: Option<String>,
-) -> Result<u8, Failure> {
-    let home = Home::new(session.home());
-    home.require_publisher()?;
-    let current = charter_file::load(&home)?;
-    if charter_file::is_founded(&current) {
-        let failure = Failure::new(ErrorCode::Usage).with("name", &current.name);
-        return Err(failure.detail("found_twice").hint("found_twice"));
-    }
-    let proposal = CharterProposal {
-        name,
-        ..founding::proposal(&home, files)?
-    };
-    let mut response = send(session, &CharterOperation::Propose(proposal)).await?;
-    let contents = response.data.contents.take().unwrap_or_default();
-    let chain = charter_file::parse("-", &hex::decode(&contents).unwrap_or_default())?;
-    response.data.dry_run = session.global.dry_run;
-    if !session.global.dry_run {
-        confirm(session, &response.data, "found-go-on")?;
-        allow_private_addresses(session, &chain)?;
-        let request = ApplyCharter {
-            contents,
-            replaces: Some(current.digest().to_string()),
-            without_majority: false,
-            dry_run: false,
-        };
-        response = send(session, &CharterOperation::Take(request)).await?;
-    }
-    let invitation = connect::invitation_of(&chain).filter(|_| !session.global.dry_run);
-    session.print(&response, |response, screen| {
-        let (none, mut text) = (Args::default(), render_details(&response.data, screen));
-        if response.data.dry_run {
-            return text + &message_line(screen, "nothing-written", &none);
-        }
-        text += &marked_line(screen, Mark::Success, "found-done", &none);
-        let next = [home.start_command(), "kreisnetz publish"].map(str::to_owned);
-        let next = args!["commands" => translate_joined(screen.language, &next)];
-        text += &command(screen, "found-next", &next);
-        if invitation.is_some() {
-            text += &message_line(screen, "found-invitation", &none);
-        }
-        text
-    })?;
-    if let Some(invitation) = invitation {
-        session.print_for_others(&format!("kreisnetz connect {invitation}\n"))?;
-    }
-    Ok(0)
-}
-
-/// Allows the node to dial the private IP addresses in a charter. The user must have confirmed the
-/// charter.
-fn allow_private_addresses(session: &mut Session<'_>, chain: &Chain) -> Result<(), Failure> {
-    let ranges = &session.loaded.config.network.private_ranges;
-    let addresses = chain.trustees.iter().flat_map(|it| &it.addresses);
-    let added: Vec<String> = founding::private_ips(addresses, ranges)
-        .into_iter()
-        .map(|ip| format!("{ip}/{}", if ip.is_ipv4() { 32 } else { 128 }))
-        .collect();
-    if added.is_empty() {
-        return Ok(());
-    }
-    let list = serde_json::json!([ranges.as_slice(), &added].concat()).to_string();
-    (session.loaded).set("network.private_ranges", &list, false, false)?;
-    let args = args!["addresses" => added.join(", ")];
-    let note = session.screen.language.text("found-private", &args);
-    session.output.note(&note);
-    Ok(())
 }
 
 /// Resolves each `COUNTY=HOST` to one or more `COUNTY=MULTIADDRESS`.
@@ -444,7 +360,7 @@ fn render_terms(data: &CharterData, screen: &Screen) -> String {
         text += &indented(screen, 2, &name_with_digits(&trustee.party));
         text.extend(trustee.addresses.iter().map(|it| indented(screen, 4, it)));
     }
-    let former = data.former_trustees.iter().map(name_with_digits);
+    let former = data.further_members.iter().map(name_with_digits);
     let entries = data.blocked_entries.iter();
     let entries = entries.map(|it| format!("{}: {}", name(&it.party), it.slug));
     text + &render_list(screen, &heading("charter-former"), former)

@@ -108,7 +108,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     }
     let mut response = ApiResponse::new(result.data, moment_of(clock.now()), Source::Node);
     if let Some(founder) = &request.found {
-        for ip in founding::private_ips(&founder.addresses, &[]) {
+        for ip in founding::private_ips(&founder.addresses) {
             response = response.warn("founder_private", Some(ip.to_string()));
         }
     } else if !request.dry_run && response.data.network.trustees > 0 {
@@ -248,10 +248,6 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
         &screen.language.say("init-signs"),
         Some("kreisnetz help reachability"),
     ));
-    if let Some(file) = data.files.iter().find(|file| file.role == "founder") {
-        let path = Path::new(&data.home).join(&file.path).display().to_string();
-        out.push_str(&message_line(screen, "found-send", &args!["file" => path]));
-    }
     out.push_str(&next_hint(
         screen,
         "init-next",
@@ -314,6 +310,9 @@ fn path_facts(data: &InitData, screen: &Screen) -> Vec<Fact> {
 
 fn render_charter(data: &InitData, screen: &Screen) -> String {
     let network = &data.network;
+    if network.check_digits.is_empty() {
+        return String::new();
+    }
     if network.trustees == 0 {
         return marked_line(screen, Mark::Warning, "charter-unfounded", &Args::default());
     }

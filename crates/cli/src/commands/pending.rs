@@ -141,6 +141,7 @@ pub(super) fn describe_requirement(note: &UnmetCondition, screen: &Screen) -> St
     let key = match note.what {
         AdmissionCondition::Counties => "lack-counties",
         AdmissionCondition::Laender => "lack-laender",
+        AdmissionCondition::Trustees => "lack-trustees",
         AdmissionCondition::OwnCounty => "lack-own_county",
         AdmissionCondition::Capacity => "lack-capacity",
     };

@@ -308,10 +308,20 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     if charter.trustees > 0 {
         let args = args!["version" => charter.version, "trustees" => charter.trustees];
         let mut line = language.text("status-charter-version", &args);
-        if charter.needs_trustees {
-            line = language.text("status-charter-advice", &args!["charter" => line]);
+        if let Some(count) = charter.trustees_advised {
+            line = language.text(
+                "status-charter-advice",
+                &args!["charter" => line, "count" => count],
+            );
         }
         facts.push(Fact::new(screen, "status-charter", line));
+        if let Some(trustee) = &charter.sole_trustee {
+            let alone = language.text(
+                "status-sole-trustee-decides",
+                &args!["name" => labels::publisher(trustee)],
+            );
+            facts.push(Fact::new(screen, "status-sole-trustee", alone));
+        }
     }
     if let Some(count @ 1..) = data.proposals {
         let waiting = language.text("status-proposals-waiting", &args!["count" => count]);

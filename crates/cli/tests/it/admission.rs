@@ -48,7 +48,10 @@ fn wait_searchable(node: &Node) {
 
 #[test]
 fn membership_lasts_until_an_endorsement_is_withdrawn() {
-    let mut town = Town::started(3);
+    // The fourth trustee never runs its node, so two vouches are no majority.
+    let mut town = Town::founded(4);
+    town.nodes.pop();
+    town.nodes.iter_mut().for_each(Node::start);
     town.join("07231", STRANGER);
     let [uelzen, luechow, coesfeld, stranger] = &town.nodes[..] else {
         unreachable!()
@@ -103,7 +106,7 @@ fn membership_lasts_until_an_endorsement_is_withdrawn() {
         unreachable!()
     };
     for node in [uelzen, luechow, stranger] {
-        assert_eq!(node.status()["members"]["admitted"], 4, "{}", node.slug);
+        assert_eq!(node.status()["members"]["admitted"], 5, "{}", node.slug);
     }
     stranger.publish_service("landraeume", "LandRäume 2");
     uelzen.wait_title("bernkastel-wittlich/landraeume", "LandRäume 2");

@@ -1,6 +1,5 @@
 //! Founding a network and changing its charter. The first three tests run recipes from the manuals.
 
-use std::collections::BTreeMap;
 use std::fs;
 
 use serde_json::{Value, json};
@@ -66,59 +65,80 @@ fn address(node: &Node) -> String {
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 
-/// Founds a network by following the manual. Returns the number of commands that each founder ran,
-/// and the invitations.
-fn found(recipe: &Recipe, town: &mut Town) -> (Vec<usize>, Vec<String>) {
-    let folder = town.folder().to_owned();
-    let (mut commands, mut invitations) = (BTreeMap::new(), Vec::new());
+/// Founds a network and admits counties by following a section of the manual.
+fn follow(recipe: &Recipe, town: &mut Town) {
+    let mut invitation = String::new();
     recipe.run(|county, mut words| {
-        *commands.entry(county.to_owned()).or_insert(0) += 1;
         let node = town.nodes.iter_mut().find(|it| it.slug == county).unwrap();
-        match words[0].as_str() {
-            "init" => {
-                if let Some(host) = words.iter_mut().find(|word| word.contains(".example")) {
-                    *host = format!("localhost:{}", node.port);
-                } else {
-                    words.extend(["--address".to_owned(), format!("127.0.0.1:{}", node.port)]);
-                }
-                let (line, sheet) = (words.join(" "), node.sheet());
-                let answers = format!("--county {county} --contact it@{county}.example");
-                run_line(node, &format!("{line} {answers} --sheet {sheet}")).ok();
-                let file = format!("gruendung-{county}.txt");
-                fs::copy(node.home.join(&file), folder.join(&file)).unwrap();
-            }
-            "run" => node.start(),
-            _ => {
-                let printed = run_line(node, &words.join(" ")).ok().stdout;
-                let last = printed.lines().last().unwrap();
-                invitations.push(last.strip_prefix("kreisnetz connect ").unwrap().to_owned());
+        for word in &mut words {
+            *word = word.replace("INVITATION", &invitation);
+            if word.ends_with(".example") {
+                *word = format!("localhost:{}", node.port);
             }
         }
+        let line = words.join(" ");
+        match words[0].as_str() {
+            "init" => {
+                let answers = format!("--county {county} --contact it@{county}.example");
+                run_line(node, &format!("{line} {answers} --sheet {}", node.sheet())).ok();
+                node.listen();
+            }
+            "run" => node.start(),
+            "invite" => invitation = data(node, &line)["invitation"].as_str().unwrap().to_owned(),
+            _ => drop(run_line(node, &line).ok()),
+        }
     });
-    (commands.into_values().collect(), invitations)
+}
+
+fn wait_members(nodes: &[Node], count: u64) {
+    for node in nodes {
+        wait_for(&format!("{count} members at {}", node.slug), || {
+            node.status()["members"]["admitted"] == count
+        });
+    }
 }
 
 #[test]
-fn setup_instructions_produce_a_working_network() {
-    let mut town = Town::unfounded(4);
-    let (commands, invitations) = found(&Recipe::load("docs/founding.md", "Founding"), &mut town);
-    assert_eq!(commands, [3, 3, 3]);
-    assert!(invitations.iter().all(|it| *it == invitations[0]));
+fn one_county_founds_admits_and_hands_over() {
+    let mut town = Town::unfounded(2);
+    town.nodes
+        .extend([town.visitor("celle"), town.visitor("harburg")]);
+    follow(&Recipe::load("docs/founding.md", "Founding"), &mut town);
+    assert_eq!(town.nodes[0].failing_checks(), [""; 0]);
+    let charter = |node: &Node| node.status()["network"]["charter"].take();
+    assert_eq!(charter(&town.nodes[0])["sole_trustee"]["slug"], "uelzen");
 
-    let [uelzen, luechow, coesfeld, reader] = &town.nodes[..] else {
-        unreachable!()
-    };
-    town.nodes[..3].iter().for_each(Node::wait_ready);
-    luechow.publish_service("raeume", "Räume");
-    for node in [uelzen, coesfeld] {
-        node.wait_title("luechow-dannenberg/raeume", "Räume");
+    // All of them are in Lower Saxony.
+    for county in ["luechow-dannenberg", "celle", "harburg"] {
+        let admitting = Recipe::load("docs/founding.md", "Admitting the next county");
+        follow(&admitting.replace("celle", county), &mut town);
     }
-    reader.run(&["connect", &invitations[0]]).ok();
-    assert_eq!(reader.title("luechow-dannenberg/raeume").unwrap(), "Räume");
+    start(&mut town.nodes[1..]);
+    wait_members(&town.nodes, 4);
+    town.nodes[3].publish_service("raeume", "Räume");
+    town.nodes[0].wait_title("harburg/raeume", "Räume");
+    assert_eq!(charter(&town.nodes[0])["trustees_advised"], 3);
 
-    let line = "charter propose -o moved.cbor --address coesfeld=https://kreis-coesfeld.de";
+    // Harburg has only one of three trustees from now on, so the charter names it.
+    let dropping = "charter propose -n -o drop.cbor --trustee celle --drop harburg";
+    assert_eq!(
+        data(&town.nodes[0], dropping)["effect"]["lapsing"][0]["slug"],
+        "harburg"
+    );
+    run_recipe(
+        &Recipe::load("docs/founding.md", "Sharing the responsibility"),
+        &town.nodes,
+    );
+    for node in &town.nodes {
+        wait_for("the new charter", || version(node) == 2);
+        assert_eq!(node.status()["members"]["admitted"], 4, "{}", node.slug);
+        assert_eq!(charter(node)["sole_trustee"], Value::Null);
+    }
+
+    let uelzen = &town.nodes[0];
+    let line = "charter propose -o moved.cbor --address uelzen=https://landkreis-uelzen.de";
     let moved = data(uelzen, line)["trustees"].to_string();
-    assert!(moved.contains("/dns/kreis-coesfeld.de/tcp/443/https/p2p/12D3"));
+    assert!(moved.contains("/dns/landkreis-uelzen.de/tcp/443/https/p2p/12D3"));
 }
 
 #[test]
@@ -190,40 +210,29 @@ fn charter_update_can_block_a_compromised_member() {
 
 #[test]
 fn two_networks_merge() {
-    let mut town = Town::unfounded(6);
+    let mut town = Town::unfounded(1);
+    town.nodes.push(town.visitor("loerrach"));
     let founding = || Recipe::load("docs/founding.md", "Founding");
-    found(&founding(), &mut town);
-    let south = founding()
-        .replace("uelzen", "loerrach")
-        .replace("luechow-dannenberg", "bernkastel-wittlich")
-        .replace("coesfeld", "potsdam-mittelmark");
-    found(&south, &mut town);
-    town.nodes.iter().for_each(Node::wait_ready);
-    run_line(&town.nodes[3], "charter show -o charter.cbor").ok();
-    let [uelzen, _, coesfeld, loerrach, ..] = &town.nodes[..] else {
+    follow(&founding(), &mut town);
+    follow(&founding().replace("uelzen", "loerrach"), &mut town);
+    let [uelzen, loerrach] = &town.nodes[..] else {
         unreachable!()
     };
-    coesfeld.publish_service("lotse", "Lotse");
+    run_line(loerrach, "charter show -o charter.cbor").ok();
+    uelzen.publish_service("lotse", "Lotse");
     loerrach.publish_service("raeume", "Räume");
 
     run_line(uelzen, "charter propose --merge charter.cbor -o half.cbor").ok();
     sign(uelzen, "half.cbor");
-    sign(coesfeld, "half.cbor");
     assert_refused(uelzen, "charter take half.cbor", "signatures_missing");
 
     run_recipe(
         &Recipe::load("docs/charter.md", "Merging two networks"),
         &town.nodes,
     );
-    coesfeld.wait_title("loerrach/raeume", "Räume");
-    loerrach.wait_title("coesfeld/lotse", "Lotse");
-    assert_eq!(
-        data(loerrach, "charter")["trustees"]
-            .as_array()
-            .unwrap()
-            .len(),
-        6
-    );
+    uelzen.wait_title("loerrach/raeume", "Räume");
+    loerrach.wait_title("uelzen/lotse", "Lotse");
+    assert_eq!(loerrach.status()["network"]["charter"]["trustees"], 2);
 }
 
 #[test]
@@ -232,7 +241,10 @@ fn invalid_proposals_are_refused() {
     let uelzen = &town.nodes[0];
     for (flags, reason) in [
         ("--name testnet", "changes nothing"),
-        ("--block coesfeld", "needs 3 counties"),
+        (
+            "--block coesfeld --drop uelzen --remove-trustee luechow-dannenberg",
+            "must be a county",
+        ),
         ("--unblock coesfeld", "does not block"),
         ("--block coesfeld/vertippt", "not_found"),
         ("--address coesfeld=/ip4/nowhere", "not the address"),

@@ -52,6 +52,17 @@ fn settings_take_effect() {
 }
 
 #[test]
+fn only_member_renews_its_signature_without_a_peer() {
+    let mut town = Town::started(1);
+    town.nodes[0].publish();
+    town.nodes[0].stop();
+    town.advance_days(8);
+    let node = &mut town.nodes[0];
+    node.start();
+    wait_for("the renewal", || node.log().contains("head_renewed"));
+}
+
+#[test]
 fn catalog_signature_is_renewed_after_a_week() {
     let mut town = Town::started(2);
     town.nodes[0].publish();

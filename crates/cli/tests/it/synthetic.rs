@@ -63,7 +63,7 @@ pub(crate) fn counties(network: NetworkId, count: usize, entries: usize) -> Vec<
 /// Adds `counties` as members to the charter of a stopped node.
 pub(crate) fn add_members(home: &Path, counties: &[County]) {
     let ids = counties.iter().map(County::publisher);
-    edit_charter(home, |terms| terms.former_trustees.extend(ids));
+    edit_charter(home, |terms| terms.further_members.extend(ids));
 }
 
 /// Writes a bundle. `counties` must be sorted by publisher id.

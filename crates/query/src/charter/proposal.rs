@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM};
-use kreisnetz_catalog::{Chain, Terms, Trustee};
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
 use kreisnetz_identity::{Class, Identity, PublisherId};
 use kreisnetz_net::peer_address::Contact;
 
@@ -23,7 +23,9 @@ pub(super) fn propose(
     published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
 ) -> Result<Chain, Failure> {
     let current = &membership.charter;
+    let mut register = membership.current_register(derived);
     let mut draft = TermsBuilder {
+        admission: register.admit(),
         terms: current.terms().clone(),
         names: NameResolver::new(derived, membership, merged.as_slice()),
         membership,
@@ -43,7 +45,7 @@ pub(super) fn propose(
     (draft.terms.blocked_entries).extend(rival.flat_map(|it| it.blocked_entries.iter().cloned()));
     // Process removals first. A county's name then resolves to its old identity in the removal, and
     // to its new identity in the additions below.
-    draft.remove(request)?;
+    let dropped = draft.remove(request)?;
     draft.add_trustees(request, published_addresses)?;
     draft.set_addresses(&request.address)?;
     let mut terms = draft.terms;
@@ -51,6 +53,13 @@ pub(super) fn propose(
         name.trim().clone_into(&mut terms.name);
     }
     check_trustees(&terms)?;
+    // The charter is for all nodes, so the local policy must not decide whom it names.
+    register.set_policy(Policy::default());
+    draft.names.apply(&terms, &mut register);
+    let trustees = current.county_trustees().map(Trustee::publisher);
+    terms
+        .further_members
+        .extend(register.lapsed_with_trustees(trustees, &dropped));
     if terms == *current.terms() && merged.is_none() && current.rival().is_none() {
         return Err(usage("charter_unchanged"));
     }
@@ -63,10 +72,13 @@ struct TermsBuilder<'a> {
     terms: Terms,
     names: NameResolver<'a>,
     membership: &'a MembershipView,
+    /// Unlike `membership`, this includes a vouch that was signed a moment ago.
+    admission: Admission,
 }
 
 impl TermsBuilder<'_> {
-    fn remove(&mut self, request: &CharterProposal) -> Result<(), Failure> {
+    /// Applies the removals and blocks. Returns the members that were dropped.
+    fn remove(&mut self, request: &CharterProposal) -> Result<Vec<PublisherId>, Failure> {
         for name in &request.unblock {
             if let Some((publisher, slug)) = name.split_once('/') {
                 self.unblock_rival_entry(publisher, slug)?;
@@ -79,10 +91,13 @@ impl TermsBuilder<'_> {
             let id = self.trustee(name)?;
             self.terms.remove_trustee(&id);
         }
+        let mut dropped = Vec::new();
         for name in &request.drop {
-            let id = self.find(name, self.terms.starting_points(), "charter_no_start")?;
+            let members = self.terms.starting_points().chain(self.admission.members());
+            let id = self.find(name, members, "charter_no_start")?;
+            dropped.push(id);
             self.terms.remove_trustee(&id);
-            self.terms.former_trustees.remove(&id);
+            self.terms.further_members.remove(&id);
         }
         for name in &request.block {
             let Some((publisher, slug)) = name.split_once('/') else {
@@ -95,7 +110,7 @@ impl TermsBuilder<'_> {
             let entry = (self.names.resolve(publisher)?, slug);
             self.terms.blocked_entries.insert(entry);
         }
-        Ok(())
+        Ok(dropped)
     }
 
     fn unblock_rival_entry(&mut self, publisher: &str, slug: &str) -> Result<(), Failure> {
@@ -117,10 +132,9 @@ impl TermsBuilder<'_> {
         for name in &request.trustee {
             let id = self.names.resolve(name)?;
             // Anyone can claim a county's name. Only members' claims have been verified.
-            let identity = self
-                .names
-                .identity(&id)
-                .filter(|_| self.membership.is_member_or_own(&id));
+            let identity = self.names.identity(&id).filter(|_| {
+                id == self.membership.own || self.admission.membership(&id).is_member()
+            });
             identities.push(identity.ok_or_else(|| usage("charter_no_member").with("name", name))?);
         }
         for contents in &request.identities {
@@ -192,8 +206,7 @@ impl TermsBuilder<'_> {
     }
 }
 
-/// Checks that the trustees can form a quorum to admit new members. They must come from enough
-/// counties and federal states, with at most one trustee per county.
+/// Checks that the trustees include a county, which can admit new members, and no county twice.
 fn check_trustees(terms: &Terms) -> Result<(), Failure> {
     let mut seen = BTreeMap::new();
     for trustee in &terms.trustees {
@@ -206,14 +219,8 @@ fn check_trustees(terms: &Terms) -> Result<(), Failure> {
                 .with("second", trustee.publisher()));
         }
     }
-    let (counties, laender) =
-        count_counties_and_laender(terms.trustees.iter().map(|it| &*it.identity));
-    if counties < QUORUM || laender < LAENDER_MIN {
-        return Err(usage("charter_few")
-            .with("need", QUORUM)
-            .with("need_laender", LAENDER_MIN)
-            .with("have", counties)
-            .with("laender", laender));
+    if terms.county_trustees().next().is_none() {
+        return Err(usage("charter_few"));
     }
     Ok(())
 }

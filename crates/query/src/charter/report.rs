@@ -8,6 +8,7 @@ use kreisnetz_api::{
     CharterChange, CharterData, CharterEntry, CharterParty, CharterPredecessor, CharterTrustee,
     CharterVersion,
 };
+use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
 use kreisnetz_identity::{Identity, PublisherId};
 
@@ -97,7 +98,7 @@ impl<'a> NameResolver<'a> {
                     addresses: trustee.addresses.clone(),
                 })
                 .collect(),
-            former_trustees: parties(&(&chain.former_trustees - &chain.blocked)),
+            further_members: parties(&(&chain.further_members - &chain.blocked)),
             blocked: parties(&chain.blocked),
             blocked_entries: (chain.blocked_entries.iter())
                 .map(|(id, slug)| CharterEntry {
@@ -115,16 +116,20 @@ impl<'a> NameResolver<'a> {
     }
 
     pub(super) fn lapsing_under(&self, terms: &Terms) -> Vec<kreisnetz_api::Publisher> {
+        self.membership
+            .lapsing(&self.derived, |register| self.apply(terms, register))
+    }
+
+    /// Changes `register` to what it would be under `terms`.
+    pub(super) fn apply(&self, terms: &Terms, register: &mut Register) {
+        register.set_charter(terms);
+        // A blocked entry may be a vouch.
         let authors: BTreeSet<_> = terms.blocked_entries.iter().map(|(id, _)| *id).collect();
-        self.membership.lapsing(&self.derived, |register| {
-            register.set_charter(terms);
-            // A blocked entry may be a vouch.
-            for author in authors {
-                let vouches = self.derived.vouches.by_author(&author);
-                let vouches = vouches.filter(|(slug, _)| !terms.blocks_entry(&author, slug));
-                register.set_vouches(author, vouches.map(|(_, vouch)| *vouch));
-            }
-        })
+        for author in authors {
+            let vouches = self.derived.vouches.by_author(&author);
+            let vouches = vouches.filter(|(slug, _)| !terms.blocks_entry(&author, slug));
+            register.set_vouches(author, vouches.map(|(_, vouch)| *vouch));
+        }
     }
 
     fn predecessor(&self, approval: &Approval<'_>, successor: &Terms) -> CharterPredecessor {

@@ -16,6 +16,8 @@ use crate::support::id_of;
 #[derive(Clone, Debug)]
 struct Statements {
     starting_points: BTreeSet<PublisherId>,
+    /// The trustees that are counties.
+    trustees: BTreeSet<PublisherId>,
     blocked: BTreeSet<PublisherId>,
     inceptions: BTreeMap<PublisherId, Profile>,
     /// The vouches of each author, sorted by slug.
@@ -46,15 +48,19 @@ impl Statements {
         let claim = self.inceptions[id];
         let wanted = Vouch::new(*id, claim.class(), claim.ags());
         // Only counties vouch, and each AGS counts once.
-        let vouchers: BTreeSet<String> = (self.inceptions.iter())
+        let authors: BTreeMap<&PublisherId, String> = (self.inceptions.iter())
             .filter(|(author, it)| members.contains(author) && it.class() == Class::County)
             .map(|(author, it)| (author, it.ags().unwrap().to_string()))
             .filter(|(author, ags)| self.within_limits(author, ags).contains(&wanted))
-            .map(|(_, ags)| ags)
             .collect();
+        let trustees = authors.keys().filter(|it| self.trustees.contains(it));
+        let has_majority = 2 * trustees.count() > self.trustees.len();
+        let vouchers: BTreeSet<String> = authors.into_values().collect();
         let laender: BTreeSet<&str> = vouchers.iter().map(|ags| &ags[..2]).collect();
         match claim.class() {
-            Class::County | Class::Partner => vouchers.len() >= 3 && laender.len() >= 2,
+            Class::County | Class::Partner => {
+                has_majority || (vouchers.len() >= 3 && laender.len() >= 2)
+            }
             Class::Municipality => vouchers.contains(&claim.ags().unwrap().as_str()[..5]),
         }
     }
@@ -75,15 +81,24 @@ impl Statements {
             vouch.class() == Class::Municipality
                 && vouch.ags().unwrap().as_str().starts_with(county)
         });
-        (own.into_iter().take(300).chain(others.into_iter().take(24))).collect()
+        let others_max = if self.trustees.contains(author) {
+            400
+        } else {
+            24
+        };
+        (own.into_iter()
+            .take(60)
+            .chain(others.into_iter().take(others_max)))
+        .collect()
     }
 
     fn register(&self) -> Register {
         let mut register = Register::new(&Terms {
-            former_trustees: self.starting_points.clone(),
+            further_members: self.starting_points.clone(),
             blocked: self.blocked.clone(),
             ..Terms::default()
         });
+        register.set_trustees(self.trustees.iter().copied());
         for (author, vouches) in &self.vouches {
             register.set_vouches(*author, vouches.iter().copied());
         }
@@ -128,18 +143,26 @@ fn statements() -> impl Strategy<Value = Statements> {
             invented.chain(real).collect::<Vec<Vouch>>()
         });
     let ids = |count| vec(name().prop_map(id_of), count);
-    (ids(0..4), ids(0..2), ids(0..2), vec(given, NAMES.len())).prop_map(
-        |(starting_points, blocked, unknown, vouches)| Statements {
-            starting_points: (NAMES[..3].iter().map(|name| id_of(name)))
-                .chain(starting_points)
-                .collect(),
-            blocked: blocked.into_iter().collect(),
-            inceptions: (NAMES.iter().map(|name| (id_of(name), profile(name))))
-                .filter(|(id, _)| !unknown.contains(id))
-                .collect(),
-            vouches: NAMES.map(id_of).into_iter().zip(vouches).collect(),
-        },
+    (
+        0..=4_usize,
+        ids(0..4),
+        ids(0..2),
+        ids(0..2),
+        vec(given, NAMES.len()),
     )
+        .prop_map(
+            |(trustees, starting_points, blocked, unknown, vouches)| Statements {
+                starting_points: (NAMES[..3].iter().map(|name| id_of(name)))
+                    .chain(starting_points)
+                    .collect(),
+                trustees: NAMES[..trustees].iter().map(|name| id_of(name)).collect(),
+                blocked: blocked.into_iter().collect(),
+                inceptions: (NAMES.iter().map(|name| (id_of(name), profile(name))))
+                    .filter(|(id, _)| !unknown.contains(id))
+                    .collect(),
+                vouches: NAMES.map(id_of).into_iter().zip(vouches).collect(),
+            },
+        )
 }
 
 proptest! {

@@ -13,8 +13,7 @@ use crate::render::screen::Screen;
 
 /// Returns the status of a degraded node.
 fn degraded() -> ApiResponse<StatusData> {
-    let charter =
-        json!({ "version": 1, "check_digits": "", "trustees": 0, "needs_trustees": false });
+    let charter = json!({ "version": 1, "check_digits": "", "trustees": 0 });
     let data = json!({
         "state": "degraded",
         "version": "1.0.0",
