@@ -180,7 +180,11 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     owner.start();
     owner.wait_responsive();
     publish_asset(owner, "honest", "1.0.0");
-    let own = retained_for(owner, RetentionReason::Own);
+    let mut own = Vec::new();
+    wait_for("the own files", || {
+        own = retained_for(owner, RetentionReason::Own);
+        !own.is_empty()
+    });
     owner.stop();
 
     thief.start();
