@@ -98,7 +98,7 @@ impl Assets {
         reason: RetentionReason,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
-        let (manifest, _) = self.manifest(asset, self.all_holders(asset).await).await?;
+        let (manifest, _) = self.find_manifest(asset).await?;
         let (store, files, wanted, publisher) = (
             self.store.clone(),
             manifest.clone(),

@@ -99,6 +99,10 @@ impl Assets {
             .await
     }
 
+    pub(super) async fn connected_nodes(&self) -> Vec<Holder> {
+        self.reachable_nodes(Vec::new(), true).await
+    }
+
     /// Returns the connected or dialable nodes of `members`, connected ones first.
     async fn reachable_nodes(
         &self,

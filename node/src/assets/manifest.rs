@@ -23,13 +23,28 @@ impl Assets {
         &self,
         asset: &AssetFiles,
     ) -> Result<(Manifest, Vec<Holder>), Failure> {
-        let (manifest, sender) = self.manifest(asset, self.all_holders(asset).await).await?;
+        let (manifest, sender) = self.find_manifest(asset).await?;
         let mut holders = self.likely_holders(asset).await;
         if let Some(sender) = sender {
             holders.retain(|holder| holder.contact.peer() != sender.contact.peer());
             holders.insert(0, sender);
         }
         Ok((manifest, holders))
+    }
+
+    /// Like [`Self::manifest`], but asks every node that may hold the asset.
+    pub(super) async fn find_manifest(
+        &self,
+        asset: &AssetFiles,
+    ) -> Result<(Manifest, Option<Holder>), Failure> {
+        match self.manifest(asset, self.all_holders(asset).await).await {
+            // Dialling the others takes seconds. A connected node may have been busy or just
+            // reconnecting when it was asked.
+            Err(failure) if failure.code() == ErrorCode::NoHolder => {
+                self.manifest(asset, self.connected_nodes().await).await
+            }
+            found => found,
+        }
     }
 
     /// Loads an asset's manifest from the store or from one of `holders`. Also returns the sender,
