@@ -7,35 +7,34 @@ mod api;
 mod archive;
 mod copies;
 mod download;
-mod erasure;
 mod fetch;
 mod handover;
 mod holders;
 mod housekeeping;
 mod manifest;
 pub(crate) mod pictures;
+mod retention;
 mod serving;
 mod session;
-mod spare;
 mod stewardship;
-mod withheld;
 
 pub(crate) use archive::Archive;
 pub(crate) use fetch::FileSelection;
 pub(crate) use handover::Uploads;
 pub(crate) use serving::FileServer;
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use kreisnetz_blobs::BlobStore;
+use kreisnetz_identity::Digest;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::files::sightings;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 use crate::timing::Timing;
@@ -53,15 +52,14 @@ pub(crate) struct Assets {
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
     /// Notified when a failing steward is replaced.
     substituted: Arc<Notify>,
-    spare: spare::SpareCopies,
-    withheld: withheld::WithheldSender,
-    sightings: sightings::Sightings,
-    /// Notified when downloaded files fail their checksum.
-    rejected: Arc<Notify>,
-    /// Notified when the files of a blocked entry are found on disk.
-    blocked: Arc<Notify>,
-    /// The state that [`Self::tidy`] keeps between its runs.
-    rounds: Arc<Mutex<housekeeping::State>>,
+    /// Set once it is decided which files are served.
+    is_serving: tokio::sync::watch::Sender<bool>,
+    /// Notified when files are found that must be deleted.
+    erased: Arc<Notify>,
+    /// The assets that [`Self::tidy`] has read.
+    cache: Arc<Mutex<retention::AssetCache>>,
+    /// The copies that did not fit into `assets.total`.
+    refused: tokio::sync::watch::Sender<BTreeSet<Digest>>,
     /// Whether the node serves web pages.
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// The picture task's current error, if any. Reported by `status`.
@@ -76,13 +74,12 @@ impl Assets {
         net: NetworkHandle,
         book: AddressBook,
         storage: StorageHandle,
-        withheld: withheld::WithheldSender,
+        is_serving: tokio::sync::watch::Sender<bool>,
         clock: Clock,
         timing: Timing,
     ) -> Self {
         let store_view = book.store_view().clone();
         Self {
-            sightings: sightings::Sightings::new(store_view.reader.clone(), storage.clone()),
             store,
             net,
             store_view,
@@ -92,11 +89,10 @@ impl Assets {
             timing,
             stewardship: Arc::default(),
             substituted: Arc::default(),
-            spare: spare::SpareCopies::default(),
-            withheld,
-            rejected: Arc::default(),
-            blocked: Arc::default(),
-            rounds: Arc::default(),
+            is_serving,
+            erased: Arc::default(),
+            cache: Arc::default(),
+            refused: tokio::sync::watch::Sender::default(),
             serves_pages: tokio::sync::watch::Sender::default(),
             picture_error: tokio::sync::watch::Sender::default(),
             started: Instant::now(),
@@ -119,7 +115,7 @@ impl Assets {
 pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::run(assets.clone()) => {}
-        () = erasure::withhold_removed(assets.clone()) => {}
+        () = retention::hide_removed(assets.clone()) => {}
         () = housekeeping::run(assets, is_steward, stop) => {}
     }
 }
@@ -128,5 +124,5 @@ pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
 pub(crate) async fn serve_only(assets: Assets, is_steward: bool) {
     // Files are withheld until the first round.
     assets.tidy(is_steward).await;
-    erasure::withhold_removed(assets).await;
+    retention::hide_removed(assets).await;
 }

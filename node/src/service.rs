@@ -186,7 +186,8 @@ impl Node {
         )
         .with_files(OwnFiles::new(Arc::clone(assets.store())))
         .with_node(this_node);
-        let proposals = Proposals::new(home.root(), Arc::clone(assets.store()));
+        let own = store_view.membership().own;
+        let proposals = Proposals::new(home.root(), own, Arc::clone(assets.store()));
         let started = Instant::now();
         Self(
             Arc::new(NodeState {

@@ -17,7 +17,7 @@ pub struct Timing {
     /// How long membership must be stable before the catalogs of former members are deleted. This
     /// gives late vouches time to restore a membership. Starts once the node has synced with a peer.
     pub settle_time: Duration,
-    /// Minimum time between two rewrites of the store file.
+    /// Minimum time between two rewrites of the store file. Any member can cause one by an erasure.
     pub rewrite_pause: Duration,
     /// Minimum pause between two rounds of housekeeping, or of auditing the copies on other nodes.
     pub round_pause: Duration,
@@ -36,7 +36,7 @@ impl Timing {
         poll_interval: Duration::from_secs(5),
         debounce: Duration::from_secs(1),
         settle_time: Duration::from_secs(20),
-        rewrite_pause: Duration::from_secs(10),
+        rewrite_pause: Duration::from_hours(6),
         round_pause: Duration::from_secs(3),
         audit_delay: Duration::from_secs(15),
         isolation_delay: Duration::from_secs(30),

@@ -15,6 +15,8 @@ pub(crate) struct CatchUp {
     due: Option<u64>,
     /// Milliseconds between two reconciliations.
     pause: u64,
+    /// Since when the due reconciliation has waited for other requests.
+    postponed: Option<u64>,
     /// Time at which the current burst of new catalogs ends.
     burst_end: Option<u64>,
     /// The publisher whose catalog will be announced when the burst ends.
@@ -42,7 +44,7 @@ impl CatchUp {
     }
 
     pub(crate) const fn end(&mut self) {
-        self.due = None;
+        (self.due, self.postponed) = (None, None);
     }
 
     /// Takes the publisher whose announcement was held back during a burst of new catalogs. Returns
@@ -58,8 +60,10 @@ impl CatchUp {
         if self.due.is_none_or(|due| due > now) {
             return false;
         }
+        // Slow guests can keep a node busy for good.
+        let is_busy = is_busy && now < *self.postponed.get_or_insert(now) + CATCH_UP_MS_MAX;
         if !is_busy {
-            self.pause *= 2;
+            (self.pause, self.postponed) = (2 * self.pause, None);
         }
         self.due = (self.pause <= CATCH_UP_MS_MAX).then_some(now + self.pause);
         !is_busy
@@ -71,5 +75,18 @@ impl CatchUp {
             .chain(self.burst_end)
             .min()
             .unwrap_or(u64::MAX)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn busy_node_still_reconciles() {
+        let mut catch_up = CatchUp::default();
+        catch_up.stored(PublisherId::from_bytes([1; 32]), 0);
+        assert!(!catch_up.take_due(CATCH_UP_MS_MIN, true));
+        assert!(catch_up.take_due(CATCH_UP_MS_MIN + CATCH_UP_MS_MAX, true));
     }
 }

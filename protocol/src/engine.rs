@@ -264,6 +264,13 @@ impl<P: Clone + Ord> Engine<P> {
         self.fetches.len()
     }
 
+    /// Returns the members for which a newer catalog was announced, but could not be fetched.
+    pub fn undelivered(&self) -> impl Iterator<Item = PublisherId> {
+        self.fetches
+            .undelivered(self.now.millis)
+            .filter(|publisher| self.is_member(publisher))
+    }
+
     /// Whether the node is fetching many catalogs for the first time.
     pub const fn is_catching_up(&self) -> bool {
         self.catch_up.is_active()

@@ -9,6 +9,7 @@ use kreisnetz_identity::PublisherId;
 
 use crate::RequestId;
 use crate::backoff::exponential;
+use crate::limits::SYNC_TRIES_MAX;
 use crate::limits::{
     BATCH_CATALOGS_MAX, LATE_MS, PULL_BYTES_IN_FLIGHT, RETRY_MS_MAX, RETRY_MS_MIN, SOURCES_MAX,
     TRIES_MAX, WANTS_MAX,
@@ -16,6 +17,9 @@ use crate::limits::{
 use crate::requests::Sent;
 use crate::sources::{Reservation, Sources};
 use crate::window::Window;
+
+/// How long a catalog is reported as undelivered. Several comparisons fit into it, and each renews it.
+const UNDELIVERED_MS: u64 = 20 * 60 * 1_000;
 
 /// The catalogs that the node wants to fetch, and the state of each fetch.
 #[derive(Debug)]
@@ -30,6 +34,8 @@ pub(crate) struct Fetches<P> {
     bytes: u64,
     /// Publishers whose catalogs have priority.
     urgent: BTreeSet<PublisherId>,
+    /// When each catalog that keeps failing has last failed.
+    undelivered: BTreeMap<PublisherId, u64>,
     window: Window,
 }
 
@@ -91,6 +97,7 @@ impl<P: Ord + Clone> Fetches<P> {
             orphans: BTreeSet::new(),
             bytes: 0,
             urgent: BTreeSet::new(),
+            undelivered: BTreeMap::new(),
             window: Window::new(),
         }
     }
@@ -407,6 +414,7 @@ impl<P: Ord + Clone> Fetches<P> {
         publisher: &PublisherId,
         rank: Rank,
     ) -> (bool, Option<RequestId>) {
+        self.undelivered.remove(publisher);
         let Some(want) = self.wants.get_mut(publisher) else {
             return (false, None);
         };
@@ -509,6 +517,13 @@ impl<P: Ord + Clone> Fetches<P> {
         self.sources.deadline(now).min(self.window.deadline())
     }
 
+    /// Returns the publishers whose catalog has recently failed to arrive several times.
+    pub(crate) fn undelivered(&self, now: u64) -> impl Iterator<Item = PublisherId> {
+        let recent =
+            move |(id, at): (&PublisherId, &u64)| (now < at + UNDELIVERED_MS).then_some(*id);
+        self.undelivered.iter().filter_map(recent)
+    }
+
     /// Returns the number of wanted catalogs.
     pub(crate) fn len(&self) -> usize {
         self.wants.len()
@@ -542,6 +557,9 @@ impl<P: Ord + Clone> Fetches<P> {
         }
         let wait = exponential(RETRY_MS_MIN, want.tries, RETRY_MS_MAX);
         want.tries += 1;
+        if want.tries >= SYNC_TRIES_MAX {
+            self.undelivered.insert(*publisher, now);
+        }
         want.failed
             .retain(|failed| self.sources.of(publisher).any(|source| source == failed));
         want.failed.insert(peer.clone());

@@ -1,6 +1,6 @@
 //! Validates a head from a peer, cheapest checks first. See "Checks on a head" in docs/protocol.md.
 
-use kreisnetz_catalog::{Admission, Head, HeadError, Membership, Rank, Ranked, parse_head};
+use kreisnetz_catalog::{Admission, Head, HeadError, Rank, Ranked, parse_head};
 use kreisnetz_identity::{PublisherId, Signed, Verified};
 
 use crate::{Config, Knowledge, Reason};
@@ -48,15 +48,11 @@ impl HeadValidator<'_> {
         }
     }
 
-    /// Whether the node accepts catalog updates from `publisher`.
-    ///
-    /// It accepts them from members. It also accepts them from unblocked former members whose
-    /// catalog is still stored.
+    /// Whether the node takes heads of `publisher`: it is a member, or our own with a catalog.
     pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
-        match self.admission.membership(publisher) {
-            Membership::Pending => self.knowledge.head(publisher).is_some(),
-            membership => membership.is_member(),
-        }
+        self.admission.membership(publisher).is_member()
+            || (self.config.own.as_ref()).is_some_and(|own| own.claims().publisher == *publisher)
+                && self.knowledge.head(publisher).is_some()
     }
 
     fn check_claims(&self, head: &Head, rank: Rank, held: Option<Rank>) -> Result<(), Reason> {

@@ -11,15 +11,16 @@ use kreisnetz_identity::Digest;
 use crate::limits::{GROUPS_PER_REQUEST, TRANSFER_FRAME_BYTES_MAX};
 use crate::message::{MessageError, body, peek};
 
-/// A request on a file stream.
+/// A request on a file stream. `set` is the id of a file set, which covers publisher, slug and manifest.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum TransferRequest {
-    /// Requests the manifest with this SHA-256 digest.
-    Manifest { digest: Digest },
-    /// Asks how much the peer has of the files in the manifest with this digest.
-    Have { digest: Digest },
+    /// Requests the manifest of a file set.
+    Manifest { set: Digest },
+    /// Asks how much the peer has of a file set.
+    Have { set: Digest },
     /// Requests consecutive groups of a file, in bao encoding.
     Groups {
+        set: Digest,
         /// BLAKE3 root of the file.
         root: [u8; 32],
         /// File size in bytes.
@@ -63,11 +64,22 @@ const NOTHING: [u64; 0] = [];
 impl TransferRequest {
     pub fn encode(&self) -> Vec<u8> {
         match self {
-            Self::Manifest { digest } => kreisnetz_canonical::encode(&(kind::MANIFEST, digest)),
-            Self::Have { digest } => kreisnetz_canonical::encode(&(kind::HAVE, digest)),
-            Self::Groups { root, size, groups } => kreisnetz_canonical::encode(&(
+            Self::Manifest { set } => kreisnetz_canonical::encode(&(kind::MANIFEST, set)),
+            Self::Have { set } => kreisnetz_canonical::encode(&(kind::HAVE, set)),
+            Self::Groups {
+                set,
+                root,
+                size,
+                groups,
+            } => kreisnetz_canonical::encode(&(
                 kind::GROUPS,
-                (Digest::from_bytes(*root), size, groups.start, groups.end),
+                (
+                    set,
+                    Digest::from_bytes(*root),
+                    size,
+                    groups.start,
+                    groups.end,
+                ),
             )),
         }
     }
@@ -75,10 +87,11 @@ impl TransferRequest {
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
         let limit = TRANSFER_FRAME_BYTES_MAX;
         match peek(bytes, limit)? {
-            kind::MANIFEST => body(bytes, limit).map(|digest| Self::Manifest { digest }),
-            kind::HAVE => body(bytes, limit).map(|digest| Self::Have { digest }),
+            kind::MANIFEST => body(bytes, limit).map(|set| Self::Manifest { set }),
+            kind::HAVE => body(bytes, limit).map(|set| Self::Have { set }),
             kind::GROUPS => {
-                let (root, size, start, end): (Digest, u64, u64, u64) = body(bytes, limit)?;
+                let (set, root, size, start, end): (Digest, Digest, u64, u64, u64) =
+                    body(bytes, limit)?;
                 if !(1..=GROUPS_PER_REQUEST).contains(&end.saturating_sub(start))
                     || end > group_count(size.min(FILE_BYTES_MAX))
                 {
@@ -87,6 +100,7 @@ impl TransferRequest {
                     )));
                 }
                 Ok(Self::Groups {
+                    set,
                     root: *root.as_bytes(),
                     size,
                     groups: start..end,
@@ -136,9 +150,10 @@ mod tests {
     fn messages_survive_round_trip() {
         let digest = Digest::of(b"a");
         for request in [
-            TransferRequest::Manifest { digest },
-            TransferRequest::Have { digest },
+            TransferRequest::Manifest { set: digest },
+            TransferRequest::Have { set: digest },
             TransferRequest::Groups {
+                set: digest,
                 root: [7; 32],
                 size: FILE_BYTES_MAX,
                 groups: 262_080..262_144,
@@ -159,7 +174,13 @@ mod tests {
     #[test]
     fn rejects_request_with_invalid_range() {
         let decode = |start: u64, end: u64| {
-            let body = (Digest::default(), 2_000_000_u64, start, end);
+            let body = (
+                Digest::default(),
+                Digest::default(),
+                2_000_000_u64,
+                start,
+                end,
+            );
             TransferRequest::decode(&kreisnetz_canonical::encode(&(2, body)))
         };
         for (start, end) in [(0, 0), (5, 4), (0, 65), (122, 124), (1, u64::MAX)] {

@@ -22,6 +22,7 @@ mod false_checksum;
 mod forged_heads;
 mod forwarded_garbage;
 mod future_peer;
+mod greedy_county;
 mod half_requests;
 mod held_requests;
 mod https_requests;
@@ -162,13 +163,18 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "large-catalog",
-        description: "a member with 10,000 entries of 32 KiB",
+        description: "a member with 5,000 entries of 32 KiB",
         run: large_catalog::run,
     },
     Attack {
         name: "dishonest-member",
         description: "a member with three identities that distorts hits, costs, findings and an inbox",
         run: dishonest_member::run,
+    },
+    Attack {
+        name: "greedy-county",
+        description: "a county and 60 municipalities that fill their catalogs with costly entries",
+        run: greedy_county::run,
     },
     Attack {
         name: "half-requests",

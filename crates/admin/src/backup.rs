@@ -1,7 +1,7 @@
 //! Backup and restore of a home, as a single tar file.
 //!
-//! A backup contains the data that no other county has: the node's signed catalog, identity,
-//! settings, charter, policy and drafts. It never contains keys, so `recover` must create new ones
+//! A backup contains the data that no other county has: the node's signed catalog with its
+//! files, identity, settings, charter, policy and drafts. It never contains keys, so `recover` must create new ones
 //! after a restore. Other counties' catalogs are fetched from the network again.
 //!
 //! `SHA256SUMS` is stored after the data files. It detects truncation and lets `sha256sum -c` check
@@ -11,6 +11,7 @@
 mod archive;
 mod clear_home;
 mod create;
+pub(crate) mod files;
 mod members;
 mod restore;
 mod verify;
@@ -28,6 +29,8 @@ use serde::{Deserialize, Serialize};
 const METADATA: &str = "backup.json";
 /// Name of the catalog file in the archive.
 const CATALOG: &str = "catalog.bundle";
+/// Folder of the published files in the archive.
+const FILES_PREFIX: &str = "blobs/";
 /// Name of the checksum file in the archive.
 const SUMS: &str = "SHA256SUMS";
 const SCHEMA: &str = "kreisnetz.backup-file/1";

@@ -3,6 +3,7 @@
 
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{OpenError, Reader};
@@ -136,14 +137,24 @@ impl Network {
         })
     }
 
-    /// Checks that an existing home belongs to this network.
+    /// Returns the charter of an existing home if it is neither an earlier nor a later version of this
+    /// network's. A common ancestor is not enough, since retired trustees can fork from it.
     ///
-    /// Compares the charters, because different networks can have the same ID.
-    pub fn require_same(&self, home: &Home) -> Result<(), Failure> {
+    /// # Errors
+    ///
+    /// `network_mismatch` if the home's charter cannot be replaced: only an invitation that the user
+    /// has typed names its charter.
+    pub fn other_charter(
+        &self,
+        home: &Home,
+        is_typed: bool,
+    ) -> Result<Option<Arc<Chain>>, Failure> {
         let own = charter_file::load(home)?;
-        let is_related = own.digests().any(|it| self.charter.contains(&it));
-        if is_related && own.network() == self.charter.network() {
-            return Ok(());
+        if own.contains(&self.charter.digest()) || self.charter.contains(&own.digest()) {
+            return Ok(None);
+        }
+        if is_typed && own.network() == self.charter.network() {
+            return Ok(Some(own));
         }
         Err(Failure::new(ErrorCode::NetworkMismatch)
             .detail("connect")

@@ -20,9 +20,11 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ApiResponse, CatalogSource, RecoverData, Source};
+use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::naming::Claim;
+use kreisnetz_home::read_key;
+use kreisnetz_identity::KeyRole;
 use kreisnetz_identity::{
     Digest, Identity, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
 };
@@ -53,9 +55,10 @@ pub struct RecoverRequest {
     pub keep: Vec<String>,
     /// Whether to recover without contacting any peers.
     pub offline: bool,
-    /// Whether the county stops publishing after this recovery. If so, the old signing key is
-    /// deleted and the new one is never saved.
-    pub retire: bool,
+    /// Whether the signing key was stolen. If not set, the operator is asked where it matters.
+    pub stolen: bool,
+    /// Whether the county leaves the network. Its profile then says so, and its node stays the same.
+    pub leave: bool,
     /// Whether to only return the preview, without writing anything.
     pub dry_run: bool,
     /// Language of the titles in the preview.
@@ -70,6 +73,9 @@ pub trait Operator {
     ///
     /// `missing_input` if the session is not interactive.
     fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
+
+    /// Asks whether the signing key was stolen. Returns `false` if nobody can be asked.
+    fn was_key_stolen(&mut self) -> Result<bool, Failure>;
 
     /// Shows what will be published and asks for confirmation.
     ///
@@ -121,11 +127,6 @@ pub fn run(
         .exists()
         .then(|| HomeLock::acquire(&home))
         .transpose()?;
-    if home.is_reader() {
-        return Err(Failure::new(ErrorCode::NotInitialised)
-            .detail("reader_recover")
-            .hint("reader_recover"));
-    }
     let local_state = LocalState::read(&home, loaded)?;
     let file = request.from.as_deref().map(SourceFile::open).transpose()?;
     if request.sheets.is_empty() {
@@ -147,6 +148,11 @@ pub fn run(
         None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
     };
     charter_file::require_network(&charter, identity.network())?;
+    if request.leave && charter.trustee(&identity.publisher()).is_some() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("leave_trustee")
+            .hint("leave_trustee"));
+    }
     let roots = root_keys(&identity, &request.sheets, |number| {
         operator.prompt_key(number)
     })?;
@@ -156,7 +162,18 @@ pub fn run(
         .map(|file| file.catalog(&identity))
         .transpose()?;
     let fetched = peers.fetch(&identity);
-    let (source, base) = choose_base(&local_state, from_file.as_ref(), &fetched, request.offline)?;
+    let ours = from_file.as_ref().or(local_state.catalog.as_ref());
+    let is_behind = (ours.zip(fetched.catalog.as_ref()))
+        .is_some_and(|(ours, theirs)| theirs.head.rank() > ours.head.rank());
+    let is_stolen = request.stolen
+        || (is_behind || local_state.trusted.is_some()) && operator.was_key_stolen()?;
+    let (source, base) = choose_base(
+        &local_state,
+        from_file.as_ref(),
+        &fetched,
+        request.offline,
+        is_stolen,
+    )?;
     let catalogs = [
         local_state.catalog.as_ref(),
         from_file.as_ref(),
@@ -164,7 +181,30 @@ pub fn run(
     ];
     let catalogs: Vec<&Catalog> = catalogs.into_iter().flatten().collect();
     let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
-    let selection = Selection::new(base, &catalogs, &request.drop, &request.keep, is_blocked)?;
+    let limits = CatalogLimits::of(identity.class());
+    let mut selection = Selection::new(
+        base,
+        &catalogs,
+        &request.drop,
+        &request.keep,
+        is_blocked,
+        limits,
+    )?;
+    // Stewards fetch the last files from the node that the catalog names.
+    let kept_transport = read_key(&home.transport_key(), KeyRole::Transport)
+        .ok()
+        .filter(|_| request.leave);
+    let mut added = Vec::from_iter(selection.profile(request.leave.then(|| clock.today())));
+    added.extend(kept_transport.as_ref().and_then(|_| selection.node_entry()));
+    let recalls = if is_stolen {
+        selection.recalls(&identity, clock.today(), limits)
+    } else {
+        Vec::new()
+    };
+    let has_recalls = !recalls.is_empty();
+    added.extend(recalls);
+    let added = Vec::from_iter(added.into_iter().filter_map(selection::with_leaf));
+    selection.add(&added, limits)?;
     let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
     let missed_epoch = fetched.missed.map(|rank| rank.epoch);
     let epoch = next_epoch(
@@ -176,7 +216,7 @@ pub fn run(
     let (ended_vouches, lapsing) = vouches::ended(&selection, own, &charter, derived);
     let data = RecoverData {
         dry_run: request.dry_run,
-        retire: request.retire,
+        leave: request.leave,
         publisher: identity.publisher().to_string(),
         name: Claim::from_identity(&identity).full_name().into(),
         check_digits: identity.publisher().check_digits().to_string(),
@@ -197,6 +237,9 @@ pub fn run(
         next: Vec::new(),
     };
     let mut response = ApiResponse::new(data, moment_of(clock.now()), Source::Files);
+    if has_recalls {
+        response = response.warn("recover_recalls", None);
+    }
     if fetched.responded == 0 {
         response = response.warn("recover_offline", None);
     }
@@ -209,14 +252,6 @@ pub fn run(
     if !charter_file::is_founded(&charter) {
         response = response.warn("recover_no_charter", None);
     }
-    let mut entries = selection
-        .bytes()
-        .filter_map(|bytes| Entry::parse(bytes).ok());
-    let has_successor =
-        |entry: Entry| (entry.county()).is_some_and(|county| county.successors().next().is_some());
-    if request.retire && !entries.any(has_successor) {
-        response = response.warn("retire_no_successor", None);
-    }
     if request.dry_run {
         return Ok(response);
     }
@@ -226,7 +261,10 @@ pub fn run(
     let mut entropy = Entropy::system()?;
     let roots: Vec<&SecretKey> = roots.values().collect();
     let signer = Signer::delegate(Arc::new(identity), &roots, entropy.secret_key(), epoch);
-    let (signer, transport) = (signer.map_err(Failure::internal)?, entropy.secret_key());
+    let (signer, transport) = (
+        signer.map_err(Failure::internal)?,
+        kept_transport.unwrap_or_else(|| entropy.secret_key()),
+    );
     let installation = Installation {
         loaded,
         charter: &charter,
@@ -234,15 +272,11 @@ pub fn run(
         selection: &selection,
         signer: &signer,
         transport: &transport,
-        retire: request.retire,
+        backup: file.as_ref().and_then(SourceFile::backup),
     };
     response.warnings.extend(installation.write(clock.now())?);
     response.data.peer_id = Some(peer_id(&transport));
-    response.data.next = vec![if request.retire {
-        "kreisnetz export bundle --publisher self -o last.bundle".to_owned()
-    } else {
-        home.start_command().to_owned()
-    }];
+    response.data.next = vec![home.start_command().to_owned()];
     Ok(response)
 }
 
@@ -337,6 +371,7 @@ fn choose_base<'a>(
     from_file: Option<&'a Catalog>,
     fetched: &'a Fetched,
     offline: bool,
+    is_stolen: bool,
 ) -> Result<(CatalogSource, Option<&'a Catalog>), Failure> {
     if from_file.is_some() {
         return Ok((CatalogSource::File, from_file));
@@ -366,9 +401,8 @@ fn choose_base<'a>(
         ));
     }
     match (&local_state.catalog, newer) {
-        // The newer head was signed with this machine's key, but on another machine. Distrust that
-        // head, as we would during an alarm.
-        (Some(ours), Some(_)) if local_state.has_key && !has_new_epoch => {
+        // The newer head comes from another machine or from a thief. Distrust it, as during an alarm.
+        (Some(ours), Some(_)) if (local_state.has_key || is_stolen) && !has_new_epoch => {
             Ok((CatalogSource::Home, Some(ours)))
         }
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),

@@ -37,7 +37,8 @@ macro_rules! checks {
 
 // Use `Error` if the node cannot work until an operator intervenes: the node is not ready,
 // `/health/ready` returns 503 and `status` exits with 1. With a `Warning` the node is degraded:
-// `/health/ready` returns 200 and `status` exits with 3.
+// `/health/ready` returns 200 and `status` exits with 3. Use `Notice` for what another county can cause
+// and only it can fix.
 checks! {
     /// The node is not running.
     Stopped "stopped" Error;
@@ -89,16 +90,23 @@ checks! {
     /// members.
     Disputed "disputed" Warning;
     /// Some data from members requires a newer version of the program.
-    UpgradeNeeded "upgrade_needed" Warning;
+    UpgradeNeeded "upgrade_needed" Notice;
+    /// A newer catalog was announced, but nobody has delivered it.
+    Undelivered "undelivered" Notice;
+    /// The copies for other publishers have reached `assets.total`.
+    CopiesFull "copies_full" Notice;
+    /// The catalogs have reached the total that a node holds.
+    StoreFull "store_full" Warning;
+    /// The node uses so much memory that it refuses guests.
+    MemoryShort "memory_short" Warning;
     /// Trustees have signed two competing versions of the charter.
     CharterRival "charter_rival" Warning;
     /// The charter blocks one of this county's published entries.
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
-    /// This county uses files that may be forged. They were published under a key that has since
-    /// been replaced.
-    FilesUnconfirmed "files_unconfirmed" Warning;
+    /// Adopted files are hidden because their entry was erased or blocked, and await deletion.
+    FilesToDelete "files_to_delete" Warning;
     /// Fewer than three members are confirmed to store the files of a local or adopted asset.
     FewCopies "few_copies" Warning;
     /// Support for an adopted entry is ending, and the notice about it is still unread.
@@ -121,7 +129,7 @@ impl CheckId {
                 | Self::Disputed
                 | Self::EntryBlocked
                 | Self::Recalled
-                | Self::FilesUnconfirmed
+                | Self::FilesToDelete
                 | Self::FewCopies
                 | Self::SupportEnding
                 | Self::EntriesOld
@@ -251,7 +259,7 @@ pub fn overall_state(checks: &[Check]) -> NodeState {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => NodeState::NotReady,
         Some(Level::Warning) => NodeState::Degraded,
-        Some(Level::Ok) | None => NodeState::Ready,
+        Some(Level::Ok | Level::Notice) | None => NodeState::Ready,
     }
 }
 

@@ -392,11 +392,9 @@ pub struct FileRequest {
 pub struct ExportRequest {
     /// Publishers to export. If empty, all searchable catalogs are exported.
     pub publisher: Vec<String>,
-    /// If set to a date, finds the first erasure of entries on or after that date, and exports the
-    /// catalog as it was just before. The `recover` command can read this export.
-    ///
-    /// Requires exactly one `publisher`.
-    pub before_erasure: Option<String>,
+    /// While another machine's heads are unacknowledged, exports the own catalog as it was before them.
+    /// Only the control socket accepts this.
+    pub for_backup: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

@@ -25,7 +25,6 @@ use super::{Announce, Authoring, PlanSources, View};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject, in_use};
-use kreisnetz_replica::files::unconfirmed;
 use kreisnetz_replica::storage::PublishedHead;
 
 /// Prefix of adoption slugs.
@@ -55,7 +54,6 @@ struct PlannedAdoption {
     needs: Option<String>,
     recalled: bool,
     discontinued: bool,
-    files_unconfirmed: bool,
     /// Whether an existing adoption is being moved to another entry for the same software.
     is_moved: bool,
     warnings: Vec<Warning>,
@@ -169,9 +167,6 @@ impl<N: Announce> Authoring<N> {
         response.warnings.extend(planned.warnings);
         if moved.is_some() {
             response = response.warn("adoption_moved", moved);
-        }
-        if planned.files_unconfirmed {
-            response = response.warn("files_unconfirmed", Some(planned.reference.clone()));
         }
         if planned.discontinued {
             response = response.warn("discontinued", Some(planned.reference.clone()));
@@ -303,10 +298,6 @@ fn plan(
     if before.as_ref() != Some(&entry) {
         change_set.put(&own.slug(), &entry, before.as_ref(), None);
     }
-    let manifest = adopted.files.as_ref().map(|files| files.digest());
-    let files_unconfirmed = unconfirmed(&sources.store_view.reader, &view.derived)?
-        .iter()
-        .any(|seen| seen.publisher == adopted.about.publisher() && Some(seen.manifest) == manifest);
     let digest = (adopted.about.pin()).map_or_else(String::new, |(_, digest)| digest.to_string());
     let confirmed = format!("{} {digest} {:?}", entry.digest(), adopted.version);
     // What the adoption states needs no record.
@@ -319,7 +310,6 @@ fn plan(
         version_public: adopted.is_public,
         product: None,
         is_moved,
-        files_unconfirmed,
         adoption_ref: format!("{}/{slug}", own.slug()),
         offered: adopted.offered.filter(|offered| {
             adopted
@@ -334,7 +324,7 @@ fn plan(
         // An ended adoption needs no files.
         file_bytes: adopted
             .files
-            .filter(|_| entry.state() != Some("ended") && !files_unconfirmed)
+            .filter(|_| entry.state() != Some("ended"))
             .map_or(0, |files| files.bytes()),
         undo: match &before {
             None => Some(format!("kreisnetz withdraw {slug} --reason mistake")),

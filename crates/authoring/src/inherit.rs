@@ -2,7 +2,7 @@
 //! catalog.
 //!
 //! Entries are copied in their signed form, so dangling references do not block the copy. The
-//! copies list the same files, which the node fetches after signing.
+//! copies list the same files, which the node fetches before signing.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -16,6 +16,8 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_replica::derived::Adoption;
+use kreisnetz_replica::derived::Subject;
 use kreisnetz_store::Reader;
 
 use super::changes::ChangeSet;
@@ -29,8 +31,8 @@ use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 /// The outcome of copying another publisher's entries.
 #[derive(Default)]
 struct Outcome {
-    /// All copied entries, including those from earlier runs.
-    entries: Vec<Entry>,
+    /// All copies, including those from earlier runs, each after the name of its original.
+    entries: Vec<(Subject, Entry)>,
     /// The entries that could not be copied.
     skipped: Vec<String>,
     /// Whether our new identity has different predecessor or successor counties than the old one.
@@ -41,12 +43,13 @@ impl<N: Announce> Authoring<N> {
     /// Copies the entries of the publisher named by `from` into our catalog. A dry run only returns
     /// the plan.
     ///
-    /// Returns the response and all copied entries, including those from earlier runs.
+    /// Returns the response and all copies, including those from earlier runs, each after the name of
+    /// its original.
     pub async fn inherit(
         &self,
         from: String,
         request: PublishRequest,
-    ) -> Result<(ApiResponse<PublishData>, Vec<Entry>), Failure> {
+    ) -> Result<(ApiResponse<PublishData>, Vec<(Subject, Entry)>), Failure> {
         let (dry_run, wait) = (request.dry_run, request.wait);
         let outcome = Arc::new(Mutex::new(Outcome::default()));
         let (slot, request) = (Arc::clone(&outcome), Arc::new(request));
@@ -220,7 +223,9 @@ impl Copier<'_> {
             let is_selected = named.is_empty() || named.iter().any(|name| name == slug.as_str());
             if let Some(own_slug) = copies.get(slug) {
                 if let Some((new, copy)) = self.live_entry(self.own, own_slug)? {
-                    self.outcome.entries.extend(is_selected.then_some(copy));
+                    self.outcome
+                        .entries
+                        .extend(is_selected.then(|| ((old, slug.clone()), copy)));
                     self.copied.insert(slug.clone(), (reference, new));
                 }
             } else if is_selected && self.is_transferable(&entry, !named.is_empty()) {
@@ -261,11 +266,14 @@ impl Copier<'_> {
             Some(Kind::Vouch) => !self.is_successor,
             // Another successor has already copied this entry.
             _ if derived.is_continued(&subject) && !is_named => false,
-            Some(Kind::Adoption) => derived.adoptions.subject_of(&subject).is_some_and(|about| {
-                let mut adoptions = derived.adoptions.for_subject(about).into_iter();
-                about.0 != self.view.own()
-                    && adoptions.all(|adoption| adoption.adopter != self.view.own())
-            }),
+            Some(Kind::Adoption) => {
+                Adoption::from_entry(subject.0, 0, entry).is_some_and(|(about, _)| {
+                    let about = derived.resolve_subject(&about);
+                    let mut adoptions = derived.adoptions.for_subject(&about).into_iter();
+                    about.0 != self.view.own()
+                        && adoptions.all(|adoption| adoption.adopter != self.view.own())
+                })
+            }
             _ => true,
         }
     }
@@ -305,7 +313,9 @@ impl Copier<'_> {
         let pair = (old.clone(), new.with_ags(writer.ags()));
         self.copied.insert(old.slug().clone(), pair);
         self.change_set.put(&self.own.slug(), &copy, None, None);
-        self.outcome.entries.push(copy);
+        self.outcome
+            .entries
+            .push(((old.publisher(), old.slug().clone()), copy));
         Ok(())
     }
 

@@ -48,6 +48,7 @@ pub use files::FileLister;
 pub use lost_entries::save_lost_entries;
 pub use missing_drafts::write_missing_drafts;
 pub use privacy::public_url;
+pub use recall::theft_recall;
 
 use std::path::PathBuf;
 use std::sync::Arc;

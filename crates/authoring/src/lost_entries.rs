@@ -12,6 +12,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_store::Reader;
 use toml_edit::{DocumentMut, InlineTable, Value};
 
@@ -66,9 +67,9 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
             }
             continue;
         }
-        let manifest = entry.asset().and_then(|asset| asset.manifest());
-        let files = manifest.map_or_else(String::new, |manifest| {
-            match copy_files(home, &manifest.digest(), &folder.join(&name)) {
+        let own = reader.own_publisher().map_err(read_failure)?;
+        let files = own.and_then(|own| AssetFiles::from_entry(own, entry));
+        let files = files.map_or_else(String::new, |files| { match copy_files(home, &files.id(), &folder.join(&name)) {
                 Ok(()) => format!("#   cp -rT {FOLDER}/{name} drafts/{slug}\n"),
                 Err(why) => {
                     tracing::warn!(event = "lost_files_not_saved", %slug, %why, "failed to save files of an entry that lost a merge");
@@ -94,11 +95,9 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
     Ok(())
 }
 
-fn copy_files(home: &Home, manifest: &Digest, to: &Path) -> Result<(), Box<dyn std::error::Error>> {
+fn copy_files(home: &Home, set: &Digest, to: &Path) -> Result<(), Box<dyn std::error::Error>> {
     let store = BlobStore::open(&home.blobs(), Limits::default())?;
-    let manifest = store
-        .manifest(manifest)?
-        .ok_or("files are not stored locally")?;
+    let manifest = store.manifest(set)?.ok_or("files are not stored locally")?;
     store.require_free_space(manifest.bytes())?;
     let export = Export::open(to, &manifest)?;
     for file in export.missing()? {

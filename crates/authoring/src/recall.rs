@@ -1,5 +1,6 @@
 //! `recall`: warns the users of one of our entries, or gives the all-clear.
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::Position;
@@ -202,6 +203,15 @@ impl Product {
         let addresses = self.addresses.into_iter().map(Tree::from);
         body.insert("addresses", Tree::List(addresses.collect()));
     }
+}
+
+/// Returns the recall of a version that was published with a stolen key, or of all versions.
+pub fn theft_recall(about: &EntryRef, version: Option<&str>, today: Date) -> Vec<u8> {
+    let reason = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
+    let today = Tree::from(today.to_string());
+    let mut root = new_recall(about, version.as_slice(), reason, &today);
+    root.insert("modified", today);
+    Tree::Map(root).encode()
 }
 
 /// Builds a recall entry. Its slug is derived from its content, so repeating a recall changes

@@ -99,9 +99,15 @@ impl<N: Announce> Authoring<N> {
             .succession
             .continuation_target(&(view.own(), slug.clone()));
         let continued = continued.map(|named| (named.publisher(), named.slug()));
-        let disputed = view.membership.admission.disputes(&view.own());
+        let own = view
+            .derived
+            .publisher(&view.own())
+            .and_then(|own| own.identity.ags());
+        let twins = view.derived.publishers.iter().filter(|(id, known)| {
+            **id != view.own() && own.is_some() && known.identity.ags() == own
+        });
         let mut names = Vec::new();
-        for (id, slug) in disputed.into_iter().map(|id| (id, &slug)).chain(continued) {
+        for (id, slug) in twins.map(|(id, _)| (*id, &slug)).chain(continued) {
             let leaf = self.sources.store_view.reader.leaf(&id, slug);
             let is_live = leaf
                 .map_err(read_failure)?

@@ -43,7 +43,7 @@ impl InvalidManifest {
             Self::Bytes { .. } => "manifest_bytes",
             Self::Files { .. } => "manifest_files",
             Self::Size { .. } => "file_size",
-            Self::Document(D::Encoding(_)) => "manifest_encoding",
+            Self::Document(D::Encoding(_) | D::Padded) => "manifest_encoding",
             Self::Document(D::Version(_)) => "manifest_version",
             Self::Document(D::Unsorted) => "manifest_order",
             Self::Document(D::Path(error)) => match error {

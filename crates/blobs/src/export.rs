@@ -138,10 +138,13 @@ impl<'m> Export<'m> {
             .map_err(|error| fail(error.into_error()))?;
         target.sync_all().map_err(fail)?;
         renameat(&self.root, TEMP_FILE, &self.root, name).map_err(|error| fail(error.into()))?;
-        // A single `syncfs` covers all files and folders.
-        syncfs(&self.root)
-            .or_else(|_| fsync(&self.root))
-            .map_err(|error| fail(error.into()))
+        self.sync()
+    }
+
+    /// Syncs all files and folders, without adding the checksum file.
+    pub fn sync(&self) -> Result<(), ExportError> {
+        let synced = syncfs(&self.root).or_else(|_| fsync(&self.root));
+        synced.map_err(|error| ExportError::at(".", io::Error::from(error)))
     }
 
     pub fn folder(&self) -> &Path {

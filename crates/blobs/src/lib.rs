@@ -50,7 +50,7 @@ pub use partial::{PartialFile, ReceiveError};
 pub use scan::{Progress, ScannedFile, open_beneath, scan, scan_excluding};
 pub use scan_error::ScanError;
 pub use store::{
-    BlobStore, GcStats, ImportError, Limits, ReadError, RetainError, RetainedAsset,
-    RetentionReason, SliceError, read_complete, read_manifest,
+    Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, Retention,
+    RoomError, SliceError, read_complete, read_manifest, stored_path,
 };
 pub use write_error::WriteError;

@@ -3,17 +3,16 @@
 //! ```text
 //! files/<root>-<size>    and .tree    complete: durable, renamed here last
 //! partial/<root>-<size>  and .tree    incomplete; hashing shows which groups are valid
-//! kept/<manifest>                     which assets are kept, and why
+//! kept/<file set>                  its manifest, why it is kept, and which files it holds
 //! ```
 
 mod checksum;
 mod record;
 mod retention;
-mod retirement;
 
 pub use checksum::ReadError;
-pub use record::{RetainedAsset, RetentionReason, read_manifest};
-pub use retention::{GcStats, Limits, RetainError};
+pub use record::{Audience, FileSet, Kept, Purpose, Retention, read_manifest};
+pub use retention::{Limits, RoomError};
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -40,7 +39,7 @@ const INDIVIDUAL_SYNCS_MAX: usize = 8;
 pub struct BlobStore {
     folder: PathBuf,
     limits: Limits,
-    retained: Mutex<BTreeMap<Digest, RetainedAsset>>,
+    kept: Mutex<BTreeMap<Digest, Kept>>,
     /// State of the partial files opened since startup.
     partials: Mutex<BTreeMap<Blob, Arc<SharedState>>>,
     checksums: checksum::Cache,
@@ -70,10 +69,15 @@ pub enum ImportError {
     Write(#[from] WriteError),
 }
 
+/// Returns the path at which the store in `folder` keeps a complete file.
+pub fn stored_path(folder: &Path, file: &ManifestFile) -> PathBuf {
+    folder.join("files").join(Blob::from(file).file_name())
+}
+
 /// Reads a file from the store in `folder` without opening the store. Returns `None` if the file is
 /// missing or corrupt.
 pub fn read_complete(folder: &Path, file: &ManifestFile) -> io::Result<Option<Vec<u8>>> {
-    match fs::read(folder.join("files").join(Blob::from(file).file_name())) {
+    match fs::read(stored_path(folder, file)) {
         Ok(bytes) => Ok(Some(bytes).filter(|bytes| {
             blake3::hash(bytes).as_bytes() == file.blake3()
                 && Digest::of(bytes).as_bytes() == file.sha256()
@@ -94,11 +98,10 @@ impl BlobStore {
             let path = folder.join(part);
             fs::create_dir_all(&path).map_err(|error| WriteError::at(&path, error))?;
         }
-        let retained = record::read_all(&folder.join("kept"))?;
         Ok(Self {
             folder: folder.to_owned(),
             limits,
-            retained: Mutex::new(retained),
+            kept: Mutex::new(record::read_all(folder)?),
             partials: Mutex::default(),
             checksums: checksum::Cache::default(),
             rename_lock: Mutex::default(),

@@ -1,5 +1,6 @@
 //! The signed head of a catalog, and the order of heads. One signature covers all entries.
 
+use crate::CatalogLimits;
 use kreisnetz_identity::{
     Delegation, DelegationError, Digest, Identity, NetworkId, PublisherId, Signed, Signer,
     Timestamp, Verified, cose,
@@ -142,6 +143,8 @@ pub enum HeadVerifyError {
     Delegation(#[from] DelegationError),
     #[error("invalid head signature")]
     Signature,
+    #[error("the catalog exceeds the limits of its publisher's class")]
+    TooLarge,
 }
 
 impl Head {
@@ -233,7 +236,7 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
 ///
 /// # Errors
 ///
-/// Fails if a signature is invalid or the network does not match.
+/// Fails if a signature is invalid, the network does not match, or the catalog is too large.
 pub fn verify_head(
     head: Signed<Head>,
     identity: &Identity,
@@ -241,6 +244,10 @@ pub fn verify_head(
     let claims = head.claims();
     if claims.network != identity.network() {
         return Err(HeadVerifyError::WrongNetwork);
+    }
+    let limits = CatalogLimits::of(identity.class());
+    if claims.count > limits.leaves() as u64 || claims.bytes > limits.bytes {
+        return Err(HeadVerifyError::TooLarge);
     }
     claims.delegation.check(identity)?;
     let signer = claims.delegation.claims().signer;

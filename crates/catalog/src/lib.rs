@@ -19,6 +19,7 @@ mod frontier;
 mod head;
 mod leaf;
 mod leaf_tree;
+mod limits;
 mod merge;
 mod merkle;
 mod revision;
@@ -37,17 +38,18 @@ pub use head::{
 };
 pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf};
 pub use leaf_tree::LeafTree;
+pub use limits::CatalogLimits;
 pub use merge::{Merge, is_fork};
 pub use merkle::merkle_root;
 pub use revision::{Change, Revision, RevisionError};
 pub use stewards::{Candidate, SHORTLIST_LEN, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
 
-/// Maximum number of entries in a catalog, excluding withdrawn ones.
-pub const ENTRIES_MAX: usize = 10_000;
-/// Maximum total size of a catalog's entries.
-pub const CATALOG_BYTES_MAX: u64 = 32 * 1024 * 1024;
-/// Maximum number of leaves in a catalog, including tombstones.
-pub const LEAVES_MAX: usize = 20_000;
+/// Maximum number of live entries in a catalog of any class.
+pub const ENTRIES_MAX: usize = CatalogLimits::COUNTY.entries;
+/// Maximum total size of the entries in a catalog of any class.
+pub const CATALOG_BYTES_MAX: u64 = CatalogLimits::COUNTY.bytes;
+/// Maximum number of leaves in a catalog of any class.
+pub const LEAVES_MAX: usize = CatalogLimits::COUNTY.leaves();
 /// Time without a new signature after which a publisher counts as inactive (30 days).
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Lifetime of a tombstone that is not [permanent](Leaf::is_permanent): 180 days.

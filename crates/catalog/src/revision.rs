@@ -5,10 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::{Digest, Signer, Timestamp, Verified, cose};
 
-use crate::{
-    CATALOG_BYTES_MAX, CatalogError, ENTRIES_MAX, Head, LEAVES_MAX, Leaf, LeafTree, Merge,
-    VerifiedUpdate, parse_head,
-};
+use crate::CatalogLimits;
+use crate::{CatalogError, Head, Leaf, LeafTree, Merge, VerifiedUpdate, parse_head};
 
 /// A change to the local catalog.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -40,9 +38,8 @@ pub enum RevisionError {
         /// Size in bytes.
         actual: usize,
     },
-    /// The catalog would exceed its entry, leaf or size limit.
-    #[error("the catalog would have more than {ENTRIES_MAX} entries, {LEAVES_MAX} leaves or {} MiB", CATALOG_BYTES_MAX / 1024 / 1024)]
-    CatalogTooLarge,
+    #[error("the catalog would exceed {} entries or {} bytes", .0.entries, .0.bytes)]
+    CatalogTooLarge(CatalogLimits),
     /// The entry to withdraw does not exist or is already withdrawn.
     #[error("there is no entry {0} to withdraw")]
     NotFound(Slug),
@@ -76,7 +73,7 @@ impl Revision {
     ///
     /// # Errors
     ///
-    /// Fails if a limit is exceeded, an entry to withdraw does not exist, or the sequence number
+    /// Fails if an entry is too large, an entry to withdraw does not exist, or the sequence number
     /// would overflow.
     pub fn next(
         prev: Option<&Verified<Head>>,
@@ -155,12 +152,6 @@ impl Revision {
             purge_floor < seq,
             "purge floor must be below the sequence number"
         );
-        if tree.live_count() > ENTRIES_MAX
-            || tree.count() > LEAVES_MAX
-            || tree.bytes() > CATALOG_BYTES_MAX
-        {
-            return Err(RevisionError::CatalogTooLarge);
-        }
         Ok(Self {
             seq,
             prev: prev.map(Verified::digest),
@@ -169,6 +160,22 @@ impl Revision {
             entries,
             blocked: BTreeSet::new(),
         })
+    }
+
+    /// Checks that the catalog is within `limits`.
+    pub fn check(&self, limits: CatalogLimits) -> Result<(), RevisionError> {
+        limits
+            .allow(&self.tree)
+            .then_some(())
+            .ok_or(RevisionError::CatalogTooLarge(limits))
+    }
+
+    /// Whether the catalog has more live entries, leaves or bytes than `stored`.
+    pub fn grows(&self, stored: &LeafTree) -> bool {
+        let tree = &self.tree;
+        tree.live_count() > stored.live_count()
+            || tree.count() > stored.count()
+            || tree.bytes() > stored.bytes()
     }
 
     /// Marks entries as blocked, so that their content is left out.
@@ -192,7 +199,7 @@ impl Revision {
     ///
     /// # Errors
     ///
-    /// [`RevisionError::Catalog`] if an entry is invalid or missing.
+    /// If an entry is invalid or missing, or the catalog exceeds the limits of the signer's class.
     pub fn sign(
         self,
         signer: &Signer,
@@ -200,6 +207,7 @@ impl Revision {
         stored: &LeafTree,
         lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, RevisionError> {
+        self.check(CatalogLimits::of(signer.identity().class()))?;
         let mut head = Head::first(signer, issued);
         (head.seq, head.prev) = (self.seq, self.prev);
         (head.root, head.count) = (self.tree.root(), self.tree.count() as u64);

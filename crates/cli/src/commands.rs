@@ -24,6 +24,7 @@ mod import;
 pub mod inbox;
 mod init;
 mod invite;
+mod leave;
 pub(crate) mod list;
 mod man;
 mod paper;
@@ -86,6 +87,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(pending::run),
         Command::new(trust::run),
         Command::custom(recover::main),
+        Command::custom(leave::main),
         Command::new(peers::run),
         Command::new(export::run),
         Command::new(import::run),

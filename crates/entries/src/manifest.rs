@@ -17,6 +17,9 @@ use crate::tree::{Tree, TreeMap};
 pub const FILES_MAX: usize = 10_000;
 /// Maximum size of an encoded manifest in bytes.
 pub const MANIFEST_BYTES_MAX: usize = 2 * 1024 * 1024;
+/// Maximum size of an encoded manifest for each of its files. A file takes less than half of this,
+/// and the rest is for later fields.
+const MANIFEST_BYTES_PER_FILE: usize = 2 * 1024;
 /// Maximum size of a single file in bytes.
 pub const FILE_BYTES_MAX: u64 = 4 * 1024 * 1024 * 1024;
 /// Maximum total size of an asset's files in bytes.
@@ -121,6 +124,8 @@ pub enum ManifestDecodeError {
     /// A path is not safe to write to disk.
     #[error("invalid manifest: {0}")]
     Path(#[from] crate::path::SafePathError),
+    #[error("invalid manifest: more than {MANIFEST_BYTES_PER_FILE} bytes for each file")]
+    Padded,
     /// The files are not sorted by path.
     #[error("invalid manifest: not sorted by path")]
     Unsorted,
@@ -166,6 +171,9 @@ impl Manifest {
             return Err(ManifestDecodeError::Version(v));
         }
         let document: Document = decode_extensible(bytes, MANIFEST_BYTES_MAX)?;
+        if bytes.len() > MANIFEST_BYTES_PER_FILE * document.files.len().max(1) {
+            return Err(ManifestDecodeError::Padded);
+        }
         let extended = (kreisnetz_canonical::encode(&document) != bytes).then(|| bytes.to_vec());
         let records = document.files.into_iter();
         let files: Vec<ManifestFile> = records
@@ -313,15 +321,22 @@ mod tests {
         #[derive(Serialize)]
         struct FutureDocument {
             v: u64,
-            new: bool,
+            new: String,
             files: [(&'static str, u64, Digest, Digest, &'static str); 1],
         }
         let files = [("a", 1, Digest::default(), Digest::default(), "mode")];
-        let bytes = kreisnetz_canonical::encode(&FutureDocument {
-            v: 1,
-            new: true,
-            files,
-        });
+        let encode = |padding| {
+            kreisnetz_canonical::encode(&FutureDocument {
+                v: 1,
+                new: "x".repeat(padding),
+                files,
+            })
+        };
+        assert_eq!(
+            Manifest::decode(&encode(2_048)),
+            Err(ManifestDecodeError::Padded)
+        );
+        let bytes = encode(1_000);
         let manifest = Manifest::decode(&bytes).unwrap();
         assert_eq!(
             (manifest.bytes(), manifest.digest()),

@@ -58,9 +58,9 @@ impl Home {
         replace(&self.delegation(), SECRET_MODE, signer.delegation().bytes())
     }
 
-    /// Deletes the signing key and its certificate, if they exist.
-    pub fn remove_signer(&self) -> Result<(), Failure> {
-        for path in [self.signing_key(), self.delegation()] {
+    /// Deletes the signing key, its certificate and the transport key, if they exist.
+    pub fn remove_keys(&self) -> Result<(), Failure> {
+        for path in [self.signing_key(), self.delegation(), self.transport_key()] {
             match std::fs::remove_file(&path) {
                 Ok(()) => sync_parent(&path)?,
                 Err(error) if error.kind() == ErrorKind::NotFound => {}

@@ -23,7 +23,7 @@ use libp2p::swarm::{
     CloseConnection, ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler,
     THandlerInEvent, THandlerOutEvent, ToSwarm, dummy,
 };
-use libp2p::{Multiaddr, PeerId, memory_connection_limits};
+use libp2p::{Multiaddr, PeerId};
 
 use super::accept_rate::AcceptRate;
 use super::clock::Clock;
@@ -68,7 +68,7 @@ pub(super) struct Connection {
 pub struct ConnectionLimits {
     inbound_max: usize,
     outbound_max: usize,
-    memory: memory_connection_limits::Behaviour,
+    memory_bytes_max: usize,
     rules: DialRules,
     pub(super) standing: Reputation,
     members: Arc<BTreeSet<PeerId>>,
@@ -96,7 +96,7 @@ impl ConnectionLimits {
         Self {
             inbound_max,
             outbound_max,
-            memory: memory_connection_limits::Behaviour::with_max_bytes(memory_bytes_max),
+            memory_bytes_max,
             rules,
             standing,
             members: Arc::default(),
@@ -123,6 +123,11 @@ impl ConnectionLimits {
 
     pub(super) fn is_member(&self, peer: &PeerId) -> bool {
         self.members.contains(peer)
+    }
+
+    /// Whether the process has reached its limit. Mapped files do not count, since the kernel can drop them.
+    pub(super) fn is_short_of_memory(&self) -> bool {
+        anonymous_bytes().is_some_and(|bytes| bytes >= self.memory_bytes_max)
     }
 
     /// Records a request from `peer`, resetting its idle time.
@@ -352,6 +357,17 @@ impl ConnectionLimits {
     }
 }
 
+/// Returns `RssAnon` of this process (`proc_pid_status(5)`).
+#[allow(
+    clippy::disallowed_methods,
+    reason = "the kernel generates this small file"
+)]
+fn anonymous_bytes() -> Option<usize> {
+    let status = std::fs::read_to_string("/proc/self/status").ok()?;
+    let kib = status.split_once("RssAnon:")?.1.split_whitespace().next()?;
+    Some(kib.parse::<usize>().ok()? * 1024)
+}
+
 fn check_limit(count: usize, max: usize, what: &'static str) -> Result<(), Denied> {
     if count < max {
         Ok(())
@@ -377,15 +393,14 @@ impl NetworkBehaviour for ConnectionLimits {
 
     fn handle_established_inbound_connection(
         &mut self,
-        connection: ConnectionId,
+        _connection: ConnectionId,
         peer: PeerId,
-        local: &Multiaddr,
+        _local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         // A shortage of memory must not cut us off from members, since a block has to reach us.
-        if !self.is_member(&peer) {
-            self.memory
-                .handle_pending_inbound_connection(connection, local, remote)?;
+        if !self.is_member(&peer) && self.is_short_of_memory() {
+            return Err(ConnectionDenied::new(Denied::TooMany("bytes in memory")));
         }
         self.check_peer(&peer, true, self.inbound_max)
             .and_then(|()| self.check_guest(&peer, remote))

@@ -18,7 +18,7 @@ use super::translate;
 /// Capacity of the channel to the driver. Each item can contain a 256 KiB frame.
 pub const TASK_EVENTS_MAX: usize = 16;
 
-/// Timeout for receiving a request, which is at most 4 KiB.
+/// Timeout for receiving a request.
 const REQUEST_WITHIN: Duration = Duration::from_secs(10);
 
 /// A message from a stream task to the driver.

@@ -39,7 +39,7 @@ const _: () = assert!(
     "our largest IHAVE must be within our own receive limit"
 );
 
-/// Maximum number of messages in the send queue for one peer. A full queue takes at most 16 MiB.
+/// Maximum number of messages in the send queue for one peer.
 const QUEUE_MAX: usize = 1024;
 
 const MESSAGES_PER_RPC_MAX: usize = 32;

@@ -146,6 +146,10 @@ pub struct NetworkStatus {
     /// Number of catalogs and charters that were skipped because they need a newer version of the
     /// program.
     pub left_out: usize,
+    /// The members for which a newer catalog was announced, but could not be fetched.
+    pub undelivered: BTreeSet<PublisherId>,
+    /// Whether guests are refused for lack of memory.
+    pub is_short_of_memory: bool,
     /// Whether the node is still doing its initial download of the members' catalogs.
     pub is_catching_up: bool,
     /// Offset of the local wall clock from those of other members, if known.

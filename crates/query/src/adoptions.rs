@@ -68,14 +68,9 @@ impl QueryView {
         let confirm_by = adoption
             .confirmed_on
             .filter(|_| adoption.stage == "operation");
-        let files_unconfirmed = match self.adopted_entry(adoption)? {
-            Some(entry) => self.has_unconfirmed_files(adoption.target.0, &entry)?,
-            None => false,
-        };
         let version = self.own_version(adoption)?;
         let is_recalled = self.is_version_recalled(subject, version.as_ref())?;
         Ok(AdoptionItem {
-            files_unconfirmed,
             reference: self.qualified_name(&subject.0, &subject.1),
             adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
             publisher: self.upstream_publisher(subject),
@@ -137,27 +132,6 @@ impl QueryView {
                     .map(|_| WITHDRAWN.to_owned()),
             },
         })
-    }
-
-    /// Returns our adopted entries whose files may have been published with a stolen key.
-    pub(super) fn unconfirmed_in_use(&self) -> Result<Vec<Subject>, Failure> {
-        let sightings = kreisnetz_replica::files::unconfirmed(&self.reader, &self.derived)?;
-        let mut subjects = Vec::new();
-        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
-            let mut of_publisher = sightings
-                .iter()
-                .filter(|seen| seen.publisher == adoption.target.0)
-                .peekable();
-            if adoption.stage != "ended"
-                && of_publisher.peek().is_some()
-                && let Some(entry) = self.adopted_entry(adoption)?
-                && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
-                && of_publisher.any(|seen| seen.manifest == manifest.digest())
-            {
-                subjects.push(subject.clone());
-            }
-        }
-        Ok(subjects)
     }
 
     /// Returns the entry's publisher, or a placeholder if the publisher is unknown.

@@ -1,7 +1,6 @@
 //! Resolves a reference to an asset's files, and checks whether they may be fetched and served.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::Reference;
@@ -10,7 +9,7 @@ use kreisnetz_identity::{Digest, PublisherId};
 use super::QueryView;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{KnownPublisher, in_use};
-use kreisnetz_replica::files::{NamedAsset, unconfirmed};
+use kreisnetz_replica::files::NamedAsset;
 use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
@@ -18,17 +17,23 @@ impl QueryView {
     /// and `adopt` access files only through this function or [`Self::own_asset`].
     ///
     /// `digest` selects a version that we have adopted or reviewed. The default is the current
-    /// version.
+    /// version, or the adopted one if its publisher is no longer a member.
     ///
     /// # Errors
     ///
-    /// `blocked`, `not_admitted`, `files_unconfirmed` or `encoding_invalid` if access is denied;
+    /// `blocked`, `not_admitted` or `encoding_invalid` if access is denied;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
         let (mut known, mut reference) = self.current_reference(text)?;
         // The adopted version may belong to a predecessor or an earlier identity.
         let subject = (known.identity.publisher(), reference.slug().clone());
-        if let Some(adoption) = in_use(&self.derived, self.membership.own, &subject)
+        let adoption = in_use(&self.derived, self.membership.own, &subject);
+        let digest = digest.or_else(|| {
+            self.derived
+                .versions
+                .digest(adoption.filter(|_| !self.membership.is_member_or_own(&subject.0))?)
+        });
+        if let Some(adoption) = adoption
             && digest.is_some()
             && digest == self.derived.versions.digest(adoption)
             && let Some(named) = self.derived.publisher(&adoption.target.0)
@@ -36,25 +41,16 @@ impl QueryView {
             (known, reference) = (named, Reference::new(None, adoption.target.1.clone()));
         }
         let name = format!("{}/{}", known.slug(), reference.slug());
-        self.membership.require_unblocked(
-            &(known.identity.publisher(), reference.slug().clone()),
-            &name,
-        )?;
+        let subject = (known.identity.publisher(), reference.slug().clone());
+        // What a county has adopted remains its own when the publisher is blocked.
+        if adoption.is_none()
+            || digest.is_none()
+            || self.membership.charter.blocks_entry(&subject.0, &subject.1)
+        {
+            self.membership.require_unblocked(&subject, &name)?;
+        }
         let entry = match digest {
-            None => match self.find(text) {
-                Err(failure) if failure.code() == ErrorCode::NotFound => {
-                    let subject = (known.identity.publisher(), reference.slug());
-                    let mut sightings = unconfirmed(&self.reader, &self.derived)?.into_iter();
-                    let is_unconfirmed =
-                        sightings.any(|seen| (seen.publisher, &seen.slug) == subject);
-                    return Err(if is_unconfirmed {
-                        files_unconfirmed(&name)
-                    } else {
-                        failure
-                    });
-                }
-                found => found?.entry,
-            },
+            None => self.find(text)?.entry,
             Some(digest) => {
                 let entry = Entry::parse(&self.entry_bytes(&digest)?)
                     .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", &name))?;
@@ -65,9 +61,8 @@ impl QueryView {
             }
         };
         self.check_file_access(known, &entry, &name)?;
-        let epoch = known.head.as_ref().map_or(0, |head| head.epoch);
         let publisher = known.identity.publisher();
-        Ok(NamedAsset::new(name, publisher, &entry, digest, epoch))
+        Ok(NamedAsset::new(name, publisher, &entry, digest))
     }
 
     /// Looks up an exportable asset in the own catalog. Unlike [`Self::asset`], it does not follow
@@ -79,23 +74,8 @@ impl QueryView {
             return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
         };
         self.check_file_access(known, &found.entry, &name)?;
-        let (publisher, epoch) = (known.identity.publisher(), found.head.epoch);
-        Ok(NamedAsset::new(name, publisher, &found.entry, None, epoch))
-    }
-
-    /// Whether the files of `entry` may have been published with a stolen key. Files are suspect
-    /// from the time the key is replaced until they are published again.
-    pub(super) fn has_unconfirmed_files(
-        &self,
-        publisher: PublisherId,
-        entry: &Entry,
-    ) -> Result<bool, Failure> {
-        let Some(manifest) = entry.asset().and_then(|asset| asset.manifest()) else {
-            return Ok(false);
-        };
-        Ok(unconfirmed(&self.reader, &self.derived)?
-            .iter()
-            .any(|seen| (seen.publisher, seen.manifest) == (publisher, manifest.digest())))
+        let publisher = known.identity.publisher();
+        Ok(NamedAsset::new(name, publisher, &found.entry, None))
     }
 
     fn check_file_access(
@@ -105,35 +85,47 @@ impl QueryView {
         name: &str,
     ) -> Result<(), Failure> {
         let (id, own) = (known.identity.publisher(), self.membership.own);
-        let leaf = self.reader.leaf(&id, entry.slug()).map_err(read_failure)?;
-        let is_current = |leaf: &Leaf| {
-            leaf.entry()
-                .is_some_and(|(digest, _)| digest == entry.digest())
-        };
-        let current = leaf.filter(is_current);
-        let is_pinned = referenced_versions(&self.derived, own, &(id, entry.slug().clone()))
-            .iter()
-            .flatten()
-            .any(|(_, digest)| *digest == entry.digest());
-        let refused = || Err(self.membership.admission_failure(&id, &known.slug()));
-        match current {
-            // The store looks up entries by digest only, so the entry found may belong to another
-            // publisher.
-            None if !is_pinned => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
-            None if self.has_unconfirmed_files(id, entry)? => Err(files_unconfirmed(name)),
-            _ if id == own => Ok(()),
-            _ if self.membership.is_blocked(&id) => refused(),
-            _ if !is_pinned && !self.membership.is_member_or_own(&id) => refused(),
-            _ if !entry.clone().read(&known.writer()).status.is_readable() => {
-                Err(Failure::new(ErrorCode::EncodingInvalid)
-                    .detail("entry_files")
-                    .with("ref", name))
-            }
-            _ => Ok(()),
+        let is_pinned = self.is_pinned(&id, entry);
+        if !is_pinned && !self.is_current(&id, entry)? {
+            // The store looks up entries by digest only, so the entry may belong to another publisher.
+            Err(Failure::new(ErrorCode::NotFound).with("ref", name))
+        } else if id == own {
+            Ok(())
+        } else if !is_pinned && !self.membership.is_member_or_own(&id) {
+            Err(self.membership.admission_failure(&id, &known.slug()))
+        } else if !entry.clone().read(&known.writer()).status.is_readable() {
+            Err(Failure::new(ErrorCode::EncodingInvalid)
+                .detail("entry_files")
+                .with("ref", name))
+        } else {
+            Ok(())
         }
     }
-}
 
-fn files_unconfirmed(name: &str) -> Failure {
-    Failure::new(ErrorCode::FilesUnconfirmed).with("ref", name)
+    /// Whether `entry` is in the stored catalog of `publisher`.
+    pub(super) fn is_current(
+        &self,
+        publisher: &PublisherId,
+        entry: &Entry,
+    ) -> Result<bool, Failure> {
+        let leaf = self
+            .reader
+            .leaf(publisher, entry.slug())
+            .map_err(read_failure)?;
+        Ok(leaf
+            .and_then(|leaf| leaf.entry())
+            .is_some_and(|(digest, _)| digest == entry.digest()))
+    }
+
+    /// Whether we have adopted or reviewed this version of an entry of `publisher`.
+    pub(super) fn is_pinned(&self, publisher: &PublisherId, entry: &Entry) -> bool {
+        referenced_versions(
+            &self.derived,
+            self.membership.own,
+            &(*publisher, entry.slug().clone()),
+        )
+        .iter()
+        .flatten()
+        .any(|(_, digest)| *digest == entry.digest())
+    }
 }

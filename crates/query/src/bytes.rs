@@ -4,6 +4,7 @@ use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest};
 use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::Digest;
 
 use super::{Context, Query, QueryView};
@@ -34,7 +35,11 @@ impl Query for EntryBytesRequest {
                 .detail("route")
                 .with("route", &self.digest)
         })?;
-        context.catalogs.entry_bytes(&digest).map(Cbor)
+        let bytes = context.catalogs.entry_bytes(&digest)?;
+        if !context.catalogs.is_visible(&bytes)? {
+            return Err(Failure::new(ErrorCode::NotFound).with("ref", digest));
+        }
+        Ok(Cbor(bytes))
     }
 }
 
@@ -63,6 +68,20 @@ impl QueryView {
 
     pub fn inception_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         Ok(self.publisher(county)?.identity.bytes().to_vec())
+    }
+
+    /// Whether the entry is current, or a version that we refer to, at a publisher that is not blocked.
+    fn is_visible(&self, bytes: &[u8]) -> Result<bool, Failure> {
+        let Ok(entry) = Entry::parse(bytes) else {
+            return Ok(true);
+        };
+        let publishers = self.derived.publishers.keys();
+        for id in publishers.filter(|id| !self.membership.blocks_catalog(id)) {
+            if self.is_current(id, &entry)? || self.is_pinned(id, &entry) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Returns the raw bytes of the entry with this digest.

@@ -116,10 +116,10 @@ impl QueryView {
         })
     }
 
-    /// Attaches each asset's manifest, if it is stored locally.
+    /// Attaches the manifests of our own assets.
     fn attach_manifests(&self, catalogue: &mut Catalog<'_>) -> Result<(), Failure> {
         for item in &mut catalogue.entries {
-            item.manifest = self.stored_manifest(catalogue.id, item.entry)?;
+            item.manifest = self.manifest_for(catalogue.id, catalogue.id, item.entry)?;
         }
         Ok(())
     }
@@ -213,8 +213,11 @@ impl QueryView {
     }
 
     fn exported_entry(&self, found: ResolvedEntry<'_>) -> Result<ExportedEntry, Failure> {
-        let (is_recalled, entry) = (self.is_recalled(&found), found.entry);
-        let documents = entry.documents().into_iter().map(|to| self.document(to));
+        let (is_recalled, from, entry) = (self.is_recalled(&found), found.subject().0, found.entry);
+        let documents = entry
+            .documents()
+            .into_iter()
+            .map(|to| self.document(from, to));
         Ok(ExportedEntry {
             documents: documents
                 .filter_map(Result::transpose)
@@ -224,22 +227,25 @@ impl QueryView {
         })
     }
 
-    /// Returns an asset's manifest, if it is stored locally.
-    fn stored_manifest(
+    /// Returns an asset's stored manifest for the export of `catalog`, if that is our own. Another
+    /// publisher could make us load a large one for each of thousands of references.
+    fn manifest_for(
         &self,
+        catalog: PublisherId,
         publisher: PublisherId,
         entry: &Entry,
     ) -> Result<Option<Manifest>, Failure> {
-        let Some(files) = AssetFiles::from_entry(publisher, entry) else {
+        let files = AssetFiles::from_entry(publisher, entry);
+        let Some(files) = files.filter(|_| catalog == self.membership.own) else {
             return Ok(None);
         };
-        kreisnetz_blobs::read_manifest(&self.blobs, &files.summary.digest)
+        kreisnetz_blobs::read_manifest(&self.blobs, &files.id())
             .map_err(|error| write_failure(&error))
     }
 
     /// Looks up the asset file that a reference points to. Returns `None` if the asset is no longer
     /// available.
-    fn document(&self, to: EntryRef) -> Result<Option<Document>, Failure> {
+    fn document(&self, from: PublisherId, to: EntryRef) -> Result<Option<Document>, Failure> {
         let Some(known) = self.derived.publisher(&to.publisher()) else {
             return Ok(None);
         };
@@ -252,7 +258,7 @@ impl QueryView {
                 .asset()
                 .and_then(|asset| asset.licence().map(str::to_owned)),
             export_url: node.and_then(|node| node.node()?.export_url().map(str::to_owned)),
-            manifest: self.stored_manifest(to.publisher(), &entry)?,
+            manifest: self.manifest_for(from, to.publisher(), &entry)?,
             target: to,
         }))
     }

@@ -1,13 +1,10 @@
 //! Selects the catalogs to export in a bundle.
 
-use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ExportRequest, SkippedPublisher};
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use super::QueryView;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::bundle::{Export, ExportPlan, start_export};
 use kreisnetz_replica::derived::KnownPublisher;
 
@@ -49,35 +46,11 @@ impl QueryView {
             reason: NO_CATALOG.to_owned(),
         };
         let publishers: Vec<_> = available.iter().map(|(id, _)| *id).collect();
-        let day = request.before_erasure.as_deref();
         Ok(ExportPlan {
-            snapshot: day.map(|day| self.snapshot(request, day)).transpose()?,
+            for_backup: request.for_backup,
             catalogs: publishers.len() as u64,
             publishers,
             skipped: missing.iter().map(skip).collect(),
-        })
-    }
-
-    /// Returns the head digest of the catalog as it was before an erasure. Uses the first erasure
-    /// received on or after `day`.
-    fn snapshot(&self, request: &ExportRequest, day: &str) -> Result<Digest, Failure> {
-        let start = day
-            .parse::<Date>()
-            .and_then(|day| day.to_zoned(TimeZone::system()));
-        let ([name], Ok(start)) = (request.publisher.as_slice(), start) else {
-            return Err(Failure::new(ErrorCode::Usage).detail("before_erasure"));
-        };
-        let start = u64::try_from(start.timestamp().as_second()).unwrap_or(0);
-        let known = self.publisher(name)?;
-        let snapshots = self.reader.snapshots(&known.identity.publisher());
-        let mut snapshots = snapshots.map_err(read_failure)?.into_iter();
-        let first = snapshots.find(|(at, _)| at.as_seconds() >= start);
-        first.map(|(_, head)| head).ok_or_else(|| {
-            Failure::new(ErrorCode::NotFound)
-                .detail("snapshot")
-                .hint("snapshot")
-                .with("publisher", known.slug())
-                .with("day", day)
         })
     }
 

@@ -1,5 +1,7 @@
 //! Health checks on a home's data and its running node.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -7,6 +9,7 @@ use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
 use kreisnetz_api::{Check, KeysStatus};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::NetworkStatus;
 
@@ -29,6 +32,8 @@ const LOCAL_CAUSES: [&str; 4] = [
 ];
 /// Maximum number of dial failures listed in the message.
 const DIAL_FAILURES_MAX: usize = 3;
+/// Maximum number of publishers that a message names.
+const NAMES_MAX: usize = 5;
 /// How long a node may have no peer before it warns. A restarted peer is back by then.
 const NO_PEERS_AFTER: Duration = Duration::from_mins(2);
 /// How long a node may go without comparing its catalogs with a peer before it warns.
@@ -78,6 +83,7 @@ impl QueryView {
         }
         self.check_charter(&mut checks);
         self.check_version(&mut checks, context.node);
+        self.check_load(&mut checks, context.node);
         check_disk(&mut checks, disk, context.disk_free_min);
         let mut checks = checks.finish(context.node.is_some());
         let needs_identity = |check: &Check| {
@@ -207,29 +213,99 @@ impl QueryView {
         let is_searched = |subject: &&Subject| {
             self.membership.is_member_or_own(&subject.0) && !self.membership.blocks(subject)
         };
-        let entries = self.derived.unsupported.iter().filter(is_searched).count();
+        let entries = Vec::from_iter(self.derived.unsupported.iter().filter(is_searched));
+        let names = self.names(&entries.iter().map(|(id, _)| *id).collect());
+        let entries = entries.len();
         let statements = node.map_or(0, |node| node.network.left_out);
         if entries + statements > 0 {
-            let args = args!["entries" => entries, "statements" => statements];
+            let args = args!["entries" => entries, "statements" => statements, "names" => names];
             checks.report(CheckId::UpgradeNeeded, &args);
         }
     }
 
-    /// Warns about adopted entries that were recalled or may be compromised.
+    /// Reports what other publishers cost this node, and names them.
+    fn check_load(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
+        let language = checks.language();
+        let catalogs = || {
+            let sizes = self.derived.catalog_sizes();
+            args!["names" => self.largest(sizes.map(|(known, (_, bytes))| (known, bytes)), language)]
+        };
+        if self.derived.is_full() {
+            checks.report(CheckId::StoreFull, &catalogs());
+        }
+        let Some(RuntimeStatus { network, files, .. }) = node else {
+            return;
+        };
+        if network.is_short_of_memory {
+            checks.report(CheckId::MemoryShort, &catalogs());
+        }
+        if !network.undelivered.is_empty() {
+            checks.report(
+                CheckId::Undelivered,
+                &args!["names" => self.names(&network.undelivered)],
+            );
+        }
+        if files.is_full {
+            let sizes = (files.copies.iter())
+                .filter_map(|(id, bytes)| Some((self.derived.publisher(id)?, *bytes)));
+            checks.report(
+                CheckId::CopiesFull,
+                &args!["names" => self.largest(sizes, language)],
+            );
+        }
+        let names = Vec::from_iter(
+            files
+                .to_delete
+                .iter()
+                .map(|(id, slug)| self.qualified_name(id, slug)),
+        );
+        if let Some(first) = names.first() {
+            checks.report(
+                CheckId::FilesToDelete,
+                &args!["first" => first, "names" => names.join(", ")],
+            );
+        }
+    }
+
+    /// Lists the slugs of the first few publishers.
+    pub fn names(&self, publishers: &BTreeSet<PublisherId>) -> String {
+        let slug = |id: &PublisherId| {
+            self.derived
+                .publisher(id)
+                .map_or_else(|| id.to_string(), KnownPublisher::slug)
+        };
+        let more = (publishers.len() > NAMES_MAX).then(|| "…".to_owned());
+        Vec::from_iter(publishers.iter().take(NAMES_MAX).map(slug).chain(more)).join(", ")
+    }
+
+    /// Lists the voices with the most bytes. A county is named for its municipalities.
+    fn largest<'a>(
+        &self,
+        sizes: impl Iterator<Item = (&'a KnownPublisher, u64)>,
+        language: Language,
+    ) -> String {
+        let mut voices = BTreeMap::new();
+        for (known, bytes) in sizes {
+            let (sum, named) = voices.entry(known.voice()).or_insert((0, known));
+            *sum += bytes;
+            if known.identity.class() == Class::County {
+                *named = known;
+            }
+        }
+        let mut voices = Vec::from_iter(voices.into_values());
+        voices.sort_by_key(|(bytes, _)| Reverse(*bytes));
+        let name = |(bytes, known): &(u64, &KnownPublisher)| {
+            format!("{} ({})", known.slug(), size(language, *bytes))
+        };
+        Vec::from_iter(voices.iter().take(NAMES_MAX).map(name)).join(", ")
+    }
+
+    /// Warns about adopted entries that were recalled.
     fn check_adopted(&self, checks: &mut Checks) {
         let recalled = Vec::from_iter(self.recalled_in_use().unwrap_or_default());
         if let Some(first) = recalled.first() {
             let args = args!["first" => first, "names" => recalled.join(", ")];
             checks.report(CheckId::Recalled, &args);
-        }
-        let subjects = self.unconfirmed_in_use().unwrap_or_default();
-        let names: Vec<String> = subjects
-            .iter()
-            .map(|(publisher, slug)| self.qualified_name(publisher, slug))
-            .collect();
-        if let Some(first) = names.first() {
-            let args = args!["first" => first, "names" => names.join(", ")];
-            checks.report(CheckId::FilesUnconfirmed, &args);
         }
     }
 }
@@ -264,7 +340,10 @@ fn local_cause(network: &NetworkStatus) -> &'static str {
 
 fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {
     if keys.epoch.is_none() {
-        checks.report(CheckId::KeyMissing, &Args::default());
+        checks.report(
+            CheckId::KeyMissing,
+            &args!["left" => u64::from(own.has_left)],
+        );
     }
     if let count @ 1.. = keys.foreign_heads.count {
         checks.report(CheckId::ForeignHead, &args!["count" => count]);
@@ -272,7 +351,7 @@ fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatu
     let Some(head) = &own.head else { return };
     if keys.moved {
         checks.report(CheckId::Moved, &args!["epoch" => head.epoch.to_string()]);
-    } else if own.is_silent(now) {
+    } else if own.is_silent(now) && !own.has_left {
         let day = utc_day(checks.language(), moment_of(head.issued));
         checks.report(CheckId::Silent, &args!["day" => day]);
     }

@@ -22,7 +22,6 @@ use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{midnight, moment_of};
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
-use kreisnetz_replica::files::{Sighting, unconfirmed};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";
@@ -128,9 +127,6 @@ impl QueryView {
         items.extend(products.take(PRODUCT_REMINDERS_MAX));
         items.extend(self.recall_messages(lang)?);
         items.extend(self.move_offers(lang)?);
-        for sighting in unconfirmed(&self.reader, &self.derived)? {
-            items.extend(self.unconfirmed_files_message(sighting, lang)?);
-        }
         if let Ok(own) = self.own() {
             self.add_own_entry_messages(own, lang, &mut items)?;
             self.add_judgement_messages(lang, &mut items)?;
@@ -151,39 +147,6 @@ impl QueryView {
         Ok(stored
             .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default())
-    }
-
-    /// Returns a warning if files that we use may have been published with a stolen key.
-    fn unconfirmed_files_message(
-        &self,
-        sighting: Sighting,
-        lang: &str,
-    ) -> Result<Option<InboxItem>, Failure> {
-        let Some(known) = self.derived.publisher(&sighting.publisher) else {
-            return Ok(None);
-        };
-        let name = self.qualified_name(&sighting.publisher, &sighting.slug);
-        let (at, key) = (
-            moment_of(known.updated_at(1, None)),
-            sighting.manifest.to_string(),
-        );
-        let mut item = self.message(InboxKind::FilesUnconfirmed, &name, Some(known), at, &key);
-        item.version_before = sighting.version.map(UntrustedText::from);
-        item.next = "kreisnetz help files_unconfirmed".to_owned();
-        let subject = self
-            .derived
-            .resolve_subject(&(sighting.publisher, sighting.slug));
-        if let Some(adoption) =
-            kreisnetz_replica::derived::in_use(&self.derived, self.membership.own, &subject)
-            && let Some(entry) = self.adopted_entry(adoption)?
-            && let Some(manifest) = entry.asset().and_then(|asset| asset.manifest())
-            && manifest.digest() == sighting.manifest
-        {
-            item.about = Some(self.qualified_name(&adoption.adopter, &adoption.slug));
-            item.title = Some(title(&entry, lang));
-            item.version_before = entry.content_version().map(UntrustedText::from);
-        }
-        Ok((sighting.is_fetched || item.about.is_some()).then_some(item))
     }
 
     /// Adds the inbox messages for one adoption, for example that the adopted entry has a new

@@ -30,7 +30,7 @@ impl QueryView {
     /// Filtering the hits is not enough. Words from these entries would still appear in
     /// corrections, suggestions and facets.
     fn excluded_entries(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
-        let mut excluded = Vec::from_iter(self.membership.blocked_entries(&self.derived));
+        let mut excluded = Vec::from_iter(self.membership.charter.blocked_entries.clone());
         if let Some(visible) = self.index.visible() {
             let missed = self.reader.changes_since(visible, usize::MAX);
             match missed.map_err(read_failure)? {

@@ -74,7 +74,9 @@ pub use joining::Voucher;
 pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
 pub use public::{PublicView, PublicViews};
 pub use resolve::naming_failure;
-pub use running_node::{ChangedSettings, MailError, MailProblem, RunningNode, RuntimeStatus};
+pub use running_node::{
+    ChangedSettings, FilesStatus, MailError, MailProblem, RunningNode, RuntimeStatus,
+};
 pub use status::{StatusContext, foreign_heads};
 pub use stopped::open_stopped;
 pub use stopped_node::StoppedNode;

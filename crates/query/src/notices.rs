@@ -10,6 +10,7 @@ use kreisnetz_api::i18n::args;
 use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
+use kreisnetz_replica::derived::Silence;
 
 use super::QueryView;
 use super::resolve::ResolvedEntry;
@@ -40,11 +41,10 @@ impl QueryView {
         if self.membership.blocks(subject) {
             return Ok(vec![self.blocked_notice(subject, adoption)?]);
         }
+        let mut items = Vec::from_iter(self.return_notice(subject, adoption)?);
         let Some(live) = self.live_entry(subject)?.filter(|live| !live.is_recalled()) else {
-            return Ok(self
-                .unavailable_notice(subject, adoption)?
-                .into_iter()
-                .collect());
+            items.extend(self.unavailable_notice(subject, adoption)?);
+            return Ok(items);
         };
         let name = live.reference();
         let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
@@ -58,7 +58,6 @@ impl QueryView {
                 ..self.message(kind, &name, Some(live.known), at, &key)
             }
         };
-        let mut items = Vec::new();
         let losses = self.support_losses(&live, changed);
         if !losses.is_empty() {
             let other_users = self.other_adopter_emails(subject)?;
@@ -83,6 +82,38 @@ impl QueryView {
             items.push(InboxItem { next, ..item });
         }
         Ok(items)
+    }
+
+    /// Returns a notice if the publisher has recently ended a long silence during our adoption.
+    fn return_notice(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let silence = Silence::read(&self.reader, &subject.0).map_err(read_failure)?;
+        let is_news = |silence: &Silence| {
+            let day = day_of(silence.until);
+            self.today() <= day.saturating_add(WARNING_DAYS.days()) && adoption.since <= Some(day)
+        };
+        Ok(silence.filter(is_news).map(|Silence { since, until }| {
+            let (name, since) = (
+                self.qualified_name(&subject.0, &subject.1),
+                day_of(since).to_string(),
+            );
+            let known = self.derived.publisher(&subject.0);
+            InboxItem {
+                about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+                next: format!("kreisnetz show {name}"),
+                reason: Some(since.clone()),
+                ..self.message(
+                    InboxKind::PublisherReturned,
+                    &name,
+                    known,
+                    moment_of(until),
+                    &since,
+                )
+            }
+        }))
     }
 
     fn blocked_notice(&self, subject: &Subject, adoption: &Adoption) -> Result<InboxItem, Failure> {

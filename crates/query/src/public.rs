@@ -161,10 +161,8 @@ impl PublicView {
     }
 
     fn files(&self, reference: &str) -> Option<Vec<File>> {
-        self.asset(reference).ok()?;
-        let found = self.view.find(reference).ok()?;
-        let digest = found.entry.asset()?.manifest()?.digest();
-        let manifest = kreisnetz_blobs::read_manifest(&self.view.blobs, &digest).ok()??;
+        let set = self.asset(reference).ok()?.files?.id();
+        let manifest = kreisnetz_blobs::read_manifest(&self.view.blobs, &set).ok()??;
         let files = manifest.files().iter().map(|file| File {
             path: file.path().as_str().into(),
             size_bytes: file.size(),

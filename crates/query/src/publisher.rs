@@ -23,6 +23,7 @@ impl QueryView {
         let known = self.any_publisher(&request.county)?;
         let response = self.respond(PublisherData {
             silent_since: known.silent_since(self.now).map(moment_of),
+            has_left: known.has_left,
             publisher: self.membership.publisher(known),
             check_digits: known.identity.publisher().check_digits().to_string(),
             path: self.admission_path(known),

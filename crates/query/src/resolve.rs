@@ -10,7 +10,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 use super::QueryView;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{
-    KnownPublisher, NamingError, Subject, Suggester, is_erasure, recalled,
+    KnownPublisher, NamingError, Subject, Suggester, in_use, is_erasure, recalled,
 };
 
 /// Alias for the local catalog in control API paths.
@@ -113,9 +113,16 @@ impl QueryView {
                 failure.detail("ref")
             });
         }
-        let known = self
-            .publisher(reference.publisher().unwrap_or(SELF))
-            .map_err(|failure| self.with_suggestions(text, failure))?;
+        let name = reference.publisher().unwrap_or(SELF);
+        // An adopted entry keeps its name when its publisher is no longer a member.
+        let is_adopted = |known: &&KnownPublisher| {
+            let subject = (known.identity.publisher(), reference.slug().clone());
+            in_use(&self.derived, self.membership.own, &subject).is_some()
+        };
+        let known = self.publisher(name).or_else(|failure| {
+            (self.any_publisher(name).ok().filter(is_adopted))
+                .ok_or_else(|| self.with_suggestions(text, failure))
+        })?;
         Ok((known, reference))
     }
 

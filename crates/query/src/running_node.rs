@@ -1,5 +1,6 @@
 //! Data that only a running node has: its connections, its peers and its downloads.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
@@ -10,6 +11,7 @@ use kreisnetz_api::{File, PeerItem};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkStatus;
+use kreisnetz_replica::derived::Subject;
 
 use kreisnetz_home::SpaceLevel;
 use kreisnetz_replica::files::NamedAsset;
@@ -45,10 +47,22 @@ pub struct RuntimeStatus {
     pub mail: Option<MailProblem>,
     /// A local error that keeps the node from storing or deleting pictures.
     pub picture_error: Option<String>,
+    pub files: FilesStatus,
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
     pub changed_settings: Option<ChangedSettings>,
+}
+
+/// What the store of files reports.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct FilesStatus {
+    /// Whether a copy that this node should keep does not fit into `assets.total`.
+    pub is_full: bool,
+    /// The bytes kept for each publisher, if `is_full` is set.
+    pub copies: BTreeMap<PublisherId, u64>,
+    /// The adopted entries whose files are hidden, because the entry was erased or blocked.
+    pub to_delete: BTreeSet<Subject>,
 }
 
 /// Settings whose value on disk differs from the one in use.

@@ -19,9 +19,6 @@ impl QueryView {
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
         let (mut response, found) = (self.show_brief(request)?, self.find(&request.reference)?);
         response.data.alternative = self.alternative(&found);
-        if self.unconfirmed_in_use()?.contains(&found.subject()) {
-            response = response.warn("files_unconfirmed", Some(found.reference()));
-        }
         Ok(response)
     }
 

@@ -43,16 +43,12 @@ pub fn open_stopped(
     } else {
         read_own_identity(&reader)?.publisher()
     };
-    let is_blocked = |id: &_| *id != own && (charter.blocked.contains(id) || policy.blocks(id));
-    let reader = reader.with_hidden(charter.blocked_entries.clone(), is_blocked);
+
+    let reader = reader.with_hidden(charter.blocked_entries.clone());
     let reader = reader.map_err(read_failure)?;
     let mut derived = derive(&reader)?;
     derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let membership = compute_membership(own, charter, policy, &mut derived);
-    // Replaced identities are known only once admission has been computed.
-    let is_blocked = |id: &_| membership.blocks_catalog(id);
-    let reader = reader.with_hidden(membership.blocked_entries(&derived), is_blocked);
-    let reader = reader.map_err(read_failure)?;
     let (derived, membership) = (Arc::new(derived), Arc::new(membership));
     let index = {
         let (home, reader) = (home.clone(), reader.clone());

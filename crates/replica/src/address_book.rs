@@ -116,6 +116,15 @@ impl AddressBook {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }
 
+    /// Like [`Self::charter_contacts`], without the trustees that the local policy blocks.
+    pub fn unblocked_contacts(membership: &MembershipView) -> Vec<Contact> {
+        let trustees = membership.charter.trustees.iter();
+        trustees
+            .filter(|it| !membership.is_blocked(&it.publisher()))
+            .flat_map(contacts_of)
+            .collect()
+    }
+
     /// Returns the nodes of each member, including the disk space that they offer.
     pub fn member_nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         self.refresh(&self.store_view.membership())
@@ -364,10 +373,10 @@ pub async fn forward_changes(
             if !Arc::ptr_eq(&charter, &membership.charter) {
                 charter = Arc::clone(&membership.charter);
                 network.set_charter(Arc::clone(&charter)).await?;
-                let contacts = AddressBook::charter_contacts(&membership.charter);
-                network.learn(AddressSource::Charter, contacts).await?;
             }
             if let Some((contacts, owners)) = update {
+                let trustees = AddressBook::unblocked_contacts(&membership);
+                network.learn(AddressSource::Charter, trustees).await?;
                 network.learn(AddressSource::Entry, contacts).await?;
                 network
                     .set_admission(Arc::new(membership.admission.clone()), owners)

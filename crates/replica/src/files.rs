@@ -1,16 +1,13 @@
-//! Local handling of asset files: the blob store, our own files, and files that were published
-//! under a key that has since been replaced.
+//! Local handling of asset files: the blob store, and our own files.
 
 mod own;
-pub mod sightings;
 
 pub use own::OwnFiles;
-pub use sightings::{Sighting, unconfirmed};
 
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{BlobStore, Limits, ManifestSummary, RetainError, WriteError};
+use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -29,6 +26,19 @@ impl AssetFiles {
     /// of the files.
     pub const fn key(&self) -> (PublisherId, Digest) {
         (self.subject.0, self.summary.digest)
+    }
+
+    pub fn set(&self) -> FileSet {
+        FileSet {
+            publisher: self.subject.0,
+            slug: self.subject.1.clone(),
+            manifest: self.summary.digest,
+        }
+    }
+
+    /// Returns the id of the [`FileSet`].
+    pub fn id(&self) -> Digest {
+        self.set().id()
     }
 
     /// Returns the files that `entry` declares, or `None` if it has none.
@@ -57,8 +67,6 @@ pub struct NamedAsset {
     pub files: Option<AssetFiles>,
     /// The digest of the entry, if a specific revision was requested.
     pub entry: Option<Digest>,
-    /// Epoch of the publisher's signing key when the asset was looked up.
-    pub epoch: u64,
 }
 
 impl NamedAsset {
@@ -67,7 +75,6 @@ impl NamedAsset {
         publisher: PublisherId,
         entry: &Entry,
         digest: Option<Digest>,
-        epoch: u64,
     ) -> Self {
         let version = entry.content_version().map(str::to_owned);
         Self {
@@ -75,14 +82,12 @@ impl NamedAsset {
             version,
             files: AssetFiles::from_entry(publisher, entry),
             entry: digest,
-            epoch,
         }
     }
 }
 
 pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {
     let limits = Limits {
-        quota_per_publisher: settings.quota_per_publisher.bytes(),
         total: settings.total.bytes(),
         free_min: settings.free_min.bytes(),
     };
@@ -102,19 +107,11 @@ pub fn checksum_mismatch() -> Failure {
     Failure::new(ErrorCode::HashMismatch).detail("checksum")
 }
 
-pub fn keep_failure(error: &RetainError) -> Failure {
-    let quota = |limit: u64, needed: u64| {
-        Failure::new(ErrorCode::Quota)
-            .with("limit", limit)
-            .with("needed", needed)
-    };
+pub fn room_failure(error: &RoomError) -> Failure {
+    let quota = |limit: &u64| Failure::new(ErrorCode::Quota).with("limit", limit);
     match error {
-        RetainError::Quota { limit, needed } => quota(*limit, *needed)
-            .detail("publisher")
-            .with("key", "assets.quota_per_publisher"),
-        RetainError::Total { limit, needed } => quota(*limit, *needed)
-            .detail("total")
-            .with("key", "assets.total"),
-        RetainError::Write(error) => write_failure(error),
+        RoomError::Quota { limit } => quota(limit).detail("publisher"),
+        RoomError::Total { limit } => quota(limit).detail("total"),
+        RoomError::Write(error) => write_failure(error),
     }
 }

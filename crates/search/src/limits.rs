@@ -29,6 +29,11 @@ pub const FACET_VALUES_MAX: usize = 512;
 /// Maximum word length in bytes. Longer tokens are not real words and are not indexed.
 pub const WORD_BYTES_MAX: usize = 80;
 
+/// Number of distinct words of one language that any segment may keep in memory, for compounds and
+/// corrections.
+pub const VOCABULARY_WORDS_BASE: usize = 30_000;
+/// Number of further words that a segment may keep for each of its entries.
+pub const VOCABULARY_WORDS_PER_ENTRY: usize = 16;
 /// A hyphenated word with at most this many parts is also treated as a single word.
 pub const HYPHENATED_PARTS_MAX: usize = 5;
 

@@ -3,11 +3,14 @@
 use std::ops::Range;
 
 use memchr::{memchr, memmem, memrchr};
+use tantivy::SegmentReader;
 
 use crate::analysis::Language;
 use crate::analysis::compound::PREFIX_LETTERS;
 use crate::analysis::ending_filter::EndingFilter;
 use crate::analysis::hashes::{WordHashes, hash, prefix_hash};
+use crate::limits::{VOCABULARY_WORDS_BASE, VOCABULARY_WORDS_PER_ENTRY};
+use crate::schema::column;
 use crate::text_index::{TextField, TextIndex};
 
 /// Minimum number of letters for an indexed word to count as part of a compound. Does not apply to
@@ -31,15 +34,39 @@ pub(crate) struct SegmentWords {
 }
 
 impl SegmentWords {
-    pub(crate) fn read(texts: &TextIndex) -> tantivy::Result<Self> {
-        let read = |language| {
-            let mut lines = String::from("\n");
-            texts.for_each_term(TextField::Vocabulary(language), |word| {
-                lines.push_str(&String::from_utf8_lossy(word));
-                lines.push('\n');
+    /// Reads the words of a segment. If there are too many, the publishers with the most words lose
+    /// some. Those are still found, but not inside compounds or as corrections.
+    pub(crate) fn read(segment: &SegmentReader, texts: &TextIndex) -> tantivy::Result<Self> {
+        let publishers = segment.fast_fields().bytes(column::PUBLISHER)?;
+        let publisher = |(document, _)| {
+            publishers
+                .as_ref()
+                .and_then(|it| it.ords().first(document))
+                .unwrap_or(0) as usize
+        };
+        let words_max =
+            VOCABULARY_WORDS_BASE + VOCABULARY_WORDS_PER_ENTRY * segment.max_doc() as usize;
+        let read_with = |language, share: usize| {
+            let mut counts = vec![0; publishers.as_ref().map_or(0, |it| it.num_terms()) + 1];
+            let (mut lines, mut total) = (String::from("\n"), 0);
+            texts.for_each_term(TextField::Vocabulary(language), |word, postings| {
+                // A word is charged to its first publisher that has room for it.
+                if let Some(owner) = postings.map(publisher).find(|it| counts[*it] < share) {
+                    (counts[owner], total) = (counts[owner] + 1, total + 1);
+                    if total <= words_max {
+                        lines.push_str(&String::from_utf8_lossy(word));
+                        lines.push('\n');
+                    }
+                }
             })?;
             lines.shrink_to_fit();
-            Ok::<_, tantivy::TantivyError>(lines)
+            Ok::<_, tantivy::TantivyError>((lines, counts))
+        };
+        let read = |language| {
+            let (lines, counts) = read_with(language, usize::MAX)?;
+            fair_share(counts, words_max).map_or(Ok(lines), |share| {
+                read_with(language, share).map(|(lines, _)| lines)
+            })
         };
         let german = read(Language::German)?;
         let parts = || {
@@ -86,6 +113,20 @@ impl SegmentWords {
             Language::English => &self.english,
         }
     }
+}
+
+/// Returns the highest cap on each of `counts` that keeps their sum within `total`, or `None` if none
+/// is needed.
+fn fair_share(mut counts: Vec<usize>, mut total: usize) -> Option<usize> {
+    counts.sort_unstable();
+    for (index, count) in counts.iter().enumerate() {
+        let share = total / (counts.len() - index);
+        if *count > share {
+            return Some(share);
+        }
+        total -= count;
+    }
+    None
 }
 
 /// Calls `on_line` for each line that contains any of the strings in `bases`. The shortest string

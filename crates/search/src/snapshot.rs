@@ -76,7 +76,7 @@ impl Snapshot {
             let id = segment.segment_id();
             let read = match self.previous_words.get(&id) {
                 Some(known) => known.clone(),
-                None => Arc::new(SegmentWords::read(texts)?),
+                None => Arc::new(SegmentWords::read(segment, texts)?),
             };
             words.insert(id, read);
         }

@@ -9,12 +9,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::{Head, Leaf, Rank, Ranked};
 use kreisnetz_entries::Slug;
+use kreisnetz_identity::Identity;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable, WriteTransaction};
 use serde::{Deserialize, Serialize};
 
 use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_head};
+use crate::tables::LAST_OWN;
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
+use crate::{DeltaStream, erasure, superseded};
 use crate::{ReadError, Reader, StorageError, entries, record};
 
 /// Maximum number of heads that the alarm lists.
@@ -104,9 +107,11 @@ pub(crate) fn record(
     }
     let stored = stored_head(transaction, &head.publisher)?;
     let stored_seq = stored.as_ref().map_or(0, |stored| stored.claims().seq);
-    if alarm.heads.count == 0 && stored.is_some() {
+    if let Some(stored) = stored.filter(|_| alarm.heads.count == 0) {
         let leaves = read_leaves(&transaction.open_table(LEAVES)?, &head.publisher)?;
         add_trusted(transaction, &head.publisher, &leaves)?;
+        let key = (head.publisher, stored.digest());
+        superseded::insert(transaction, LAST_OWN, key, (stored.bytes(), leaves))?;
         alarm.has_trusted = true;
     }
     let mut foreign = ForeignHead {
@@ -155,6 +160,8 @@ pub(crate) fn apply_published(
     own: &PublisherId,
     changed: &[Leaf],
 ) -> Result<(), StorageError> {
+    let erased = changed.iter().filter(|leaf| leaf.is_erased());
+    drop_lost(transaction, &erased.map(Leaf::slug).cloned().collect())?;
     if read(&transaction.open_table(META)?)?.has_trusted {
         add_trusted(transaction, own, changed)?;
     }
@@ -176,8 +183,14 @@ pub(crate) fn clear(
     meta.remove(META_ALARM)?;
     drop(meta);
     let mut trusted = transaction.open_table(TRUSTED)?;
-    entries::release(transaction, &retained_leaves(trusted_rows(&trusted)?))?;
+    entries::release(transaction, &trusted_rows(&trusted)?)?;
     trusted.retain(|_, _| false)?;
+    let last_own = superseded::list(&transaction.open_table(LAST_OWN)?, None)?;
+    for (key, _) in last_own {
+        superseded::remove(transaction, LAST_OWN, key)?;
+        // It may have contained entries that have been erased since.
+        erasure::require_rewrite(transaction)?;
+    }
     Ok(true)
 }
 
@@ -229,31 +242,12 @@ fn add_trusted(
     let mut table = transaction.open_table(TRUSTED)?;
     let mut replaced = Vec::new();
     for leaf in &leaves {
-        if let Some(old) = table.insert(leaf.slug().as_str(), (leaf.encode().as_slice(), true))?
-            && let (old, true) = old.value()
-        {
-            replaced.push(decode_leaf(old)?);
+        if let Some(old) = table.insert(leaf.slug().as_str(), leaf.encode().as_slice())? {
+            replaced.push(decode_leaf(old.value())?);
         }
     }
     entries::retain(transaction, &leaves, &BTreeMap::new())?;
     entries::release(transaction, &replaced)
-}
-
-/// Discards the content of the given entries from the recovery copy of our catalog. Returns their
-/// leaves, which remain in the copy.
-///
-/// The caller must decrement the entries' reference counts.
-pub(crate) fn omit_trusted(
-    transaction: &WriteTransaction,
-    slugs: &BTreeSet<Slug>,
-) -> Result<Vec<Leaf>, StorageError> {
-    let mut table = transaction.open_table(TRUSTED)?;
-    let mut leaves = retained_leaves(trusted_rows(&table)?);
-    leaves.retain(|leaf| slugs.contains(leaf.slug()));
-    for leaf in &leaves {
-        table.insert(leaf.slug().as_str(), (leaf.encode().as_slice(), false))?;
-    }
-    Ok(leaves)
 }
 
 /// Removes the given slugs from the list of entries that a merge discarded.
@@ -266,23 +260,13 @@ pub(crate) fn drop_lost(
     release_lost(transaction, &lost)
 }
 
-/// Reads the recovery copy of our catalog. Returns each leaf and whether the store retains its
-/// entry.
 fn trusted_rows(
-    table: &impl ReadableTable<&'static str, (&'static [u8], bool)>,
-) -> Result<Vec<(Leaf, bool)>, StorageError> {
-    let mut rows = Vec::new();
-    for row in table.iter()? {
-        let (_, value) = row?;
-        let (leaf, is_retained) = value.value();
-        rows.push((decode_leaf(leaf)?, is_retained));
-    }
-    Ok(rows)
-}
-
-fn retained_leaves(rows: Vec<(Leaf, bool)>) -> Vec<Leaf> {
-    let retained = rows.into_iter().filter(|(_, is_retained)| *is_retained);
-    retained.map(|(leaf, _)| leaf).collect()
+    table: &impl ReadableTable<&'static str, &'static [u8]>,
+) -> Result<Vec<Leaf>, StorageError> {
+    table
+        .iter()?
+        .map(|row| decode_leaf(row?.1.value()))
+        .collect()
 }
 
 fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm, StorageError> {
@@ -303,7 +287,7 @@ fn lost_leaves(table: &impl ReadableTable<Id, &'static [u8]>) -> Result<Vec<Leaf
 /// Returns the leaves whose entries must not be deleted: those in the recovery copy of the catalog,
 /// and those that a merge discarded.
 pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, StorageError> {
-    let trusted = retained_leaves(trusted_rows(&transaction.open_table(TRUSTED)?)?);
+    let trusted = trusted_rows(&transaction.open_table(TRUSTED)?)?;
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
@@ -316,15 +300,23 @@ impl Reader {
     /// Returns the leaves of the local catalog, without the changes that another machine signed
     /// with our key. Returns `None` unless such changes have raised an alarm.
     ///
-    /// The leaves are sorted by slug, and their entries are kept in the store. An erased entry is
-    /// kept only until its [quarantine](Self::quarantined) ends.
+    /// The leaves are sorted by slug, and their entries are kept in the store.
     pub fn trusted_leaves(&self) -> Result<Option<Vec<Leaf>>, ReadError> {
         let transaction = self.begin()?;
         if !read(&transaction.open_table(META)?)?.has_trusted {
             return Ok(None);
         }
-        let rows = trusted_rows(&transaction.open_table(TRUSTED)?)?;
-        Ok(Some(rows.into_iter().map(|(leaf, _)| leaf).collect()))
+        Ok(Some(trusted_rows(&transaction.open_table(TRUSTED)?)?))
+    }
+
+    /// Returns the own catalog as it was when the alarm was raised, or `None` if there is no alarm. It
+    /// includes entries that were erased since, so it must never be sent to a peer.
+    pub fn last_own(&self, identity: &Identity) -> Result<Option<DeltaStream>, ReadError> {
+        let table = self.begin()?.open_table(LAST_OWN)?;
+        let found = superseded::list(&table, Some(&identity.publisher()))?.pop();
+        found.map_or(Ok(None), |((_, head), _)| {
+            self.superseded(LAST_OWN, identity, &head)
+        })
     }
 
     /// Returns the entries that a merge discarded.

@@ -8,7 +8,7 @@ use std::ops::Bound;
 
 use kreisnetz_catalog::{Head, Position, Ranked, VerifiedUpdate, is_fork, verify_head};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Signed, Timestamp, Verified};
+use kreisnetz_identity::{Signed, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
@@ -67,7 +67,6 @@ pub(crate) fn apply(
     update: &VerifiedUpdate,
     base: Base,
     on_fork: OnFork,
-    now: Timestamp,
 ) -> Result<Result<ApplyOutcome, Rejection>, StorageError> {
     let head = update.head();
     let previous = stored_head(transaction, &head.publisher)?;
@@ -106,8 +105,8 @@ pub(crate) fn apply(
         }
         _ => false,
     };
-    if let Some(previous) = &previous {
-        erasure::erase(transaction, previous, &difference, now)?;
+    if previous.is_some() {
+        erasure::erase(transaction, &head.publisher, &difference)?;
     }
     if current == Base::EMPTY {
         append_leaves(transaction, update)?;
@@ -157,7 +156,7 @@ fn keep_if_forked(
     let is_loser = is_fork((&stored, &leaves), (head, update.leaves()));
     if is_loser {
         let key = (head.publisher, stored.digest());
-        superseded::insert(transaction, LOSERS, key, (stored.bytes(), leaves), None)?;
+        superseded::insert(transaction, LOSERS, key, (stored.bytes(), leaves))?;
     }
     Ok(is_loser)
 }

@@ -1,7 +1,7 @@
 //! Group commit: batches changes into one transaction to share the cost of syncing.
 
 use kreisnetz_catalog::VerifiedUpdate;
-use kreisnetz_identity::{Identity, Timestamp};
+use kreisnetz_identity::Identity;
 use redb::WriteTransaction;
 
 use crate::apply::OnFork;
@@ -13,20 +13,14 @@ pub struct WriteBatch<'store> {
     transaction: WriteTransaction,
     is_changed: bool,
     leaf_cache: &'store LeafCache,
-    now: Timestamp,
 }
 
 impl<'store> WriteBatch<'store> {
-    pub(crate) const fn new(
-        transaction: WriteTransaction,
-        leaf_cache: &'store LeafCache,
-        now: Timestamp,
-    ) -> Self {
+    pub(crate) const fn new(transaction: WriteTransaction, leaf_cache: &'store LeafCache) -> Self {
         Self {
             transaction,
             is_changed: false,
             leaf_cache,
-            now,
         }
     }
 
@@ -72,7 +66,7 @@ impl<'store> WriteBatch<'store> {
         base: Base,
         on_fork: OnFork,
     ) -> Result<Result<ApplyOutcome, Rejection>, StorageError> {
-        let applied = apply::apply(&self.transaction, update, base, on_fork, self.now)?;
+        let applied = apply::apply(&self.transaction, update, base, on_fork)?;
         if matches!(applied, Ok(ApplyOutcome::Stored { .. })) {
             self.is_changed = true;
             self.leaf_cache.insert(update);

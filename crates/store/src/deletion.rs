@@ -1,22 +1,19 @@
-//! Deletes blocked entries. Also deletes the catalogs of blocked publishers and of former members.
+//! Deletes blocked entries, and the catalogs of former members.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_identity::{PublisherId, Timestamp};
 use redb::{ReadableTable, WriteTransaction};
 
+use crate::alarm;
 use crate::difference::Difference;
-use crate::rows::{
-    blocked_slugs, leaf_range, mask_blocked, read_leaves, stored_head, version_range,
-};
-use crate::tables::{
-    BLOCKED, CONFLICTS, ERASURES, FORMER, HEAD_HISTORY, HEADS, INHERITED, LEAVES, LOSERS,
-    QUARANTINE, SNAPSHOTS,
-};
+use crate::rows::decode_leaf;
+use crate::rows::{blocked_slugs, leaf_range, mask_blocked, read_leaves, stored_head};
+use crate::tables::{BLOCKED, CONFLICTS, FORMER, HEAD_HISTORY, HEADS, LAST_OWN, LEAVES, LOSERS};
 use crate::{
-    ReadError, Reader, StorageError, Store, changes, database, entries, erasure, pins, superseded,
+    ReadError, Reader, StorageError, Store, changes, database, entries, erasure, superseded,
 };
 
 impl Store {
@@ -34,7 +31,6 @@ impl Store {
         let (mut added, mut has_bytes) = (Vec::new(), false);
         for (publisher, slug) in blocked {
             let key = (publisher.as_bytes(), slug.as_str());
-            has_bytes |= transaction.open_table(INHERITED)?.remove(key)?.is_some();
             if transaction.open_table(BLOCKED)?.insert(key, ())?.is_none() {
                 added.push((*publisher, slug.clone()));
             }
@@ -47,54 +43,13 @@ impl Store {
         if has_bytes {
             erasure::require_rewrite(&transaction)?;
         }
-        if has_bytes || !added.is_empty() {
+        if !added.is_empty() {
             transaction.commit()?;
         }
         Ok(added)
     }
 
-    /// Blocks and deletes entries in the catalog of a county's former identity. The blocks last
-    /// until that catalog is deleted.
-    ///
-    /// `erased` is the time of erasure, if any. The deleted data then stays in the database file
-    /// for a quarantine period from that time. With `None`, the store [needs a
-    /// rewrite](Reader::needs_rewrite) immediately.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails. Nothing is written.
-    pub fn inherit_blocks(
-        &mut self,
-        publisher: &PublisherId,
-        slugs: &BTreeSet<Slug>,
-        erased: Option<Timestamp>,
-    ) -> Result<(), StorageError> {
-        let transaction = database::begin_write(self.database())?;
-        let Some(head) = stored_head(&transaction, publisher)?.map(|head| head.digest()) else {
-            return Ok(());
-        };
-        let slugs = slugs - &blocked_slugs(&transaction.open_table(BLOCKED)?, publisher)?;
-        for slug in &slugs {
-            let key = (publisher.as_bytes(), slug.as_str());
-            transaction.open_table(BLOCKED)?.insert(key, ())?;
-            transaction
-                .open_table(INHERITED)?
-                .insert(key, head.as_bytes())?;
-            if let Some(time) = erased {
-                let version = (key.0, key.1, head.as_bytes());
-                transaction
-                    .open_table(ERASURES)?
-                    .insert(version, time.as_seconds())?;
-            }
-        }
-        delete_entries(&transaction, publisher, &slugs)?;
-        if erased.is_none() {
-            erasure::require_rewrite(&transaction)?;
-        }
-        Ok(transaction.commit()?)
-    }
-
-    /// Deletes a publisher's catalog and returns its slugs. The identity is kept.
+    /// Deletes a publisher's catalog and returns its slugs. The identity and the pinned versions are kept.
     ///
     /// Returns `None` for a missing catalog and for this node's own catalog.
     ///
@@ -116,9 +71,7 @@ impl Store {
         let leaves = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
         let leaves = Vec::from_iter(leaves.into_iter().map(|leaf| mask_blocked(leaf, &blocked)));
         entries::release(&transaction, &leaves)?;
-        pins::release(&transaction, publisher, |_| true)?;
         superseded::trim(&transaction, LOSERS, publisher, 0)?;
-        superseded::trim(&transaction, SNAPSHOTS, publisher, 0)?;
         remove_rows(&transaction, publisher)?;
         let difference = Difference {
             removed: leaves.iter().map(Leaf::slug).cloned().collect(),
@@ -130,7 +83,8 @@ impl Store {
         Ok(Some(difference.removed))
     }
 
-    /// Replaces the list of [former members](Reader::former_members).
+    /// Replaces the list of [former members](Reader::former_members). The change log shows the entries
+    /// of a new one as deleted, and those of a readmitted one as published.
     ///
     /// # Errors
     ///
@@ -141,6 +95,31 @@ impl Store {
     ) -> Result<(), StorageError> {
         let transaction = database::begin_write(self.database())?;
         let mut table = transaction.open_table(FORMER)?;
+        let mut changed = BTreeSet::from_iter(former.keys().copied());
+        for row in table.iter()? {
+            let publisher = PublisherId::from_bytes(*row?.0.value());
+            if !changed.remove(&publisher) {
+                changed.insert(publisher);
+            }
+        }
+        for publisher in changed {
+            let Some(head) = stored_head(&transaction, &publisher)? else {
+                continue;
+            };
+            let leaves = read_leaves(&transaction.open_table(LEAVES)?, &publisher)?;
+            let put = Vec::from_iter(leaves.iter().filter(|leaf| leaf.entry().is_some()));
+            let hidden = put.iter().filter(|_| former.contains_key(&publisher));
+            let hidden = hidden.map(|leaf| leaf.slug().clone()).collect();
+            changes::append(
+                &transaction,
+                head.claims(),
+                &Difference {
+                    put,
+                    ..Difference::default()
+                },
+                &hidden,
+            )?;
+        }
         table.retain(|_, _| false)?;
         for (publisher, since) in former {
             table.insert(publisher.as_bytes(), since.as_seconds())?;
@@ -151,30 +130,17 @@ impl Store {
 }
 
 impl Reader {
-    /// Whether an entry was deleted by [`Store::inherit_blocks`].
-    pub fn has_inherited_block(
+    /// Whether the charter blocks an entry that its publisher has not withdrawn.
+    pub fn is_blocked_but_live(
         &self,
         publisher: &PublisherId,
         slug: &Slug,
     ) -> Result<bool, ReadError> {
-        let table = self.begin()?.open_table(INHERITED)?;
-        Ok(table.get((publisher.as_bytes(), slug.as_str()))?.is_some())
-    }
-
-    /// Returns the former identities whose entries were blocked by `Store::inherit_blocks`. Each is
-    /// paired with the digest of its head at the time of blocking.
-    pub fn heads_with_inherited_blocks(
-        &self,
-    ) -> Result<BTreeSet<(PublisherId, Digest)>, ReadError> {
-        let mut heads = BTreeSet::new();
-        for row in self.begin()?.open_table(INHERITED)?.iter()? {
-            let (key, head) = row?;
-            heads.insert((
-                PublisherId::from_bytes(*key.value().0),
-                Digest::from_bytes(*head.value()),
-            ));
-        }
-        Ok(heads)
+        let leaves = self.begin()?.open_table(LEAVES)?;
+        let leaf = leaves.get((publisher.as_bytes(), slug.as_str()))?;
+        let leaf = leaf.map(|leaf| decode_leaf(leaf.value())).transpose()?;
+        Ok(leaf.is_some_and(|leaf| leaf.entry().is_some())
+            && self.blocked_slugs(publisher)?.contains(slug))
     }
 
     /// Returns the former members with a stored catalog, and when each membership ended.
@@ -197,12 +163,11 @@ fn delete_entries(
     let Some(head) = stored_head(transaction, publisher)? else {
         return Ok(());
     };
-    let recoverable = erasure::detach(transaction, publisher, slugs)?;
-    entries::release(transaction, &recoverable)?;
-    let is_spared = |slug: &str| !slug.parse().is_ok_and(|slug: Slug| slugs.contains(&slug));
-    transaction
-        .open_table(QUARANTINE)?
-        .retain_in(version_range(publisher), |(_, slug, _), _| is_spared(slug))?;
+    erasure::detach(transaction, publisher, slugs)?;
+    if erasure::is_own(transaction, publisher)? {
+        alarm::drop_lost(transaction, slugs)?;
+        superseded::omit(transaction, LAST_OWN, publisher, slugs)?;
+    }
     let mut live = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
     live.retain(|leaf| leaf.entry().is_some() && slugs.contains(leaf.slug()));
     entries::release(transaction, &live)?;
@@ -223,21 +188,11 @@ fn remove_rows(
     transaction.open_table(HEADS)?.remove(id)?;
     transaction.open_table(CONFLICTS)?.remove(id)?;
     transaction.open_table(FORMER)?.remove(id)?;
-    let mut inherited = transaction.open_table(INHERITED)?;
-    for row in inherited.extract_from_if(leaf_range(publisher), |_, _| true)? {
-        transaction.open_table(BLOCKED)?.remove(row?.0.value())?;
-    }
     transaction
         .open_table(HEAD_HISTORY)?
         .retain_in((id, 0, 0)..=(id, u64::MAX, u64::MAX), |_, _| false)?;
     transaction
         .open_table(LEAVES)?
         .retain_in(leaf_range(publisher), |_, _| false)?;
-    transaction
-        .open_table(ERASURES)?
-        .retain_in(version_range(publisher), |_, _| false)?;
-    transaction
-        .open_table(QUARANTINE)?
-        .retain_in(version_range(publisher), |_, _| false)?;
     Ok(())
 }

@@ -59,7 +59,6 @@ pub use apply::{ApplyOutcome, Rejection};
 pub use base::{Base, StoredCatalog};
 pub use batch::WriteBatch;
 pub use changes::{CHANGES_MAX, ChangeRecord, Changes};
-pub use erasure::{QUARANTINE_SECONDS, QUARANTINE_SLACK_SECONDS, SNAPSHOTS_MAX};
 pub use error::{ReadError, StorageError};
 pub use losers::{LOSER_RETENTION_SECONDS, LOSERS_MAX};
 pub use open::OpenError;

@@ -58,9 +58,18 @@ impl Reader {
         identity: &Identity,
         head: &Digest,
     ) -> Result<Option<DeltaStream>, ReadError> {
+        self.superseded(LOSERS, identity, head)
+    }
+
+    pub(crate) fn superseded(
+        &self,
+        table: superseded::SupersededTable,
+        identity: &Identity,
+        head: &Digest,
+    ) -> Result<Option<DeltaStream>, ReadError> {
         let (transaction, database) = self.begin_with_handle()?;
         let key = (identity.publisher(), *head);
-        let Some(loser) = superseded::read(&transaction.open_table(LOSERS)?, key)? else {
+        let Some(loser) = superseded::read(&transaction.open_table(table)?, key)? else {
             return Ok(None);
         };
         let head = verified_head(&loser.head, identity)?;

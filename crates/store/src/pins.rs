@@ -56,11 +56,11 @@ pub(crate) fn replace(
     Ok(!changes.is_empty())
 }
 
-/// Unpins the entries of `publisher` that match `is_affected`.
+/// Unpins all versions of the given entries.
 pub(crate) fn release(
     transaction: &WriteTransaction,
     publisher: &PublisherId,
-    is_affected: impl Fn(&Slug) -> bool,
+    slugs: &BTreeSet<Slug>,
 ) -> Result<(), StorageError> {
     let mut table = transaction.open_table(KEPT)?;
     let mut versions = Vec::new();
@@ -68,7 +68,7 @@ pub(crate) fn release(
         versions.push(decode(row?.0.value())?);
     }
     let mut changes: BTreeMap<Digest, i64> = BTreeMap::new();
-    for version in versions.iter().filter(|(_, slug, _)| is_affected(slug)) {
+    for version in versions.iter().filter(|(_, slug, _)| slugs.contains(slug)) {
         table.remove(key(version))?;
         *changes.entry(version.2).or_default() -= 1;
     }

@@ -3,6 +3,7 @@
 //! A head is only returned once it is durable, so a crash cannot produce two heads with the same
 //! sequence number.
 
+use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{
     Change, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS, VerifiedUpdate,
 };
@@ -14,6 +15,9 @@ use crate::{
     Base, ReadError, Reader, Rejection, StorageError, Store, StoredCatalog, WriteBatch, alarm,
     record,
 };
+
+/// The kinds of entry that may use the last tenth of a catalog.
+const RESERVE_KINDS: [&str; 2] = ["recall", "node"];
 
 /// The data for a new version of this node's catalog.
 #[derive(Debug)]
@@ -61,7 +65,6 @@ pub fn publish(
     publication: Publication,
 ) -> Result<VerifiedUpdate, PublishError> {
     let Publication { changes, issued } = publication;
-    store.set_time(issued);
     let reader = store.reader();
     let blocked = reader.blocked_slugs(&signer.publisher())?;
     let mut puts = changes
@@ -81,7 +84,14 @@ pub fn publish(
         Some(prev) => return Err(PublishError::DelegationChanged { epoch: prev.epoch }),
         None => 0,
     };
+    let is_ordinary = changes.iter().any(|change| match change {
+        Change::Put { kind, .. } => !RESERVE_KINDS.contains(&kind.as_str()),
+        Change::Withdraw { .. } => false,
+    });
     let revision = Revision::next(prev.as_ref(), stored.tree(), changes, floor)?;
+    if is_ordinary && revision.grows(stored.tree()) {
+        revision.check(CatalogLimits::of(signer.identity().class()).ordinary())?;
+    }
     let own = OwnUpdate::sign(reader, signer, revision, &stored, issued)?;
     let mut batch = store.batch()?;
     own.put(&mut batch, signer)?;
@@ -109,7 +119,6 @@ pub fn recover(
     entries: Vec<Vec<u8>>,
     issued: Timestamp,
 ) -> Result<VerifiedUpdate, PublishError> {
-    store.set_time(issued);
     let reader = store.reader();
     if let Some(head) = reader
         .head_with_identity(signer.identity())?

@@ -78,11 +78,10 @@ impl Reader {
     pub fn with_hidden(
         mut self,
         entries: BTreeSet<(PublisherId, Slug)>,
-        is_blocked: impl Fn(&PublisherId) -> bool,
     ) -> Result<Self, ReadError> {
         let mut versions = BTreeSet::new();
         for (publisher, slug, digest) in pins::versions(&self.begin()?.open_table(KEPT)?)? {
-            if is_blocked(&publisher) || entries.contains(&(publisher, slug)) {
+            if entries.contains(&(publisher, slug)) {
                 versions.insert(digest);
             }
         }

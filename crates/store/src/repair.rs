@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{
     CatalogError, Conflict, Delta, Head, Leaf, Merge, Ranked, Revision, RevisionError,
     VerifiedUpdate,
@@ -83,7 +84,6 @@ pub fn repair(
     now: Timestamp,
 ) -> Result<RepairOutcome, PublishError> {
     assert_eq!(delta.head.publisher, signer.publisher());
-    store.set_time(now);
     let reader = store.reader().clone();
     if delta.head.epoch < signer.epoch() || reader.is_merged(&delta.head.digest())? {
         return Ok(RepairOutcome::Unchanged);
@@ -127,8 +127,14 @@ pub fn repair(
             )
         });
     let signed = match revision {
-        Some(Ok(revision)) => Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?),
-        Some(Err(RevisionError::CatalogTooLarge | RevisionError::SeqExhausted)) | None => None,
+        Some(Ok(revision))
+            if revision
+                .check(CatalogLimits::of(signer.identity().class()))
+                .is_ok() =>
+        {
+            Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?)
+        }
+        Some(Ok(_) | Err(RevisionError::SeqExhausted)) | None => None,
         Some(Err(error)) => return Err(error.into()),
     };
     let result = signed

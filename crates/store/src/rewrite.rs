@@ -89,9 +89,9 @@ fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), Stor
         ($($table:ident)+) => { $(copy_table(from, to, tables::$table)?;)+ };
     }
     copy_all!(
-        BLOCKED CHANGES CONFLICTS ENTRIES ENTRY_PLACES ERASURES FORMER HEADS HEAD_HISTORY IDENTITIES
-        INHERITED KEPT LEAVES LOSERS LOST META OWN_HEADS
-        PEER_MEMORY QUARANTINE SNAPSHOTS TRUSTED
+        BLOCKED CHANGES CONFLICTS ENTRIES ENTRY_PLACES FORMER HEADS HEAD_HISTORY IDENTITIES
+        KEPT LAST_OWN LEAVES LOSERS LOST META OWN_HEADS
+        PEER_MEMORY  TRUSTED
     );
     if from.list_tables()?.count() != to.list_tables()?.count() {
         return Err(StorageError::corrupt(

@@ -3,7 +3,7 @@
 use kreisnetz_catalog::{Leaf, parse_head};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
-use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LEAVES, LOSERS, META, META_SEQUENCE, SNAPSHOTS};
+use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LAST_OWN, LEAVES, LOSERS, META, META_SEQUENCE};
 use crate::{ReadError, Reader, StorageError, alarm, entries, record, superseded};
 
 /// Statistics about the contents of the store.
@@ -52,7 +52,7 @@ impl Reader {
 fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     let retained = [
         superseded::retained(transaction, LOSERS)?,
-        superseded::retained(transaction, SNAPSHOTS)?,
+        superseded::retained(transaction, LAST_OWN)?,
         alarm::retained(transaction)?,
     ]
     .concat();

@@ -10,13 +10,13 @@ use redb::{Database, StorageBackend};
 
 use crate::open::require_current_layout;
 use crate::tables::{
-    BLOCKED, CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, ERASURES, FORMAT, FORMER, HEAD_HISTORY,
-    HEADS, IDENTITIES, INHERITED, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN,
-    META_SEQUENCE, OWN_HEADS, PEER_MEMORY, QUARANTINE, SNAPSHOTS, TRUSTED,
+    BLOCKED, CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, FORMAT, FORMER, HEAD_HISTORY, HEADS,
+    IDENTITIES, LAST_OWN, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN,
+    META_SEQUENCE, OWN_HEADS, PEER_MEMORY, TRUSTED,
 };
 use crate::{
     ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WriteBatch,
-    alarm, conflicts, database, erasure, identities, losers, pins, record,
+    alarm, conflicts, database, identities, losers, pins, record,
 };
 
 /// Write handle to the store. Only one can exist per file.
@@ -27,7 +27,6 @@ use crate::{
 pub struct Store {
     database: Arc<Database>,
     reader: Reader,
-    now: Timestamp,
 }
 
 /// Error storing an update.
@@ -78,35 +77,7 @@ impl Store {
         require_current_layout(&database)?;
         let database = Arc::new(database);
         let reader = Reader::from_database(database.clone())?;
-        Ok(Self {
-            database,
-            reader,
-            now: Timestamp::from_seconds(0),
-        })
-    }
-
-    /// Sets the current time, which is used as the start of the quarantine when an entry is erased.
-    ///
-    /// If the time is never set, the quarantine starts at the next call to
-    /// [`expire_erasures`](Self::expire_erasures).
-    pub const fn set_time(&mut self, now: Timestamp) {
-        self.now = now;
-    }
-
-    /// Deletes the entries whose quarantine is over. Returns when the next quarantine ends.
-    ///
-    /// After a deletion, the store [needs a rewrite](Reader::needs_rewrite).
-    ///
-    /// # Errors
-    ///
-    /// If storage fails. Nothing is written.
-    pub fn expire_erasures(&mut self, now: Timestamp) -> Result<Option<Timestamp>, StorageError> {
-        let transaction = database::begin_write(&self.database)?;
-        let (is_changed, next) = erasure::expire(&transaction, now)?;
-        if is_changed {
-            transaction.commit()?;
-        }
-        Ok(next)
+        Ok(Self { database, reader })
     }
 
     /// Atomically stores a verified catalog: head, leaves, entries, history and change log.
@@ -171,7 +142,6 @@ impl Store {
         Ok(WriteBatch::new(
             database::begin_write(&self.database)?,
             &self.reader.leaf_cache,
-            self.now,
         ))
     }
 
@@ -318,10 +288,7 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     transaction.open_table(TRUSTED)?;
     transaction.open_table(LOST)?;
     transaction.open_table(BLOCKED)?;
-    transaction.open_table(INHERITED)?;
-    transaction.open_table(ERASURES)?;
-    transaction.open_table(QUARANTINE)?;
-    transaction.open_table(SNAPSHOTS)?;
+    transaction.open_table(LAST_OWN)?;
     transaction.open_table(FORMER)?;
     pins::create_table(&transaction)?;
     let mut meta = transaction.open_table(META)?;

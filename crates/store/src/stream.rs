@@ -23,8 +23,6 @@ pub struct DeltaStream {
     scan: Scan,
     next: usize,
     omitted: BTreeSet<Slug>,
-    /// Erased entries that are still kept for recovery. The stream yields them last.
-    pub(crate) quarantined: Vec<Vec<u8>>,
     /// Keeps the database file open, even if the store is rewritten while the stream is in use.
     _database: DatabaseHandle,
 }
@@ -85,7 +83,6 @@ impl DeltaStream {
             scan: Scan::default(),
             next: 0,
             omitted,
-            quarantined: Vec::new(),
             _database: database,
         })
     }
@@ -138,9 +135,7 @@ impl Iterator for DeltaStream {
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
-            let Some(leaf) = self.leaves.get(self.next) else {
-                return self.quarantined.pop().map(Ok);
-            };
+            let leaf = self.leaves.get(self.next)?;
             self.next += 1;
             let Some((digest, _)) = leaf.entry().filter(|_| !self.omitted.contains(leaf.slug()))
             else {

@@ -1,4 +1,5 @@
-//! Superseded catalogs that are retained temporarily: fork losers and pre-erasure snapshots.
+//! Superseded catalogs that are retained temporarily: those that lost a fork, and the own one
+//! during an alarm.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -79,10 +80,9 @@ pub(crate) fn insert(
     table: SupersededTable,
     key: Key,
     (head, leaves): (&[u8], Vec<Leaf>),
-    since: Option<u64>,
 ) -> Result<(), StorageError> {
     let catalog = SupersededCatalog {
-        since,
+        since: None,
         head: head.to_vec(),
         leaves,
         omitted: blocked_slugs(&transaction.open_table(BLOCKED)?, &key.0)?,
@@ -127,14 +127,12 @@ pub(crate) fn set_since(
 }
 
 /// Omits the entries in `slugs` from all superseded catalogs of `publisher`.
-///
-/// Returns the leaves of the omitted entries. The caller must decrement their reference counts.
 pub(crate) fn omit(
     transaction: &WriteTransaction,
     table: SupersededTable,
     publisher: &PublisherId,
     slugs: &BTreeSet<Slug>,
-) -> Result<Vec<Leaf>, StorageError> {
+) -> Result<(), StorageError> {
     let catalogs = list(&transaction.open_table(table)?, Some(publisher))?;
     let mut released = Vec::new();
     for (key, _) in catalogs {
@@ -151,7 +149,7 @@ pub(crate) fn omit(
             released.append(&mut leaves);
         }
     }
-    Ok(released)
+    entries::release(transaction, &released)
 }
 
 pub(crate) fn remove(

@@ -22,7 +22,7 @@ pub(crate) const LEAVES: TableDefinition<'_, (Id, &str), &[u8]> = TableDefinitio
 
 /// Maps an entry's digest to its key in `ENTRIES` and its reference count.
 ///
-/// References come from [`KEPT`], [`LEAVES`], [`LOSERS`], [`SNAPSHOTS`], [`TRUSTED`] and [`LOST`].
+/// References come from [`KEPT`], [`LEAVES`], [`LOSERS`], [`LAST_OWN`], [`TRUSTED`] and [`LOST`].
 /// Leaves of blocked or erased entries do not count.
 pub(crate) const ENTRY_PLACES: TableDefinition<'_, Id, (u64, u64)> =
     TableDefinition::new("entry_places_1");
@@ -38,34 +38,15 @@ pub(crate) type Version = (Id, &'static str, Id);
 /// Pinned entry versions. They are kept because our adoptions or evaluations refer to them.
 pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
 
-/// The blocked entries, as (publisher, slug) pairs. A block is permanent unless it is also listed
-/// in [`INHERITED`].
+/// The blocked entries, as (publisher, slug) pairs. A block is permanent.
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
 
-/// Inherited blocks. When an entry is erased or blocked, it is also blocked in the catalogs of the
-/// county's former identities.
-///
-/// Maps (former identity, slug) to the digest of that identity's head at the time of the
-/// block.
-pub(crate) const INHERITED: TableDefinition<'_, (Id, &str), Id> =
-    TableDefinition::new("inherited_blocks_1");
+/// The own catalog as it was when the alarm was raised, by (publisher, head digest). Backups use it.
+pub(crate) const LAST_OWN: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
+    TableDefinition::new("last_own_1");
 
-/// Maps an erased entry version to the Unix time of its erasure.
-///
-/// A row with an empty slug refers to no entry. It only schedules a rewrite of the database file.
-pub(crate) const ERASURES: TableDefinition<'_, Version, u64> = TableDefinition::new("erasures_1");
-
-/// Temporarily holds the bytes of erased entry versions for recovery. Only entries listed in
-/// [`SNAPSHOTS`] or [`TRUSTED`] are kept.
-pub(crate) const QUARANTINE: TableDefinition<'_, Version, &[u8]> =
-    TableDefinition::new("quarantine_1");
-
-/// Maps (publisher, head digest) to the catalog as it was before an erasure.
-pub(crate) const SNAPSHOTS: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
-    TableDefinition::new("snapshots_1");
-
-/// Maps each former member to the Unix time at which its membership ended.
+/// Maps each former member to the Unix time at which its catalog was unloaded.
 pub(crate) const FORMER: TableDefinition<'_, Id, u64> = TableDefinition::new("former_members_1");
 
 /// Maps each publisher to its signed inception.
@@ -97,9 +78,8 @@ pub(crate) const OWN_HEADS: TableDefinition<'_, Id, bool> = TableDefinition::new
 /// A copy of this node's catalog without the changes that another machine signed. It is kept for
 /// recovery, and is empty unless the key misuse alarm is active.
 ///
-/// Maps each slug to its encoded leaf and a flag. The flag protects the entry from deletion.
-pub(crate) const TRUSTED: TableDefinition<'_, &str, (&[u8], bool)> =
-    TableDefinition::new("trusted_1");
+/// Maps each slug to its encoded leaf.
+pub(crate) const TRUSTED: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("trusted_1");
 
 /// Maps the digest of each entry that was discarded in a merge to its leaf.
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
@@ -138,7 +118,7 @@ pub(crate) const META_REFERENCES: &str = "references";
 pub(crate) const META_SEQUENCE: &str = "sequence";
 
 /// Current layout version.
-pub const FORMAT: u64 = 2;
+pub const FORMAT: u64 = 3;
 
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;

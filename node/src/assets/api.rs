@@ -5,8 +5,9 @@ use std::fs::File;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FetchProgress, Publisher};
-use kreisnetz_blobs::{Blob, ReadError, RetentionReason};
+use kreisnetz_blobs::{Blob, Purpose, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
 use tokio::sync::watch;
 
@@ -29,7 +30,7 @@ impl Assets {
             files,
             entry,
             ..
-        } = asset.clone();
+        } = asset;
         let (version, entry) = (
             version.map(Into::into),
             entry.map(|digest| digest.to_string()),
@@ -61,9 +62,8 @@ impl Assets {
             )
         } else {
             let fetched = self
-                .fetch(&files, &selection, RetentionReason::Wanted, progress)
+                .fetch(&files, &selection, Purpose::REQUESTED, progress)
                 .await?;
-            self.sightings.record_fetch(&asset).await?;
             (
                 fetched.manifest,
                 fetched.fetched,
@@ -71,7 +71,7 @@ impl Assets {
                 fetched.holders,
             )
         };
-        let mut listed = self.describe_files(&manifest).await?;
+        let mut listed = self.describe_files(files.id(), &manifest).await?;
         if let FileSelection::One(path) = &selection {
             listed.retain(|file| file.path.as_untrusted() == path);
             if listed.is_empty() {
@@ -101,7 +101,7 @@ impl Assets {
         asset: NamedAsset,
     ) -> Result<Vec<kreisnetz_api::File>, Failure> {
         match self.stored_manifest(asset).await {
-            Ok(manifest) => self.describe_files(&manifest).await,
+            Ok((id, manifest)) => self.describe_files(id, &manifest).await,
             Err(failure) if failure.code() == ErrorCode::FilesIncomplete => Ok(Vec::new()),
             Err(failure) => Err(failure),
         }
@@ -109,28 +109,17 @@ impl Assets {
 
     /// Returns the canonical encoding of a stored manifest.
     pub(crate) async fn encoded_manifest(&self, asset: NamedAsset) -> Result<Vec<u8>, Failure> {
-        Ok(self.stored_manifest(asset).await?.encode())
+        Ok(self.stored_manifest(asset).await?.1.encode())
     }
 
     /// Opens one file of an asset. Fails unless the file is fully downloaded.
     pub(crate) async fn open_file(
         &self,
-        asset: NamedAsset,
-        path: String,
-    ) -> Result<(File, u64), Failure> {
-        let opened = self.open_stored(&asset, &path).await?;
-        self.sightings.record_fetch(&asset).await?;
-        Ok(opened)
-    }
-
-    /// Opens a stored file without recording the access.
-    pub(crate) async fn open_stored(
-        &self,
         asset: &NamedAsset,
         path: &str,
     ) -> Result<(File, u64), Failure> {
         let reference = &asset.reference;
-        let manifest = self.stored_manifest(asset.clone()).await?;
+        let (id, manifest) = self.stored_manifest(asset.clone()).await?;
         let missing =
             || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
         let file = manifest
@@ -139,19 +128,18 @@ impl Assets {
             .find(|file| file.path().as_str() == path)
             .ok_or_else(missing)?;
         let (assets, file) = (self.clone(), file.clone());
-        let open = move || Ok::<_, Failure>((assets.read_verified(&manifest, &file)?, file.size()));
+        let open = move || Ok::<_, Failure>((assets.read_verified(&id, &file)?, file.size()));
         tokio::task::spawn_blocking(open)
             .await
             .map_err(Failure::internal)?
     }
 
-    /// Verifies a file's checksums and opens it. If the SHA-256 does not match, marks `manifest` as
-    /// invalid. This call blocks.
-    pub(super) fn read_verified(
-        &self,
-        manifest: &Manifest,
-        file: &ManifestFile,
-    ) -> Result<File, Failure> {
+    /// Verifies a file's checksums and opens it. If the SHA-256 does not match, marks the file set
+    /// as invalid and deletes its files. Blocking.
+    pub(super) fn read_verified(&self, id: &Digest, file: &ManifestFile) -> Result<File, Failure> {
+        if !self.store.holds(id, &file.into()) {
+            return Err(not_stored());
+        }
         match self.store.read(file) {
             Ok(file) => Ok(file),
             Err(ReadError::Incomplete) => Err(not_stored()),
@@ -159,34 +147,42 @@ impl Assets {
                 Err(Failure::new(ErrorCode::StoreDamaged).with("why", error))
             }
             Err(ReadError::ChecksumMismatch) => {
-                tracing::warn!(event = "false_checksum", manifest = %manifest.digest(), "manifest has a wrong SHA-256; deleting its files");
+                tracing::warn!(event = "false_checksum", set = %id, "manifest has a wrong SHA-256; deleting its files");
                 self.store
-                    .set_valid(manifest, false)
+                    .set_valid(id, false)
                     .map_err(|error| write_failure(&error))?;
-                self.rejected.notify_one();
+                self.collect_garbage();
                 Err(checksum_mismatch())
             }
         }
     }
 
-    pub(super) async fn stored_manifest(&self, asset: NamedAsset) -> Result<Manifest, Failure> {
+    /// Returns the id and the manifest of an asset's file set.
+    pub(super) async fn stored_manifest(
+        &self,
+        asset: NamedAsset,
+    ) -> Result<(Digest, Manifest), Failure> {
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
-        let (store, digest) = (
+        let (store, id) = (
             self.store.clone(),
-            asset.files.as_ref().ok_or_else(missing)?.summary.digest,
+            asset.files.as_ref().ok_or_else(missing)?.id(),
         );
-        if store.is_valid(&digest) == Some(false) {
+        if store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
         }
-        let read = tokio::task::spawn_blocking(move || store.manifest(&digest))
+        let read = tokio::task::spawn_blocking(move || store.manifest(&id))
             .await
             .map_err(Failure::internal)?;
-        read.map_err(|error| write_failure(&error))?
-            .ok_or_else(not_stored)
+        Ok((
+            id,
+            read.map_err(|error| write_failure(&error))?
+                .ok_or_else(not_stored)?,
+        ))
     }
 
     async fn describe_files(
         &self,
+        id: Digest,
         manifest: &Manifest,
     ) -> Result<Vec<kreisnetz_api::File>, Failure> {
         let (store, manifest) = (self.store.clone(), manifest.clone());
@@ -194,7 +190,7 @@ impl Assets {
             let file = |file: &ManifestFile| {
                 let blob = Blob::from(file);
                 let held = store
-                    .stored_groups(&blob)
+                    .held_groups(&id, &blob)
                     .map_err(|error| write_failure(&error))?;
                 Ok(kreisnetz_api::File {
                     path: file.path().as_str().into(),

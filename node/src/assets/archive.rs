@@ -18,6 +18,7 @@ use super::Assets;
 /// A fully stored asset that can be written as a zip archive.
 pub(crate) struct Archive {
     assets: Assets,
+    set: Digest,
     manifest: Manifest,
     /// Name of the archive and of its only top-level folder.
     pub(crate) name: String,
@@ -27,25 +28,20 @@ impl Assets {
     /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
     /// are stored.
     pub(crate) async fn archive(&self, asset: &NamedAsset) -> Result<Archive, Failure> {
+        let (set, manifest) = self.stored_manifest(asset.clone()).await?;
         let archive = Archive {
             assets: self.clone(),
-            manifest: self.stored_manifest(asset.clone()).await?,
+            set,
+            manifest,
             name: asset.reference.replace('/', "-"),
         };
         let checked = tokio::task::spawn_blocking(move || {
             let mut blobs = archive.manifest.files().iter().map(Blob::from);
-            let is_stored = blobs.all(|blob| archive.assets.store.is_complete(&blob));
+            let is_stored = blobs.all(|blob| archive.assets.store.holds(&set, &blob));
             is_stored.then_some(archive)
         });
         let archive = checked.await.map_err(Failure::internal)?;
         archive.ok_or_else(|| Failure::new(ErrorCode::FilesIncomplete).detail("not_held"))
-    }
-
-    /// Prepares a zip archive of an asset's files, and records the access.
-    pub(crate) async fn open_archive(&self, asset: NamedAsset) -> Result<Archive, Failure> {
-        let archive = self.archive(&asset).await?;
-        self.sightings.record_fetch(&asset).await?;
-        Ok(archive)
     }
 }
 
@@ -62,7 +58,7 @@ impl Archive {
         let paths = self.manifest.files().iter();
         let mut names = folders(paths.map(|file| file.path().as_str()));
         let written = self.manifest.files().iter().try_for_each(|file| {
-            let mut content = self.assets.read_verified(&self.manifest, file)?;
+            let mut content = self.assets.read_verified(&self.set, file)?;
             let name = portable_name(file.path().as_str(), &mut names);
             let options = options.large_file(file.size() >= u64::from(u32::MAX));
             (zip.start_file(format!("{}/{name}", self.name), options))

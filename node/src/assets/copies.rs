@@ -18,7 +18,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use futures::{StreamExt, stream};
-use kreisnetz_blobs::{Blob, RetentionReason};
+use kreisnetz_blobs::{Blob, Purpose};
 use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
@@ -31,7 +31,7 @@ use self::schedule::{
     UnwatchedTimer, WatchedAsset,
 };
 use super::holders::WARM_UP;
-use super::housekeeping::AssetCache;
+use super::retention::AssetCache;
 use super::{Assets, session};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
 use kreisnetz_replica::files::AssetFiles;
@@ -113,7 +113,7 @@ impl Auditor {
         assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);
         let (own, now) = (assets.store_view.membership().own, assets.clock.now());
-        let (derived, kept) = (assets.store_view.derived(), assets.store.retained());
+        let (derived, kept) = (assets.store_view.derived(), assets.store.kept());
         assets.update_candidates();
         // If several entries of a publisher have the same files, they share one audit.
         let live = self.known.values().flat_map(|(_, assets)| assets);
@@ -123,14 +123,14 @@ impl Auditor {
         for (key, asset) in &live {
             let audit = self.audits.get(&key.0).and_then(|all| all.get(&key.1));
             let age = audit.map_or(u64::MAX, |audit| audit.age(now));
-            let kept = kept.get(&key.1);
+            let kept = kept.get(&asset.id());
             let is_stored_or_own = key.0 == own || kept.is_some();
             if is_ranking_incomplete && !is_stored_or_own {
                 continue;
             }
             if is_stored_or_own || assets.stewardship().is_shortlisted(asset, own) {
                 let is_held = kept.is_some_and(|kept| {
-                    kept.valid == Some(true) || kept.reasons.contains(&RetentionReason::Own)
+                    kept.valid == Some(true) || kept.retention.purpose == Purpose::Own
                 });
                 watched.push(assets.watched_asset(asset, audit, is_held));
             } else if age > unwatched_renew_seconds(audit) {
@@ -311,7 +311,7 @@ impl Assets {
             .ok()
             .and_then(Result::ok)
             .map(|(manifest, _)| manifest);
-        Sample::new(asset.summary.digest, manifest.as_ref())
+        Sample::new(asset.id(), manifest.as_ref())
     }
 
     /// Returns whether all files of the asset are stored locally and the sampled chunk is intact.
@@ -320,7 +320,7 @@ impl Assets {
         let check = move || {
             let is_intact =
                 |(blob, group): &(Blob, Range<u64>)| assets.store.slice(blob, group).is_ok();
-            assets.is_stored(&sample.digest) && sample.piece.as_ref().is_none_or(is_intact)
+            assets.is_stored(&sample.set) && sample.piece.as_ref().is_none_or(is_intact)
         };
         tokio::task::spawn_blocking(check).await.unwrap_or(false)
     }
@@ -354,7 +354,7 @@ impl Assets {
 /// A random chunk of an asset, which a node must send to prove that it has a copy.
 #[derive(Clone, Debug)]
 pub(super) struct Sample {
-    digest: Digest,
+    set: Digest,
     /// Number of files in the asset. `None` if the manifest is unavailable, in which case the audit
     /// fails for every node.
     files: Option<u64>,
@@ -364,11 +364,11 @@ pub(super) struct Sample {
 }
 
 impl Sample {
-    pub(super) fn new(digest: Digest, manifest: Option<&Manifest>) -> Self {
+    pub(super) fn new(set: Digest, manifest: Option<&Manifest>) -> Self {
         // The keys of `RandomState` come from the operating system, so peers cannot predict this.
-        let random = RandomState::new().hash_one(digest);
+        let random = RandomState::new().hash_one(set);
         Self {
-            digest,
+            set,
             files: manifest.map(|manifest| manifest.files().len() as u64),
             piece: manifest.and_then(|manifest| random_group(manifest, random)),
         }
@@ -391,14 +391,16 @@ fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Range<u64>)> 
 
 /// Returns whether the peer can prove that it has an asset's files, or `None` if the stream fails.
 pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
-    let have = session::have(stream, sample.digest).await?;
+    let have = session::have(stream, sample.set).await?;
     if Some(have.files) != sample.files {
         return Some(false);
     }
     let Some((blob, groups)) = &sample.piece else {
         return Some(true);
     };
-    session::request_slice(stream, blob, groups).await.ok()?;
+    session::request_slice(stream, sample.set, blob, groups)
+        .await
+        .ok()?;
     let slice = session::read_slice(stream, blob, groups, session::IDLE_TIMEOUT)
         .await
         .ok()?;

@@ -10,7 +10,9 @@ use std::time::Duration;
 use futures::{AsyncRead, AsyncWrite};
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::{Blob, BlobStore, ReceiveError, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, WriteError};
+use kreisnetz_identity::Digest;
+use kreisnetz_replica::files::room_failure;
 use kreisnetz_replica::files::write_failure;
 use tokio::sync::watch;
 use tokio::task::{JoinSet, spawn_blocking};
@@ -49,10 +51,13 @@ impl Missing {
 
 pub(super) struct Download<'a> {
     store: Arc<BlobStore>,
+    set: Digest,
     files: Vec<Missing>,
     /// Counts only bytes that are verified and written.
     progress: &'a watch::Sender<FetchProgress>,
     unsynced_files: Vec<Blob>,
+    /// Those of `unsynced_files` that have arrived in full.
+    received_files: Vec<Blob>,
     unsynced_bytes: u64,
     /// At most one sync, which runs while more data arrives.
     syncing: JoinSet<Result<(), WriteError>>,
@@ -62,14 +67,17 @@ pub(super) struct Download<'a> {
 impl<'a> Download<'a> {
     pub(super) fn new(
         store: Arc<BlobStore>,
+        set: Digest,
         files: Vec<Missing>,
         progress: &'a watch::Sender<FetchProgress>,
     ) -> Self {
         Self {
             store,
+            set,
             files,
             progress,
             unsynced_files: Vec::new(),
+            received_files: Vec::new(),
             unsynced_bytes: 0,
             syncing: JoinSet::new(),
             idle_timeout: session::IDLE_TIMEOUT,
@@ -97,7 +105,7 @@ impl<'a> Download<'a> {
                 && let Some((index, groups)) = requests.pop_front()
             {
                 let blob = self.files[index].blob;
-                if let Err(error) = session::request_slice(stream, &blob, &groups).await {
+                if let Err(error) = session::request_slice(stream, self.set, &blob, &groups).await {
                     return Ok(Err(error));
                 }
                 in_flight.push_back((index, groups));
@@ -133,12 +141,17 @@ impl<'a> Download<'a> {
     ) -> Result<bool, Failure> {
         let (store, blob, end) = (Arc::clone(&self.store), self.files[index].blob, groups.end);
         let bytes = blob.offset(end) - blob.offset(groups.start);
-        let written = spawn_blocking(move || store.partial(&blob)?.receive(&groups, &slice));
-        match written.await.map_err(Failure::internal)? {
-            Ok(()) => self.files[index].stored = end,
-            Err(ReceiveError::Invalid) => return Ok(false),
-            Err(ReceiveError::Write(error)) => return Err(write_failure(&error)),
+        let set = self.set;
+        let written = spawn_blocking(move || {
+            let is_valid = store.receive(&set, &blob, &groups, &slice);
+            is_valid.map_err(|error| room_failure(&error))
+        });
+        if !written.await.map_err(Failure::internal)?? {
+            return Ok(false);
         }
+        self.files[index].stored = end;
+        self.received_files
+            .extend((end == blob.groups().end).then_some(blob));
         self.progress.send_modify(|progress| progress.done += bytes);
         self.unsynced_bytes += bytes;
         if self.unsynced_files.last() != Some(&blob) {
@@ -161,7 +174,14 @@ impl<'a> Download<'a> {
         let store = Arc::clone(&self.store);
         let files = std::mem::take(&mut self.unsynced_files);
         self.unsynced_bytes = 0;
-        self.syncing.spawn_blocking(move || store.finish(&files));
+        let (set, received) = (self.set, std::mem::take(&mut self.received_files));
+        if !files.is_empty() {
+            self.syncing.spawn_blocking(move || {
+                store
+                    .hold(&set, &received)
+                    .and_then(|()| store.finish(&files))
+            });
+        }
         Ok(())
     }
 
@@ -222,7 +242,10 @@ mod tests {
         fn poll_flush(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<io::Result<()>> {
             let frame = std::mem::take(&mut self.written);
             let request = TransferRequest::decode(&frame[LENGTH_BYTES..]).unwrap();
-            let TransferRequest::Groups { root, size, groups } = request else {
+            let TransferRequest::Groups {
+                root, size, groups, ..
+            } = request
+            else {
                 panic!("{request:?}");
             };
             let slice = self.store.slice(&Blob::new(root, size), &groups).unwrap();
@@ -276,7 +299,7 @@ mod tests {
         source.finish(&blobs).unwrap();
         let progress = watch::Sender::default();
         let files = blobs.map(|blob| Missing { blob, stored: 0 }).to_vec();
-        let mut download = Download::new(Arc::clone(&target), files, &progress);
+        let mut download = Download::new(Arc::clone(&target), Digest::of(b"set"), files, &progress);
         // The holders below answer at once or never.
         download.idle_timeout = Duration::from_millis(10);
         let total = download.missing_bytes();

@@ -1,22 +1,25 @@
 //! Fetches the files of one asset: reserves space, gives each holder a turn, and checks the result.
 
 use std::collections::BTreeSet;
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, RetentionReason, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, Purpose, RoomError, WriteError};
+use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::peer_address::Contact;
 use tokio::sync::watch;
+use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
 
 use super::download::{Download, Missing};
 use super::holders::first_answer;
 use super::session::PeerError;
 use super::{Assets, session};
-use kreisnetz_replica::files::{AssetFiles, keep_failure, write_failure};
+use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
 /// beyond the `fetch_timeout`.
@@ -77,7 +80,8 @@ impl Assets {
     ) -> Result<FetchPlan, Failure> {
         let (manifest, holders) = self.locate(asset).await?;
         let (store, files, wanted) = (self.store.clone(), manifest.clone(), selection.clone());
-        let missing = tokio::task::spawn_blocking(move || missing(&store, &files, &wanted))
+        let id = asset.id();
+        let missing = spawn_blocking(move || missing(&store, &id, &files, &wanted))
             .await
             .map_err(Failure::internal)?
             .map_err(|error| write_failure(&error))?;
@@ -95,42 +99,50 @@ impl Assets {
         &self,
         asset: &AssetFiles,
         selection: &FileSelection,
-        reason: RetentionReason,
+        purpose: Purpose,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
+        let (id, publisher) = (asset.id(), asset.subject.0);
+        if purpose.is_copy() && self.store.get(&id).is_none() {
+            let (assets, asset) = (self.clone(), asset.clone());
+            spawn_blocking(move || assets.admit_copy(&asset, purpose))
+                .await
+                .map_err(Failure::internal)??;
+        }
         let (manifest, _) = self.find_manifest(asset).await?;
-        let (store, files, wanted, publisher) = (
-            self.store.clone(),
+        let (assets, set, files, wanted) = (
+            self.clone(),
+            asset.set(),
             manifest.clone(),
             selection.clone(),
-            asset.subject.0,
         );
-        let slug = asset.subject.1.clone();
-        let spare = self.spare.clone();
-        let prepared = tokio::task::spawn_blocking(move || {
-            if store.retention_reasons(&files.digest()).is_empty() {
-                // The manifest is written first, and must also respect the free-space reserve.
-                spare
-                    .make_space(&store, 0)
-                    .map_err(|error| write_failure(&error))?;
+        let prepared = spawn_blocking(move || {
+            let (store, failed) = (&assets.store, |error| write_failure(&error));
+            let missing_bytes =
+                |missing: &[Missing]| missing.iter().map(Missing::bytes).sum::<u64>();
+            // The manifest must also respect the reserve of the disk.
+            if store.get(&id).is_none() {
+                store
+                    .make_room(purpose, 0)
+                    .map_err(|error| assets.no_room(id, &error))?;
             }
-            spare
-                .keep(&store, publisher, &files, reason)
-                .map_err(|error| keep_failure(&error))?;
-            store
-                .set_entry(&files.digest(), publisher, &slug)
-                .map_err(|error| write_failure(&error))?;
-            let missing =
-                missing(&store, &files, &wanted).map_err(|error| write_failure(&error))?;
+            store.keep(&set, &files, purpose).map_err(failed)?;
+            let missing = missing(store, &id, &files, &wanted).map_err(failed)?;
             // Empty files, and those that a previous fetch received but did not finish.
             let received = missing.iter().filter(|file| file.bytes() == 0);
-            store
-                .finish(&Vec::from_iter(received.map(|file| file.blob)))
-                .map_err(|error| write_failure(&error))?;
-            let bytes = missing.iter().map(Missing::bytes).sum();
-            spare
-                .make_space(&store, bytes)
-                .map_err(|error| write_failure(&error))?;
+            let received = Vec::from_iter(received.map(|file| file.blob));
+            if !received.is_empty() {
+                store
+                    .hold(&id, &received)
+                    .and_then(|()| store.finish(&received))
+                    .map_err(failed)?;
+            }
+            let bytes = missing_bytes(&missing);
+            if bytes > 0 {
+                store
+                    .check_room(purpose, bytes)
+                    .map_err(|error| assets.no_room(id, &error))?;
+            }
             Ok::<_, Failure>((missing, bytes))
         });
         let (missing, bytes) = prepared.await.map_err(Failure::internal)??;
@@ -139,13 +151,13 @@ impl Assets {
             done: resumed,
             total: resumed + bytes,
         });
-        let mut download = Download::new(self.store.clone(), missing, progress);
+        let mut download = Download::new(self.store.clone(), id, missing, progress);
         let holders = tokio::select! {
             holders = self.download(asset, &mut download, resumed + bytes) => holders?,
-            () = self.wait_blocked(&publisher) => return Err(ErrorCode::Blocked.into()),
+            () = self.wait_blocked(&publisher), if bytes > 0 => return Err(ErrorCode::Blocked.into()),
         };
         let (assets, files, wanted) = (self.clone(), manifest.clone(), selection.clone());
-        tokio::task::spawn_blocking(move || assets.verify_checksums(&files, &wanted))
+        spawn_blocking(move || assets.verify_checksums(&id, &files, &wanted))
             .await
             .map_err(Failure::internal)??;
         Ok(FetchOutcome {
@@ -154,6 +166,25 @@ impl Assets {
             holders,
             manifest,
         })
+    }
+
+    /// Checks the quotas for a new copy, before its manifest is requested.
+    fn admit_copy(&self, asset: &AssetFiles, purpose: Purpose) -> Result<(), Failure> {
+        let (publisher, derived) = (asset.subject.0, self.store_view.derived());
+        let known = derived.publisher(&publisher).ok_or(ErrorCode::NotFound)?;
+        let quota = CatalogLimits::of(known.identity.class()).file_bytes;
+        (self
+            .store
+            .admit_copy(publisher, &asset.summary, purpose, quota))
+        .and_then(|()| self.store.check_room(purpose, asset.summary.bytes))
+        .map_err(|error| self.no_room(asset.id(), &error))
+    }
+
+    fn no_room(&self, id: Digest, error: &RoomError) -> Failure {
+        if matches!(error, RoomError::Total { .. }) {
+            self.refused.send_if_modified(|refused| refused.insert(id));
+        }
+        room_failure(error)
     }
 
     /// Gives the holders their turns until no byte of `total` is missing. Returns those that sent
@@ -166,7 +197,7 @@ impl Assets {
     ) -> Result<BTreeSet<PublisherId>, Failure> {
         let ask = |contact: Contact| async move {
             let mut stream = session::open(self, &contact).await?;
-            let have = session::have(&mut stream, asset.summary.digest).await?;
+            let have = session::have(&mut stream, asset.id()).await?;
             (have.files > 0).then_some(stream)
         };
         let (mut senders, mut corrupt) = (BTreeSet::new(), BTreeSet::new());
@@ -227,10 +258,11 @@ impl Assets {
     /// verifies only BLAKE3.
     fn verify_checksums(
         &self,
+        id: &Digest,
         manifest: &Manifest,
         selection: &FileSelection,
     ) -> Result<(), Failure> {
-        if self.store.is_valid(&manifest.digest()) == Some(true) {
+        if self.store.is_valid(id) == Some(true) {
             return Ok(());
         }
         for file in manifest
@@ -238,20 +270,21 @@ impl Assets {
             .iter()
             .filter(|file| selection.includes(file))
         {
-            self.read_verified(manifest, file)?;
+            self.read_verified(id, file)?;
         }
         if *selection == FileSelection::All {
             self.store
-                .set_valid(manifest, true)
+                .set_valid(id, true)
                 .map_err(|error| write_failure(&error))?;
         }
         Ok(())
     }
 }
 
-/// Returns the selected files that are not complete, without duplicates.
+/// Returns the selected files that are not held, without duplicates.
 fn missing(
     store: &BlobStore,
+    id: &Digest,
     manifest: &Manifest,
     selection: &FileSelection,
 ) -> Result<Vec<Missing>, WriteError> {
@@ -260,9 +293,9 @@ fn missing(
     files
         .filter(|file| selection.includes(file))
         .map(Blob::from)
-        .filter(|blob| seen.insert(*blob) && !store.is_complete(blob))
+        .filter(|blob| seen.insert(*blob) && !store.holds(id, blob))
         .map(|blob| {
-            let stored = store.stored_groups(&blob)?;
+            let stored = store.held_groups(id, &blob)?;
             Ok(Missing { blob, stored })
         })
         .collect()
@@ -278,22 +311,4 @@ pub(super) fn distinct_bytes(manifest: &Manifest, selection: &FileSelection) -> 
         .iter()
         .map(Blob::size)
         .sum()
-}
-
-/// Deletes unreferenced files and logs the result.
-pub(super) fn collect_garbage(store: &BlobStore) {
-    match store.collect_garbage(SystemTime::now()) {
-        Ok(collected) if collected.files > 0 => {
-            tracing::info!(
-                event = "files_collected",
-                files = collected.files,
-                bytes = collected.bytes,
-                "deleted unreferenced files"
-            );
-        }
-        Ok(_) => {}
-        Err(error) => {
-            tracing::error!(event = "files_not_collected", %error, "failed to delete unreferenced files")
-        }
-    }
 }

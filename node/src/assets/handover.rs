@@ -64,12 +64,12 @@ impl Assets {
             };
             let upload = |asset: AssetFiles| {
                 let digest = asset.summary.digest;
-                if audits.get(&digest).is_some_and(is_confirmed) || !this.is_stored(&digest) {
+                if audits.get(&digest).is_some_and(is_confirmed) || !this.is_stored(&asset.id()) {
                     return None;
                 }
                 Some(Upload {
+                    manifest: this.store.manifest(&asset.id()).ok()??,
                     asset,
-                    manifest: this.store.manifest(&digest).ok()??,
                     sent_bytes: 0,
                     holders: BTreeSet::new(),
                 })
@@ -155,11 +155,11 @@ impl Assets {
             let mut stream = self.net.open_files(node.peer()).await.ok()?.ok()?;
             for &index in indices {
                 let manifest = &uploads[index].manifest;
-                let digest = uploads[index].asset.summary.digest;
-                let have = session::have(&mut stream, digest).await?;
+                let set = uploads[index].asset.id();
+                let have = session::have(&mut stream, set).await?;
                 let bytes = have.bytes.min(manifest.bytes());
                 let is_confirmed = bytes == manifest.bytes()
-                    && challenge(&mut stream, &Sample::new(digest, Some(manifest))).await?;
+                    && challenge(&mut stream, &Sample::new(set, Some(manifest))).await?;
                 probes.push(Probe {
                     index,
                     member,

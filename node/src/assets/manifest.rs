@@ -56,11 +56,11 @@ impl Assets {
         asset: &AssetFiles,
         mut holders: Vec<Holder>,
     ) -> Result<(Manifest, Option<Holder>), Failure> {
-        let (store, digest) = (self.store.clone(), asset.summary.digest);
-        if store.is_valid(&digest) == Some(false) {
+        let (store, id) = (self.store.clone(), asset.id());
+        if store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
         }
-        let stored = tokio::task::spawn_blocking(move || store.manifest(&digest))
+        let stored = tokio::task::spawn_blocking(move || store.manifest(&id))
             .await
             .map_err(Failure::internal)?;
         if let Some(manifest) = stored.map_err(|error| write_failure(&error))? {
@@ -91,9 +91,8 @@ impl Assets {
 
     async fn request_manifest(&self, contact: &Contact, asset: &AssetFiles) -> Option<Vec<u8>> {
         let mut stream = session::open(self, contact).await?;
-        let digest = asset.summary.digest;
-        let response =
-            session::round_trip(&mut stream, &TransferRequest::Manifest { digest }).await?;
+        let set = asset.id();
+        let response = session::round_trip(&mut stream, &TransferRequest::Manifest { set }).await?;
         let TransferResponse::Follows(bytes) = response else {
             return None;
         };

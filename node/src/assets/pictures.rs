@@ -401,7 +401,9 @@ impl Assets {
                 if may_be_picture(file) {
                     *left -= 1;
                     *received += file.size();
-                    let bytes = self.small_file(file, &mut holders).await?;
+                    let bytes = self
+                        .small_file(source.files.id(), file, &mut holders)
+                        .await?;
                     if Digest::of(&bytes).as_bytes() == file.sha256() {
                         encoded = convert(Cursor::new(bytes), *role).await;
                     }
@@ -433,16 +435,19 @@ impl Assets {
     /// that sent the file to the front of `holders`.
     async fn small_file(
         &self,
+        set: Digest,
         file: &ManifestFile,
         holders: &mut [Holder],
     ) -> Result<Vec<u8>, Failure> {
         let (folder, local) = (Arc::clone(&self.store_view.blobs), file.clone());
-        let stored = tokio::task::spawn_blocking(move || read_complete(&folder, &local)).await;
-        if let Ok(Ok(Some(bytes))) = stored {
+        if self.store.holds(&set, &file.into())
+            && let Ok(Ok(Some(bytes))) =
+                tokio::task::spawn_blocking(move || read_complete(&folder, &local)).await
+        {
             return Ok(bytes);
         }
         for index in 0..holders.len().min(HOLDERS_MAX) {
-            let request = self.request_file(&holders[index], Blob::from(file));
+            let request = self.request_file(&holders[index], set, Blob::from(file));
             if let Ok(Some(bytes)) = timeout(FILE_TIMEOUT, request).await {
                 holders.swap(0, index);
                 return Ok(bytes);
@@ -452,10 +457,10 @@ impl Assets {
     }
 
     /// Downloads and verifies a file that fits into one request.
-    async fn request_file(&self, holder: &Holder, blob: Blob) -> Option<Vec<u8>> {
+    async fn request_file(&self, holder: &Holder, set: Digest, blob: Blob) -> Option<Vec<u8>> {
         let mut stream = session::open(self, &holder.contact).await?;
         let groups = blob.groups();
-        session::request_slice(&mut stream, &blob, &groups)
+        session::request_slice(&mut stream, set, &blob, &groups)
             .await
             .ok()?;
         let slice = session::read_slice(&mut stream, &blob, &groups, session::IDLE_TIMEOUT)

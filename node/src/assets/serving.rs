@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use futures::{AsyncReadExt, AsyncWrite, AsyncWriteExt, FutureExt};
+use kreisnetz_blobs::Audience;
 use kreisnetz_blobs::{Blob, BlobStore, SliceError};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_identity::Digest;
@@ -18,11 +19,11 @@ use kreisnetz_net::translate;
 use kreisnetz_protocol::limits::{TRANSFER_FRAME_BYTES_MAX, TRANSFER_LISTS_PER_TEN_SECONDS};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use libp2p::PeerId;
+use tokio::sync::watch;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep_until, timeout_at};
 
 use super::session::idle_deadline;
-use super::withheld::{self, Withheld};
 
 /// Size of one write. The peer must accept each write within the idle timeout.
 const WRITE_CHUNK_BYTES: usize = 128 * 1024;
@@ -31,7 +32,7 @@ const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 #[derive(Clone, Debug)]
 pub(crate) struct FileServer {
     store: Arc<BlobStore>,
-    withheld: withheld::WithheldSender,
+    is_serving: watch::Sender<bool>,
     /// The request rate limiter of each non-member. It is kept per peer, so that opening a new
     /// stream does not reset the limit.
     guest_limiters: Arc<Mutex<BTreeMap<PeerId, RequestLimiter>>>,
@@ -44,7 +45,7 @@ impl FileServer {
     pub(crate) fn new(store: Arc<BlobStore>, loaded: &LoadedConfig) -> Self {
         Self {
             store,
-            withheld: withheld::WithheldSender::default(),
+            is_serving: watch::Sender::default(),
             guest_limiters: Arc::default(),
             slots: Slots::new(),
             upload_limiter: UploadLimiter::new(loaded.config.assets.upload_rate.bytes()),
@@ -52,10 +53,9 @@ impl FileServer {
         }
     }
 
-    /// Returns a sender for updating the set of withheld files, which are not served. Until the
-    /// first update, all files are withheld.
-    pub(crate) fn withheld(&self) -> withheld::WithheldSender {
-        self.withheld.clone()
+    /// Returns the sender that starts the service. Requests wait until it is set.
+    pub(crate) fn is_serving(&self) -> watch::Sender<bool> {
+        self.is_serving.clone()
     }
 
     fn allows_guest_request(&self, guest: PeerId) -> bool {
@@ -185,20 +185,17 @@ impl FileServer {
         {
             return Ok(Some(busy()));
         }
-        let mut withheld = self.withheld.subscribe();
-        let withheld = timeout_at(idle_deadline(), withheld.wait_for(Option::is_some))
-            .await
-            .ok()
-            .and_then(|withheld| withheld.ok()?.clone());
-        let Some(withheld) = withheld else {
+        let mut is_serving = self.is_serving.subscribe();
+        let started = timeout_at(idle_deadline(), is_serving.wait_for(|it| *it));
+        if !started.await.is_ok_and(|it| it.is_ok()) {
             return Ok(Some(busy()));
-        };
+        }
         let Some(slot) = self.slots.try_acquire(guest.is_none()) else {
             return Ok(Some(busy()));
         };
         let store = Arc::clone(&self.store);
         let response =
-            tokio::task::spawn_blocking(move || build_response(&store, &withheld, &request))
+            tokio::task::spawn_blocking(move || build_response(&store, guest.is_none(), &request))
                 .await
                 .map_err(|_| StreamError::Closed)?;
         Ok(Some(PreparedResponse {
@@ -255,61 +252,68 @@ impl From<FrameError> for StreamError {
     }
 }
 
-fn build_response(store: &BlobStore, withheld: &Withheld, request: &TransferRequest) -> Response {
-    let absent = || Response {
-        header: TransferResponse::Absent,
+fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest) -> Response {
+    let header = |header| Response {
+        header,
         body: Vec::new(),
     };
-    match request {
-        TransferRequest::Have { .. } if withheld.covers(request) => Response {
-            header: TransferResponse::Have(Have::default()),
-            body: Vec::new(),
+    let (TransferRequest::Manifest { set }
+    | TransferRequest::Have { set }
+    | TransferRequest::Groups { set, .. }) = request;
+    let kept = store.get(set).filter(|kept| match kept.retention.audience {
+        Audience::Everybody => true,
+        Audience::Members => is_member,
+        Audience::Nobody => false,
+    });
+    let body = match (request, kept) {
+        (TransferRequest::Have { .. }, kept) => {
+            let have = kept.and_then(|kept| have(store, set, kept.received));
+            return header(TransferResponse::Have(have.unwrap_or_default()));
+        }
+        (_, None) => Ok(None),
+        (TransferRequest::Manifest { .. }, _) => match store.manifest(set) {
+            Ok(manifest) => Ok(manifest.map(|manifest| manifest.encode())),
+            Err(error) => Err(error.to_string()),
         },
-        _ if withheld.covers(request) => absent(),
-        TransferRequest::Manifest { digest } => match store.manifest(digest) {
-            Ok(Some(manifest)) => {
-                let body = manifest.encode();
-                Response {
-                    header: TransferResponse::Follows(body.len() as u64),
-                    body,
-                }
+        (
+            TransferRequest::Groups {
+                root, size, groups, ..
+            },
+            _,
+        ) => {
+            let blob = Blob::new(*root, *size);
+            match store.holds(set, &blob).then(|| store.slice(&blob, groups)) {
+                None | Some(Err(SliceError::NotStored)) => Ok(None),
+                Some(slice) => slice.map(Some).map_err(|error| error.to_string()),
             }
-            Ok(None) => absent(),
-            Err(error) => {
-                tracing::error!(event = "integrity_failed", %error, "failed to read a manifest for a peer");
-                absent()
-            }
+        }
+    };
+    match body {
+        Ok(Some(body)) => Response {
+            header: TransferResponse::Follows(body.len() as u64),
+            body,
         },
-        TransferRequest::Have { digest } => Response {
-            header: TransferResponse::Have(have(store, digest)),
-            body: Vec::new(),
-        },
-        TransferRequest::Groups { root, size, groups } => {
-            match store.slice(&Blob::new(*root, *size), groups) {
-                Ok(body) => Response {
-                    header: TransferResponse::Follows(body.len() as u64),
-                    body,
-                },
-                Err(SliceError::NotStored) => absent(),
-                Err(error) => {
-                    tracing::error!(event = "integrity_failed", %error, "a file could not be read for a peer");
-                    absent()
-                }
-            }
+        Ok(None) => header(TransferResponse::Absent),
+        Err(error) => {
+            tracing::error!(event = "integrity_failed", %error, "a file could not be read for a peer");
+            header(TransferResponse::Absent)
         }
     }
 }
 
-fn have(store: &BlobStore, digest: &Digest) -> Have {
-    let Ok(Some(manifest)) = store.manifest(digest) else {
-        return Have::default();
+fn have(store: &BlobStore, set: &Digest, received: u64) -> Option<Have> {
+    let manifest = store.manifest(set).ok()??;
+    let blobs = manifest.files().iter().map(Blob::from);
+    let files = blobs.filter(|blob| store.holds(set, blob)).count();
+    let bytes = if files == manifest.files().len() {
+        manifest.bytes()
+    } else {
+        received.min(manifest.bytes().saturating_sub(1))
     };
-    let mut have = Have::default();
-    for blob in manifest.files().iter().map(Blob::from) {
-        have.files += u64::from(store.is_complete(&blob));
-        have.bytes += blob.offset(store.stored_groups(&blob).unwrap_or_default());
-    }
-    have
+    Some(Have {
+        files: files as u64,
+        bytes,
+    })
 }
 
 /// Limits the rate of `Have` and `Manifest` requests. The limit applies per stream for members, and

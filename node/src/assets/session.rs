@@ -91,8 +91,8 @@ pub(super) async fn round_trip(
     read_header(stream, idle_deadline()).await.ok()
 }
 
-pub(super) async fn have(stream: &mut SyncStream, digest: Digest) -> Option<Have> {
-    match round_trip(stream, &TransferRequest::Have { digest }).await? {
+pub(super) async fn have(stream: &mut SyncStream, set: Digest) -> Option<Have> {
+    match round_trip(stream, &TransferRequest::Have { set }).await? {
         TransferResponse::Have(have) => Some(have),
         _ => None,
     }
@@ -100,10 +100,12 @@ pub(super) async fn have(stream: &mut SyncStream, digest: Digest) -> Option<Have
 
 pub(super) async fn request_slice(
     stream: &mut (impl AsyncWrite + Unpin),
+    set: Digest,
     blob: &Blob,
     groups: &Range<u64>,
 ) -> Result<(), PeerError> {
     let request = TransferRequest::Groups {
+        set,
         root: *blob.root(),
         size: blob.size(),
         groups: groups.clone(),

@@ -39,6 +39,16 @@ impl Stewardship {
         stewards(&asset.summary.digest, &asset.subject.0, listed)
     }
 
+    /// Returns the position of `member` among the stewards of `asset`, from 0.
+    pub(super) fn position(&mut self, asset: &AssetFiles, member: PublisherId) -> Option<u8> {
+        let stewards = self
+            .is_shortlisted(asset, member)
+            .then(|| self.stewards(asset))?;
+        (0..)
+            .zip(stewards)
+            .find_map(|(position, id)| (id == member).then_some(position))
+    }
+
     pub(super) fn excluded(&self, asset: &AssetFiles) -> BTreeSet<PublisherId> {
         let members = self.excluded.get(&asset.key());
         members.cloned().unwrap_or_default()

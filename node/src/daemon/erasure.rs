@@ -86,9 +86,17 @@ fn check_folder(
         }
     }
     withdrawn::set_aside(folder, &blocked, now)?;
-    let blocked = membership.charter.blocked_entries.iter();
-    for (_, slug) in blocked.filter(|(publisher, _)| *publisher == membership.own) {
-        withdrawn::delete(folder, slug)?;
+    // Only the administrator deletes a blocked draft, by withdrawing its entry.
+    let mut kept = BTreeSet::new();
+    for (publisher, slug) in &membership.charter.blocked_entries {
+        if *publisher == membership.own
+            && view
+                .reader
+                .is_blocked_but_live(publisher, slug)
+                .map_err(read_failure)?
+        {
+            kept.insert(slug.clone());
+        }
     }
     // Read the alarm after the leaves. A foreign head is stored together with its alarm, so we
     // cannot see its leaves and miss the alarm.
@@ -101,5 +109,5 @@ fn check_folder(
         return Ok(());
     }
     withdrawn::set_aside(folder, &erased, now)?;
-    withdrawn::expire(folder, now)
+    withdrawn::expire(folder, &kept, now)
 }

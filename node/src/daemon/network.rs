@@ -147,7 +147,7 @@ fn contacts(
         (AddressSource::Entry, book.contacts()),
         (
             AddressSource::Charter,
-            AddressBook::charter_contacts(&membership.charter),
+            AddressBook::unblocked_contacts(membership),
         ),
     ]))
 }

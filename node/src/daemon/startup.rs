@@ -109,7 +109,7 @@ impl Startup {
         let book = AddressBook::new(store_view.clone());
         let files = kreisnetz_replica::files::open_store(&home, &config.assets)?;
         let server = FileServer::new(Arc::clone(&files), &self.loaded);
-        let withheld = server.withheld();
+        let withheld = server.is_serving();
 
         let (jobs, store_jobs) = mpsc::channel(STORE_JOBS_MAX);
         let mut driver =

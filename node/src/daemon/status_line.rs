@@ -47,7 +47,11 @@ fn line(status: &StatusData, language: Language) -> String {
         "entries" => status.replica.entries,
     ];
     let line = language.text("service-status", &arguments);
-    match status.checks.iter().find(|check| check.level != Level::Ok) {
+    match status
+        .checks
+        .iter()
+        .find(|check| check.level >= Level::Warning)
+    {
         Some(check) => format!("{line}; {}", check.message),
         None => line,
     }

@@ -26,7 +26,7 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
     text += &format!("\n{}\n", language.say("report-checks"));
     for check in &data.checks {
         let level = match check.level {
-            Level::Ok => "ok",
+            Level::Ok | Level::Notice => "ok",
             Level::Warning => "warning",
             Level::Error => "error",
         };

@@ -160,7 +160,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         i64::from(is_serving(data.state)),
     );
     let level = |level: &Level| match level {
-        Level::Ok => 0,
+        Level::Ok | Level::Notice => 0,
         Level::Warning => 1,
         Level::Error => 2,
     };

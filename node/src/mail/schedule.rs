@@ -41,10 +41,9 @@ const TRANSIENT: [CheckId; 7] = [
     CheckId::Mail,
 ];
 /// Health checks whose failures are already reported by other messages.
-const COVERED: [CheckId; 4] = [
+const COVERED: [CheckId; 3] = [
     CheckId::ForeignHead,
     CheckId::Recalled,
-    CheckId::FilesUnconfirmed,
     CheckId::SupportEnding,
 ];
 
@@ -257,7 +256,7 @@ const fn is_urgent(kind: InboxKind) -> bool {
             | InboxKind::RecallOther
             | InboxKind::AllClear
             | InboxKind::Blocked
-            | InboxKind::FilesUnconfirmed
+            | InboxKind::PublisherReturned
             | InboxKind::FilesChanged
     )
 }

@@ -55,7 +55,7 @@ impl Node {
     /// Opens a fully downloaded file and returns it with its size.
     pub(crate) async fn open_file(&self, request: FileRequest) -> Result<(File, u64), Failure> {
         let asset = self.asset(request.reference, request.entry).await?;
-        self.assets.open_file(asset, request.path).await
+        self.assets.open_file(&asset, &request.path).await
     }
 
     /// Opens a file of an asset in the own catalog and returns it with its size.
@@ -65,13 +65,13 @@ impl Node {
         path: String,
     ) -> Result<(File, u64), Failure> {
         let asset = self.read(move |catalogs| catalogs.own_asset(&slug)).await?;
-        self.assets.open_file(asset, path).await
+        self.assets.open_file(&asset, &path).await
     }
 
     /// Opens all files of a fully downloaded asset.
     pub(crate) async fn open_archive(&self, reference: &str) -> Result<Archive, Failure> {
         let asset = self.asset(reference.to_owned(), None).await?;
-        self.assets.open_archive(asset).await
+        self.assets.archive(&asset).await
     }
 
     /// Looks up an asset by `reference`. If given, `entry` is the digest of the revision to use.

@@ -91,7 +91,7 @@ impl Node {
         path: &str,
     ) -> Result<(File, u64), Failure> {
         let asset = self.read_in_public(views, move |view| view.asset(&reference));
-        self.assets.open_stored(&asset.await?, path).await
+        self.assets.open_file(&asset.await?, path).await
     }
 
     /// Opens an asset's files as an archive, for download from the public page.

@@ -1,49 +1,50 @@
-//! Completes `publish --from`: fetches the files of the new entries, and writes their drafts.
+//! `publish --from`: fetches the files of the originals, signs the copies, and writes their drafts.
 
-use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::path::Path;
 
+use kreisnetz_api::PublishRequest;
 use kreisnetz_api::Warning;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{BlobStore, Export, RetentionReason};
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{ApiResult, PublishData};
+use kreisnetz_blobs::Purpose;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::manifest::Manifest;
-use rustix::fs::{Mode, OFlags};
+use kreisnetz_replica::derived::Subject;
+use kreisnetz_replica::files::OwnFiles;
 use tokio::sync::watch;
-use tokio::time::{Instant, sleep};
 
-use crate::assets::{Assets, FileSelection};
+use super::Node;
+use crate::assets::FileSelection;
 use kreisnetz_authoring::write_missing_drafts;
-use kreisnetz_home::{FOLDER_MODE, create_folder};
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_replica::storage::StoreView;
 
-/// How long to retry downloading the files taken over from a former member. Peers serve these files
-/// only after they have received our updated catalog.
-const RETRY_TIMEOUT: Duration = Duration::from_secs(20);
-const RETRY_INTERVAL: Duration = Duration::from_secs(1);
-
-/// Finishes `publish --from` by downloading the entries' files and writing their drafts. Failures
-/// are returned as warnings.
-pub(super) async fn complete(
-    entries: Vec<Entry>,
-    assets: &Assets,
-    store_view: &StoreView,
-    drafts: PathBuf,
-) -> Vec<Warning> {
-    let (own, deadline) = (store_view.membership().own, Instant::now() + RETRY_TIMEOUT);
+/// Files that cannot be fetched and drafts that cannot be written are reported as warnings.
+pub(super) async fn run(
+    node: &Node,
+    from: String,
+    request: PublishRequest,
+) -> ApiResult<PublishData> {
+    let preview = PublishRequest {
+        dry_run: true,
+        ..request.clone()
+    };
+    let (response, planned) = node.authoring.inherit(from.clone(), preview).await?;
+    if request.dry_run {
+        return Ok(response);
+    }
+    let drafts = node
+        .home
+        .resolve(&node.settings().loaded.config.node.drafts);
     let mut missing = Vec::new();
-    for files in entries
-        .iter()
-        .filter_map(|entry| AssetFiles::from_entry(own, entry))
-    {
-        if let Err(failure) = copy_files(&files, assets, &drafts, deadline).await {
-            let slug = &files.subject.1;
+    for (original, entry) in planned {
+        if let Err(failure) = copy_files(node, original, &entry, &drafts).await {
+            let slug = entry.slug();
             tracing::warn!(event = "files_not_taken_over", %slug, %failure, "failed to copy an entry's files to the drafts folder");
             missing.push(slug.to_string());
         }
     }
-    let reader = store_view.reader.clone();
+    let (mut response, copies) = node.authoring.inherit(from, request).await?;
+    let entries = copies.into_iter().map(|(_, entry)| entry);
+    let reader = node.store_view.reader.clone();
     let written = blocking(move || write_missing_drafts(entries, &reader, &drafts)).await;
     let mut warnings = match written {
         Ok(warnings) => warnings,
@@ -65,59 +66,47 @@ pub(super) async fn complete(
             Some(missing.join(", ")),
         ));
     }
-    warnings
+    response.warnings.extend(warnings);
+    Ok(response)
 }
 
-/// Fetches the files of an asset and copies them to `drafts/SLUG`, unless that folder exists.
+/// Fetches the files of `original`, stores them as those of `copy`, and writes them to `drafts/SLUG`.
 async fn copy_files(
-    files: &AssetFiles,
-    assets: &Assets,
+    node: &Node,
+    original: Subject,
+    copy: &Entry,
     drafts: &Path,
-    deadline: Instant,
 ) -> Result<(), Failure> {
-    let progress = watch::Sender::default();
-    let manifest = loop {
-        match assets
-            .fetch(files, &FileSelection::All, RetentionReason::Own, &progress)
-            .await
-        {
-            Err(failure) if failure.code() == ErrorCode::NoHolder && Instant::now() < deadline => {
-                sleep(RETRY_INTERVAL).await;
-            }
-            fetched => break fetched?.manifest,
-        }
+    let Some(own) = AssetFiles::from_entry(node.store_view.membership().own, copy) else {
+        return Ok(());
     };
-    let (store, drafts) = (assets.store().clone(), drafts.to_owned());
-    let slug = files.subject.1.clone();
+    let (store, drafts) = (node.assets.store().clone(), drafts.to_owned());
+    // After an earlier run, the files are ours already.
+    let subject = if store.get(&own.id()).is_some() {
+        own.subject.clone()
+    } else {
+        original
+    };
+    let (source, progress) = (
+        AssetFiles {
+            subject,
+            ..own.clone()
+        },
+        watch::Sender::default(),
+    );
+    let fetched = node
+        .assets
+        .fetch(&source, &FileSelection::All, Purpose::REQUESTED, &progress);
+    let manifest = fetched.await?.manifest;
     blocking(move || {
-        let folder = drafts.join(slug.as_str());
-        if folder.symlink_metadata().is_ok() {
-            return Ok(());
-        }
-        create_folder(&drafts, FOLDER_MODE)?;
-        // Write to a temporary folder, since `publish` would mistake a partial folder for a changed
-        // set of files.
-        let partial = drafts.join(format!(".{slug}.partial"));
-        export(&store, &manifest, &partial).map_err(Failure::internal)?;
-        std::fs::rename(&partial, &folder).map_err(Failure::internal)
+        let (publisher, slug) = own.subject;
+        let files = OwnFiles::new(store.clone());
+        files.import_with(publisher, &slug, &manifest, |file| {
+            store.read(file).map_err(Failure::internal)
+        })?;
+        files.write_to_drafts(&drafts, &slug, &manifest)
     })
     .await
-}
-
-fn export(
-    store: &BlobStore,
-    manifest: &Manifest,
-    to: &Path,
-) -> Result<(), Box<dyn std::error::Error>> {
-    store.require_free_space(manifest.bytes())?;
-    let export = Export::open(to, manifest)?;
-    for file in export.missing()? {
-        export.write(file, store.read(file)?)?;
-    }
-    // Sync manually: `finish` would add a checksum file, which is not part of the entry.
-    let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
-    let folder = rustix::fs::open(to, flags, Mode::empty())?;
-    Ok(rustix::fs::syncfs(folder)?)
 }
 
 async fn blocking<T: Send + 'static>(

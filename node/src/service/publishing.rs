@@ -18,15 +18,7 @@ impl Handler for PublishRequest {
         let Some(from) = self.from.clone() else {
             return node.authoring.publish(self).await;
         };
-        let (mut response, entries) = node.authoring.inherit(from, self).await?;
-        if !response.data.dry_run {
-            let drafts = node
-                .home
-                .resolve(&node.settings().loaded.config.node.drafts);
-            let warnings = publish_from::complete(entries, &node.assets, &node.store_view, drafts);
-            response.warnings.extend(warnings.await);
-        }
-        Ok(response)
+        publish_from::run(node, from, self).await
     }
 }
 

@@ -36,6 +36,7 @@ impl RunningNode for NodeState {
                 || self.editing.has_erasure_failed(),
             mail: self.mail_problem.borrow().clone(),
             picture_error: self.assets.picture_error.borrow().clone(),
+            files: self.assets.status(),
             space: self.disk_space.level(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,

@@ -34,6 +34,8 @@ const PATIENCE_MAX: Duration = Duration::from_secs(1);
 /// Time without progress after which a sync fails. It exceeds the dial and request timeouts, so
 /// that another peer can take over from a stalled one.
 const STALL_TIMEOUT: Duration = Duration::from_secs(30);
+/// Time without progress after which a sync ends if every peer has failed to deliver the rest.
+const UNDELIVERED_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum duration, so that peers cannot prolong a sync forever.
 const TOTAL_TIMEOUT: Duration = Duration::from_mins(30);
 /// Minimum number of peers that must have nothing new for a sync to complete despite a failed
@@ -86,14 +88,14 @@ struct Tally {
     delivering: usize,
     /// Number of peers that failed to deliver what they offered.
     failed: usize,
-    /// Number of distinct catalogs that peers offer and that this node still has to fetch.
-    missing: usize,
+    /// The catalogs that peers offer and that this node still has to fetch.
+    missing: BTreeSet<PublisherId>,
 }
 
 impl Tally {
     /// Summarises `offers`. A non-member's catalog is counted only if `is_awaited` returns `true`.
     fn new(offers: &[PeerOffer], is_awaited: impl Fn(&PublisherId) -> bool) -> Self {
-        let (mut tally, mut missing) = (Self::default(), BTreeSet::<&PublisherId>::new());
+        let mut tally = Self::default();
         for offer in offers {
             let awaited = offer.strangers.iter().filter(|id| is_awaited(id));
             let offered: Vec<&PublisherId> = offer.members.iter().chain(awaited).collect();
@@ -104,9 +106,8 @@ impl Tally {
             } else {
                 tally.delivering += 1;
             }
-            missing.extend(offered);
+            tally.missing.extend(offered);
         }
-        tally.missing = missing.len();
         tally
     }
 
@@ -166,8 +167,8 @@ impl Node {
         }
     }
 
-    /// Deletes obsolete data and tells the network. Returns the publishers whose catalogs are gone.
-    pub(crate) async fn sweep(&self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
+    /// Deletes obsolete data and tells the network.
+    pub(crate) async fn sweep(&self, is_settled: bool) -> Result<(), Failure> {
         let (storage, net) = (self.storage.clone(), self.net.clone());
         // Storage reports a deletion only once, so this must complete even if the caller is gone.
         let task = tokio::spawn(async move {
@@ -175,7 +176,7 @@ impl Node {
             for publisher in &deleted {
                 net.catalog_deleted(*publisher).await.map_err(stopping)?;
             }
-            Ok(deleted)
+            Ok(())
         });
         task.await.map_err(Failure::internal)?
     }
@@ -186,20 +187,15 @@ impl Node {
             net: self.net.clone(),
         };
         let is_embedded = self.reset_progress();
-        let tally = loop {
-            let tally = self.fetch_offered().await?;
-            let deleted = self.sweep(tally.failed == 0).await?;
-            let membership = self.store_view.membership();
-            if !deleted.iter().any(|id| membership.is_member_or_own(id)) {
-                break tally;
-            }
-        };
+        let tally = self.fetch_offered().await?;
+        self.sweep(tally.failed == 0 && tally.delivering == 0)
+            .await?;
         let now = self.now();
         // The adopter counts in the index depend on the date.
         if reader::last_sync(&self.home).map(day_of) != Some(day_of(now)) {
             self.storage.run_daily_tasks().await?;
         }
-        if is_embedded && !self.assets.store().retained().is_empty() {
+        if is_embedded && !self.assets.store().kept().is_empty() {
             self.assets.tidy(self.is_steward()).await;
         }
         self.storage.wait_indexed().await?;
@@ -207,8 +203,11 @@ impl Node {
         let recorded = spawn_blocking(move || reader::record_sync(&home, now)).await;
         recorded.map_err(Failure::internal)??;
         let mut response = self.respond(self.sync_data().await?);
-        if tally.failed > 0 {
-            response = response.warn("sync_undelivered", None);
+        if !tally.missing.is_empty() {
+            let names = self
+                .read(move |view| Ok(view.names(&tally.missing)))
+                .await?;
+            response = response.warn("sync_undelivered", Some(names));
         }
         if self.net.status().await.map_err(stopping)?.left_out > 0 {
             response = response.warn("sync_left_out", None);
@@ -236,7 +235,7 @@ impl Node {
                     && derived.publisher(id).is_none()
                     && !membership.is_blocked(id)
             });
-            self.set_progress(status.peers.len(), tally.missing);
+            self.set_progress(status.peers.len(), tally.missing.len());
             if status.is_receiving || !Arc::ptr_eq(&seen.0, &derived) || seen.1 < status.peers.len()
             {
                 (seen, progressed) = ((Arc::clone(&derived), status.peers.len()), Instant::now());
@@ -272,16 +271,26 @@ impl Node {
                 }
             } else {
                 complete_since = None;
-                if tally.missing > 0 && self.disk_space.level() != SpaceLevel::Plenty {
+                if !tally.missing.is_empty() && self.disk_space.level() != SpaceLevel::Plenty {
                     return Err(Failure::new(ErrorCode::DiskFull).detail("others"));
                 }
                 let idle = progressed.elapsed();
                 // Catalogs from a disconnected peer may still be queued for storage.
                 let may_be_alone =
                     !report.is_dialling && (status.peers.is_empty() || idle >= RETRY_INTERVAL);
-                if idle >= STALL_TIMEOUT
-                    || may_be_alone && self.net.status().await.map_err(stopping)?.connected == 0
+                // One catalog that nobody can deliver must not cost the others.
+                let is_exhausted =
+                    tally.delivering == 0 && tally.failed > 0 && idle >= UNDELIVERED_TIMEOUT;
+                let is_over = is_exhausted
+                    || idle >= STALL_TIMEOUT
+                    || may_be_alone && self.net.status().await.map_err(stopping)?.connected == 0;
+                if is_over
+                    && !tally.missing.is_empty()
+                    && !ranks(&self.store_view.derived()).is_empty()
                 {
+                    return Ok(tally);
+                }
+                if is_over {
                     break;
                 }
                 if idle.min(retried.elapsed()) >= RETRY_INTERVAL {
@@ -302,7 +311,7 @@ impl Node {
         let (book, view) = (self.book.clone(), Arc::clone(&membership));
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
         let (contacts, owners) = read.map_err(Failure::internal)?;
-        let trustees = AddressBook::charter_contacts(&membership.charter);
+        let trustees = AddressBook::unblocked_contacts(&membership);
         let admission = Arc::new(membership.admission.clone());
         let forwarded = async {
             let net = &self.net;

@@ -1,5 +1,6 @@
 //! Serves inbound requests.
 
+use kreisnetz_catalog::Membership;
 use kreisnetz_catalog::{FrontierItem, Rank, Since};
 use kreisnetz_identity::PublisherId;
 
@@ -86,6 +87,9 @@ impl<P: Clone + Ord> Engine<P> {
             Request::Offer(head) => {
                 self.respond(stream, vec![Response::End.encode()]);
                 self.offered(peer, &head);
+            }
+            Request::Loser { publisher, .. } if self.is_hidden(&publisher) => {
+                self.respond(stream, ResponseFrames::absent())
             }
             Request::Loser { publisher, head } => self.out(Output::Serve {
                 stream,
@@ -191,7 +195,9 @@ impl<P: Clone + Ord> Engine<P> {
         publisher: &PublisherId,
         theirs: Option<Rank>,
     ) -> Option<Since> {
-        let held = self.held(publisher)?;
+        let held = self
+            .held(publisher)
+            .filter(|_| !self.is_hidden(publisher))?;
         match theirs {
             Some(theirs) if theirs >= held => None,
             Some(theirs) if theirs.epoch == held.epoch && theirs.seq < held.seq => {
@@ -199,6 +205,12 @@ impl<P: Clone + Ord> Engine<P> {
             }
             _ => Some(Since::Start),
         }
+    }
+
+    /// Whether a stored catalog must not be served. That of a lapsed member is, for its `recover`.
+    fn is_hidden(&self, publisher: &PublisherId) -> bool {
+        self.admission.membership(publisher) == Membership::Blocked
+            && self.own() != Some(*publisher)
     }
 
     /// Whether our frontier is too large to send in full.

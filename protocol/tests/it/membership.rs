@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::admission::{Policy, Register};
 use kreisnetz_protocol::limits::SELF_ANNOUNCE_MS_MAX;
-use kreisnetz_protocol::{Engine, Input, Output, Reason, Request, StoreOutcome, Verdict};
+use kreisnetz_protocol::{Engine, Input, Reason, Request, StoreOutcome, Verdict};
 use kreisnetz_testkit::County;
 
 use crate::behaviour::{
@@ -22,19 +22,12 @@ fn after_lapse(coesfeld: &County) -> Engine<usize> {
 }
 
 #[test]
-fn does_not_relay_updates_from_former_members() {
+fn takes_no_heads_from_former_members() {
     let coesfeld = County::new(COESFELD);
     let (mut engine, head) = (after_lapse(&coesfeld), coesfeld.head_at(2));
     let (verdict, pulled) = gossip(&mut engine, COESFELD, head.bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
-    assert_eq!(requests(&pulled).len(), 1);
-    let (publisher, outcome) = (coesfeld.publisher(), StoreOutcome::Stored(head));
-    let stored = outputs(&mut engine, Input::Stored { publisher, outcome });
-    assert!(
-        !stored
-            .iter()
-            .any(|it| matches!(it, Output::Announce { .. }))
-    );
+    assert!(requests(&pulled).is_empty());
     assert!(engine.frontier().is_empty());
 }
 

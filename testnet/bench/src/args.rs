@@ -43,7 +43,7 @@ pub(crate) struct Sync {
     #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 40_000, 100_000])]
     pub(crate) entries: Vec<usize>,
     /// Number of catalogs to spread the entries over. Defaults to as few as possible, with up to
-    /// 10,000 entries each.
+    /// 2,500 entries each.
     #[arg(long)]
     pub(crate) catalogs: Option<usize>,
     /// Number of runs per implementation. The median rate is reported.
@@ -75,7 +75,7 @@ pub(crate) const CHANGES_BEFORE: u64 = 2;
 #[derive(Args, Debug)]
 pub(crate) struct Growth {
     /// Store sizes to benchmark, as a comma-separated list of entry counts.
-    #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000, 1_000_000])]
+    #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000])]
     pub(crate) held: Vec<usize>,
     /// Number of consecutive single-entry changes to measure.
     ///

@@ -27,7 +27,7 @@ pub(crate) struct Commands {
     #[arg(long, default_value_t = 400)]
     catalogs: usize,
     /// Number of entries in the largest catalog.
-    #[arg(long, default_value_t = 10_000)]
+    #[arg(long, default_value_t = 4_500)]
     largest: usize,
     /// Number of entries in each of the other catalogs.
     #[arg(long, default_value_t = 50)]

@@ -3,7 +3,7 @@
 //! The first county offers a portal, and the other two use it. They also use a bought product. All
 //! measurements are taken on the first county's node.
 
-mod catalogs;
+pub(super) mod catalogs;
 
 use std::time::Duration;
 
@@ -205,20 +205,20 @@ fn is_attacker(item: &Value) -> bool {
     ags.is_none_or(|ags| ags.starts_with(COUNTY))
 }
 
-fn node(victims: &Victims, index: usize) -> Node {
+pub(super) fn node(victims: &Victims, index: usize) -> Node {
     victims.network.node(&victims.network.testnet.nodes[index])
 }
 
-fn list(value: &Value) -> &[Value] {
+pub(super) fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn require(condition: bool, otherwise: &str) -> Result<(), String> {
+pub(super) fn require(condition: bool, otherwise: &str) -> Result<(), String> {
     condition.then_some(()).ok_or_else(|| otherwise.to_owned())
 }
 
 /// Returns the TOML draft of a software entry.
-fn software(title: &str, repository: &str) -> String {
+pub(super) fn software(title: &str, repository: &str) -> String {
     let description =
         "Das Programm hilft der Kreisverwaltung bei ihrer täglichen Arbeit. ".repeat(3);
     format!(

@@ -13,7 +13,7 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::foreign::files::{self, Asset, PATH};
-use super::foreign::{Publisher, Visitor};
+use super::foreign::{Id, Publisher, Visitor};
 use super::stage::Stage;
 use super::victims::{Victims, network_id};
 use crate::failure::Failure;
@@ -30,6 +30,7 @@ pub(super) struct Downloads<'a> {
     pub(super) victims: Victims,
     /// Id of the hostile member, in hex.
     pub(super) member: String,
+    id: Id,
     page: SocketAddr,
     /// Number of the next attacking peer. Each request uses a new peer and address to avoid the
     /// per-address connection limit.
@@ -51,6 +52,7 @@ impl<'a> Downloads<'a> {
         let downloads = Self {
             stage,
             member: hex::encode(member.id),
+            id: member.id,
             page,
             guest: Cell::new(0),
             _attacker: stage.attack([files::offer(victims.target(0), member, assets.to_vec())]),
@@ -99,7 +101,10 @@ impl<'a> Downloads<'a> {
             ] {
                 count += succeeds(UnixStream::connect(&socket).await?, &path).await?;
             }
-            Ok(count + asset.served_by(&self.victims.target(0), &guest).await?)
+            Ok(count
+                + asset
+                    .served_by(&self.id, &self.victims.target(0), &guest)
+                    .await?)
         })
     }
 

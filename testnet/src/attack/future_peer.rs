@@ -82,11 +82,13 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let _connection = stage.wait(peer.visit(&target))?;
     // Only the first node is offered the unreadable heads.
     for (node, catalogs) in nodes.iter().zip([2, 0, 0]) {
-        let counts = format!("entries left out: 2, catalogs or charters left out: {catalogs}");
+        let counts = format!("), catalogs or charters left out: {catalogs}");
         node.poll_until(&["status", "--lang", "en"], TIMEOUT, |status| {
             let message = upgrade_needed(status).unwrap_or_default();
             expect(
-                message.ends_with(&counts),
+                message.contains("entries left out: 2 (from ")
+                    && message.ends_with(&counts)
+                    && status["state"] == "ready",
                 &format!("upgrade_needed: {message}"),
             )
         })?;
@@ -189,9 +191,15 @@ impl Peer {
         let entry = move |number| entries[number as usize].clone();
         let catalog = Catalog::with_leaves(count, entry, cbor::extend);
         let head = member.extended_head(1 + u64::from(prev.is_some()), prev, catalog.summary);
-        let catalog = catalog.served_under(head.clone(), target, member);
+        let (id, catalog) = (
+            member.id,
+            catalog.served_under(head.clone(), target, member),
+        );
         let handler: Handler = Arc::new(move |kind, body| {
-            match assets.iter().find_map(|asset| asset.respond(kind, body)) {
+            match assets
+                .iter()
+                .find_map(|asset| asset.respond(&id, kind, body))
+            {
                 Some(mut frames) => {
                     frames[0] = cbor::encode(&cbor::extend(cbor::decode(&frames[0])));
                     Box::new(frames.into_iter())

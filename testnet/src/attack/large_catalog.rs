@@ -1,4 +1,4 @@
-//! A member publishes a first catalog of 10,000 entries of 32 KiB each, to fill every node's disk.
+//! A member publishes a first catalog of 5,000 entries of 32 KiB each, to fill every node's disk.
 
 use std::io;
 use std::time::Duration;
@@ -14,11 +14,11 @@ use super::victims::{Victims, network_id};
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 
-const ENTRIES: u64 = 10_000;
+const ENTRIES: u64 = 5_000;
 /// Body size that keeps the entry below 32 KiB.
 const FILLER_BYTES: usize = 32 * 1024 - 100;
 /// Maximum disk usage per publisher and day, in MiB.
-const DISK_MAX: u64 = 64;
+const DISK_MAX: u64 = 16;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "large catalog");

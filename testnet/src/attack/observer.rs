@@ -197,7 +197,7 @@ pub(crate) fn disk(victims: &Victims) -> u64 {
 }
 
 /// Returns the largest resident set size among the nodes, in KiB.
-fn memory(victims: &Victims) -> u64 {
+pub(super) fn memory(victims: &Victims) -> u64 {
     let processes = victims.network.testnet.running().into_iter();
     let resident = processes.filter_map(|process| {
         resident_kib(&fs::read_to_string(format!("/proc/{}/status", process.pid())).ok()?)

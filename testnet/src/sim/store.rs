@@ -56,7 +56,8 @@ pub(crate) struct Store {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Holding {
     Own,
-    Stewarded,
+    /// A steward's copy, with its position among the stewards.
+    Stewarded(usize),
     /// A spare copy, which is deleted if space runs short.
     Spare,
 }

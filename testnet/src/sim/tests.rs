@@ -216,8 +216,6 @@ fn sybil_attack_has_bounded_impact() {
 fn small_network_survives_a_decade() {
     let mut scenario = Scenario::load("decade").unwrap();
     scenario.publishers = 30;
-    // Little space, so that stewards evict spare copies.
-    scenario.decade.as_mut().unwrap().files_per_gib = 8;
     let setup = Setup::new(scenario).unwrap();
     let run = |seed| setup.run(seed, || ()).unwrap();
     let reports: Vec<Report> = (0..3).map(run).collect();

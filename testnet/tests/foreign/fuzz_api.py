@@ -21,7 +21,7 @@ BEYOND_SCHEMA = (
     "ambiguous", "charter_", "compare_kinds", "compare_same", "no_succession", "not_adoptable", "not_successor", "own_entry",
     "document", "paper_kind", "publiccode_", "stage", "vouch_",
     # One field or request requires or excludes another.
-    "before_erasure", "missing_input", "product_", "recall_",
+     "missing_input", "product_", "recall_",
     # Grammars and limits that the schema only approximates.
     "address", "amount", "contract_until", "personal_note", "query_bytes", "query_filters", "query_words", "reference", "slug",
     "stated_version",

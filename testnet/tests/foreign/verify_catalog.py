@@ -84,7 +84,7 @@ def verify_head(data, signed_inception):
     claims = loads(payload, "a head's payload")
     require(claims["v"] == 1, "a head of another version")
     require(("prev" in claims) == (claims["seq"] > 1), "a head whose prev does not fit its number")
-    require(0 <= claims["purge_floor"] < claims["seq"] and claims["count"] <= 20_000 and claims["bytes"] <= 32 << 20, "a head out of bounds")
+    require(0 <= claims["purge_floor"] < claims["seq"] and claims["count"] <= 10_000 and claims["bytes"] <= 8 << 20, "a head out of bounds")
     inception = identity(signed_inception, claims["network"])
     delegation = delegated(claims["delegation"], inception)
     require(claims["publisher"] == delegation["publisher"] == sha256(signed_inception), "a head of another county")

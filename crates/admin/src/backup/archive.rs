@@ -62,6 +62,11 @@ impl<W: Write> Writer<W> {
         Ok(())
     }
 
+    /// Returns the lines of `SHA256SUMS` so far.
+    pub(super) fn sums(&self) -> &str {
+        &self.sums
+    }
+
     /// Appends the checksums and returns the underlying writer.
     pub(super) fn finish(mut self) -> io::Result<W> {
         let sums = std::mem::take(&mut self.sums);
@@ -192,6 +197,12 @@ pub(super) fn read_bytes(
     } else {
         Err(ArchiveError::Truncated)
     }
+}
+
+/// Returns the name and the checksum in each line of `SHA256SUMS`.
+pub(super) fn parse_sums(sums: &str) -> impl Iterator<Item = (&str, &str)> {
+    sums.lines()
+        .filter_map(|line| line.split_once("  ").map(|(sum, name)| (name, sum)))
 }
 
 fn verify_checksums(found: &BTreeMap<String, String>, sums: &str) -> Result<(), ArchiveError> {

@@ -1,13 +1,17 @@
 //! Backup creation. The file gets its final name only after it is verified and synced to disk.
 
 use std::fs::File;
+use std::io::BufReader;
 use std::io::{BufWriter, Seek, Write};
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
+use kreisnetz_home::Home;
+use kreisnetz_home::identity_file;
 
 use super::archive::Writer;
+use super::files;
 use super::members::list_members;
 use super::{CATALOG, METADATA, Metadata, SCHEMA};
 use crate::backup::verify::VerifiedBackup;
@@ -35,8 +39,22 @@ pub fn create(
     };
     let metadata = serde_json::to_vec_pretty(&metadata).map_err(Failure::internal)?;
     let members = list_members(loaded)?;
+    let home = Home::new(loaded.home());
+    let own = identity_file::read(&home.identity())?.publisher();
+    catalog.rewind().map_err(failed)?;
+    let bundle = kreisnetz_bundle::Reader::open(BufReader::new(&catalog));
+    let found = bundle
+        .map_err(Failure::internal)?
+        .find(&own)
+        .map_err(Failure::internal)?;
+    let assets = files::assets(
+        own,
+        found
+            .iter()
+            .flat_map(|(_, update)| update.entries().values()),
+    );
     let mut output = AtomicFile::create(target, SECRET_MODE)?;
-    {
+    let lacking_files = {
         let Some(file) = output.file() else {
             return Err(Failure::internal("temporary file is not open"));
         };
@@ -63,14 +81,17 @@ pub fn create(
                 .append_member(&member.name, bytes, source)
                 .map_err(|error| io_failure(&member.path, &error))?;
         }
+        let lacking = files::append(&mut writer, &home.blobs(), &assets, target)?;
         writer.finish().map_err(failed)?.flush().map_err(failed)?;
-    }
+        lacking
+    };
     // Read the file back to detect corruption now, rather than during a restore.
     let verified = VerifiedBackup::open(output.path())?.data;
     output.commit(target)?;
     Ok(BackupData {
         file: target.display().to_string(),
         outside: members.outside,
+        lacking_files,
         ..verified
     })
 }

@@ -4,11 +4,15 @@
 
 use std::io::{self, Read};
 use std::path::Path;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
+use kreisnetz_blobs::{BlobStore, Limits};
+use kreisnetz_replica::files::write_failure;
 
 use super::{CATALOG, METADATA};
+use super::{FILES_PREFIX, files};
 use crate::backup::clear_home;
 use crate::backup::verify::VerifiedBackup;
 use kreisnetz_home::{
@@ -69,6 +73,7 @@ impl Restore {
         crate::init::Journal::commit(home)?;
         backup.walk(|name, _, member| match name {
             METADATA | CATALOG => Ok(()),
+            name if name.starts_with(FILES_PREFIX) => Ok(()),
             name => Ok(write_member(home, name, member)?),
         })?;
         write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
@@ -78,6 +83,18 @@ impl Restore {
         let blocked = store.block_entries(&blocked.unwrap_or_default());
         blocked.map_err(|error| store::storage_failure(&error))?;
         store.put(&catalog).map_err(Failure::internal)?;
+        let blobs = BlobStore::open(
+            &home.blobs(),
+            Limits {
+                free_min: 0,
+                ..Limits::default()
+            },
+        );
+        let blobs = Arc::new(blobs.map_err(|error| write_failure(&error))?);
+        backup.import_files(
+            &blobs,
+            &files::assets(backup.identity.publisher(), catalog.entries().values()),
+        )?;
         Ok(BackupData {
             dry_run: false,
             replaced,

@@ -10,6 +10,7 @@ use kreisnetz_bundle::{Bundle, BundleReport};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, VerifiedUpdate};
 use kreisnetz_identity::Identity;
 
+use super::FILES_PREFIX;
 use super::archive::{ArchiveError, read_bytes, read_string, walk};
 use super::members::is_restorable;
 use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
@@ -58,7 +59,7 @@ pub(crate) struct VerifiedBackup {
     pub data: BackupData,
     pub identity: Identity,
     file: File,
-    sums: String,
+    pub(super) sums: String,
 }
 
 impl VerifiedBackup {
@@ -81,7 +82,7 @@ impl VerifiedBackup {
                     )?)?)
                 }
                 CATALOG => report = Some(verify_catalog(source)?),
-                name if is_restorable(name) => {}
+                name if is_restorable(name) || name.starts_with(FILES_PREFIX) => {}
                 name => {
                     return Err(ArchiveError::Malformed(format!(
                         "{name:?} is not allowed in a backup"

@@ -5,6 +5,7 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::Arc;
 
 use kreisnetz_api::Warning;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -13,11 +14,13 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_home::reader;
 use kreisnetz_identity::{KeyRole, SecretKey, Signer, Timestamp};
 use kreisnetz_store::{PublishError, Store};
 use toml_edit::{DocumentMut, value};
 
 use super::selection::Selection;
+use crate::backup::{self, VerifiedBackup};
 use crate::init::Journal;
 use kreisnetz_authoring::initial_drafts::node as node_draft;
 use kreisnetz_authoring::owner::IdentityOwner;
@@ -28,7 +31,7 @@ use kreisnetz_home::{
     DiskSpace, FOLDER_MODE, Home, PLAIN_MODE, create_folder, io_failure, peer_id, read_text,
     replace, write_key,
 };
-use kreisnetz_replica::files::{AssetFiles, OwnFiles, open_store};
+use kreisnetz_replica::files::{OwnFiles, open_store};
 use kreisnetz_replica::index;
 
 pub(super) struct Installation<'a> {
@@ -38,8 +41,7 @@ pub(super) struct Installation<'a> {
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
     pub(super) transport: &'a SecretKey,
-    /// Whether the county stops publishing.
-    pub(super) retire: bool,
+    pub(super) backup: Option<&'a VerifiedBackup>,
 }
 
 impl Installation<'_> {
@@ -65,11 +67,8 @@ impl Installation<'_> {
         let mut store = self.open_store(&home)?;
         self.sign(&mut store, now)?;
         write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;
-        if self.retire {
-            home.remove_signer()?;
-            return Ok(warnings);
-        }
         home.write_signer(self.signer)?;
+        reader::promote(&home)?;
 
         let config = &self.loaded.config;
         let drafts = home.resolve(&config.node.drafts);
@@ -77,9 +76,9 @@ impl Installation<'_> {
         let entries = entries.filter_map(|bytes| Entry::parse(bytes).ok());
         let rest = [
             self.write_node_draft(&drafts),
+            self.import_files(&home, config, &drafts),
             write_missing_drafts(entries, store.reader(), &drafts)
                 .map(|more| warnings.extend(more)),
-            self.import_files(&home, config, &drafts),
         ];
         for failure in rest.into_iter().filter_map(Result::err) {
             warnings.push(Warning::new("recover_drafts", Some(failure.to_string())));
@@ -157,23 +156,28 @@ impl Installation<'_> {
         replace(&path, PLAIN_MODE, text.as_bytes())
     }
 
-    /// Copies the published asset files from the drafts folder into the store. Skips modified
-    /// files.
+    /// Stores the published files from the backup or the drafts folder, and gives the drafts that lack
+    /// their files those in the store.
     fn import_files(&self, home: &Home, config: &Config, drafts: &Path) -> Result<(), Failure> {
-        let (own, files) = (
-            self.signer.publisher(),
-            OwnFiles::new(open_store(home, &config.assets)?),
-        );
-        let entries = self
-            .selection
-            .bytes()
-            .filter_map(|bytes| Entry::parse(bytes).ok());
-        for asset in entries.filter_map(|entry| AssetFiles::from_entry(own, &entry)) {
-            let slug = &asset.subject.1;
+        let (own, store) = (self.signer.publisher(), open_store(home, &config.assets)?);
+        let assets = backup::files::assets(own, self.selection.bytes());
+        if let Some(backup) = self.backup {
+            backup.import_files(&store, &assets)?;
+        }
+        let files = OwnFiles::new(Arc::clone(&store));
+        for asset in assets {
+            let (id, slug) = (asset.id(), &asset.subject.1);
             if let Some(manifest) = draft_manifest(drafts, slug)
                 && manifest.digest() == asset.summary.digest
             {
                 files.import(own, drafts, slug, &manifest)?;
+            } else if let Ok(Some(manifest)) = store.manifest(&id)
+                && manifest
+                    .files()
+                    .iter()
+                    .all(|file| store.holds(&id, &file.into()))
+            {
+                files.write_to_drafts(drafts, slug, &manifest)?;
             }
         }
         Ok(())

@@ -1,6 +1,5 @@
 //! Reads the local inputs of a recovery: the home, a backup or bundle, and the charter.
 
-use std::collections::BTreeMap;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -85,16 +84,19 @@ impl LocalState {
             opened => opened,
         };
         let reader = opened.map_err(failed)?;
+        self.contacts = load_contacts(&reader)?;
+        self.derived = Some(derive(&reader)?);
+        if home.is_reader() {
+            return Ok(());
+        }
         let identity = self.identity.insert(read_own_identity(&reader)?);
         if let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? {
             if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {
-                self.trusted = Some(load_trusted(&reader, head.clone(), leaves)?);
+                self.trusted = Some(load_catalog(&reader, head.clone(), leaves)?);
             }
             let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
             self.catalog = Some(load_catalog(&reader, head, leaves)?);
         }
-        self.contacts = load_contacts(&reader, identity)?;
-        self.derived = Some(derive(&reader)?);
         Ok(())
     }
 }
@@ -115,32 +117,8 @@ fn load_catalog(
     })
 }
 
-/// Loads the entries of the trusted `leaves`, including recently erased entries.
-fn load_trusted(
-    reader: &Reader,
-    head: Verified<Head>,
-    leaves: Vec<Leaf>,
-) -> Result<Catalog, Failure> {
-    let mut entries = BTreeMap::new();
-    for leaf in &leaves {
-        let Some((digest, _)) = leaf.entry() else {
-            continue;
-        };
-        let bytes = match reader.entry(&digest) {
-            Ok(None) => reader.quarantined(&head.publisher, leaf),
-            stored => stored,
-        };
-        entries.extend(bytes.map_err(read_failure)?.map(|bytes| (digest, bytes)));
-    }
-    Ok(Catalog {
-        head,
-        leaves,
-        entries,
-    })
-}
-
 /// Returns the known peers. Manually dialled peers come first.
-fn load_contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failure> {
+fn load_contacts(reader: &Reader) -> Result<Vec<Contact>, Failure> {
     let memory = reader.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
         memory.and_then(|bytes| serde_json::from_slice(&bytes).ok());
@@ -152,9 +130,10 @@ fn load_contacts(reader: &Reader, own: &Identity) -> Result<Vec<Contact>, Failur
         .collect();
     let slug = NODE_SLUG.parse().map_err(Failure::internal)?;
     let publishers = reader.publishers().map_err(read_failure)?;
+    let own = reader.own_publisher().map_err(read_failure)?;
     for publisher in publishers
         .iter()
-        .filter(|publisher| **publisher != own.publisher())
+        .filter(|publisher| Some(**publisher) != own)
     {
         let leaf = reader.leaf(publisher, &slug).map_err(read_failure)?;
         let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {

@@ -26,7 +26,7 @@ use tokio::time::timeout;
 use super::Catalog;
 use kreisnetz_home::config::LoadedConfig;
 
-/// Maximum number of peers to query. Each may send a catalog of up to 32 MiB.
+/// Maximum number of peers to query. Each may send a catalog of up to 8 MiB.
 const PEERS_MAX: usize = 16;
 const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
 /// Timeout for searching the network for an identity. The search may download thousands of

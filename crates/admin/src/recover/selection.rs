@@ -2,21 +2,25 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{IgnoredChange, LeafChange, RecoveredEntry};
-use kreisnetz_catalog::{Content, ENTRIES_MAX, LEAVES_MAX, Leaf, Ranked, Revision};
+use kreisnetz_authoring::theft_recall;
+use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::{Content, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_identity::Identity;
 
 use super::Catalog;
 
 /// Slug of the entry that describes the county's node. A recovery drops this entry, because it
 /// contains the old transport key.
 pub(super) const NODE_SLUG: &str = "node";
-/// Maximum number of tombstones kept during a recovery, in case an attacker has filled the catalog
-/// with them.
-const TOMBSTONES_MAX: usize = (LEAVES_MAX - ENTRIES_MAX) / 2;
 /// Maximum number of slugs in an error message.
 const REPORTED_SLUGS_MAX: usize = 20;
 
@@ -30,6 +34,8 @@ pub(super) struct Selection<'a> {
     base: Leaves<'a>,
     newest: Leaves<'a>,
     catalogs: Vec<&'a Catalog>,
+    /// The entries that the recovery writes itself.
+    added: &'a [(Leaf, Vec<u8>)],
 }
 
 impl<'a> Selection<'a> {
@@ -47,6 +53,7 @@ impl<'a> Selection<'a> {
         drop: &[String],
         keep: &[String],
         is_blocked: impl Fn(&Slug) -> bool,
+        limits: CatalogLimits,
     ) -> Result<Self, Failure> {
         let newest = known
             .iter()
@@ -57,6 +64,7 @@ impl<'a> Selection<'a> {
             base: leaves_of(base),
             newest: leaves_of(newest),
             catalogs: base.into_iter().chain(known.iter().copied()).collect(),
+            added: &[],
         };
         let keeps = keep.iter().map(|pattern| (pattern, false));
         let mut rules: Vec<_> = keeps
@@ -74,12 +82,13 @@ impl<'a> Selection<'a> {
         (selection.chosen).retain(|slug, leaf| leaf.entry().is_none() || !is_blocked(slug));
         selection.require_bytes()?;
         let chosen = &mut selection.chosen;
+        // A thief may have filled the catalog with tombstones.
         let is_flooded = |chosen: &Leaves<'_>| {
             chosen
                 .values()
                 .filter(|leaf| leaf.entry().is_none())
                 .count()
-                > TOMBSTONES_MAX
+                > limits.entries / 2
         };
         if is_flooded(chosen) {
             chosen.retain(|_, leaf| leaf.entry().is_some() || leaf.is_permanent());
@@ -87,12 +96,88 @@ impl<'a> Selection<'a> {
         if is_flooded(chosen) {
             chosen.retain(|_, leaf| leaf.entry().is_some());
         }
-        Revision::first_of_epoch(&selection.leaves(), Vec::new()).map_err(|error| {
-            Failure::new(ErrorCode::Usage)
-                .detail("reason")
-                .with("reason", error)
-        })?;
         Ok(selection)
+    }
+
+    /// Adds entries, and checks that the catalog is within `limits`.
+    pub(super) fn add(
+        &mut self,
+        added: &'a [(Leaf, Vec<u8>)],
+        limits: CatalogLimits,
+    ) -> Result<(), Failure> {
+        self.chosen
+            .extend(added.iter().map(|(leaf, _)| (leaf.slug(), leaf)));
+        self.added = added;
+        let revision = Revision::first_of_epoch(&self.leaves(), Vec::new());
+        revision
+            .and_then(|revision| revision.check(limits))
+            .map_err(|error| {
+                Failure::new(ErrorCode::Usage)
+                    .detail("reason")
+                    .with("reason", error)
+            })
+    }
+
+    /// Returns the profile with `left` set or removed, if that changes it.
+    pub(super) fn profile(&self, left: Option<Date>) -> Option<Vec<u8>> {
+        let leaf = self
+            .chosen
+            .values()
+            .find(|leaf| leaf.kind() == Kind::County.name())?;
+        let mut root = self.entry_of(leaf)?.root().clone();
+        let Tree::Map(body) = root.get_mut("body")? else {
+            return None;
+        };
+        match left {
+            Some(day) => _ = body.insert("left", Tree::from(day.to_string())),
+            None => _ = body.get("left").cloned().map(|_| body.remove("left"))?,
+        }
+        if let Some(day) = left {
+            root.insert("modified", Tree::from(day.to_string()));
+        }
+        Some(Tree::Map(root).encode())
+    }
+
+    /// Returns the `node` entry of the catalog that the recovery starts from.
+    pub(super) fn node_entry(&self) -> Option<Vec<u8>> {
+        let mut leaves = self.catalogs.first()?.leaves.iter();
+        self.bytes_of(leaves.find(|leaf| leaf.slug().as_str() == NODE_SLUG)?)
+            .cloned()
+    }
+
+    /// Returns recalls of the files that the newest catalog has in place of ours, and of the assets that
+    /// only it has or had. Our own entries come first, if there is no room for all.
+    pub(super) fn recalls(
+        &self,
+        own: &Identity,
+        today: Date,
+        limits: CatalogLimits,
+    ) -> Vec<Vec<u8>> {
+        let recall = |(slug, leaf): (&&Slug, &&Leaf)| {
+            let (theirs, ours) = (self.entry_of(leaf), self.chosen.get(slug));
+            let files = theirs.as_ref().and_then(Entry::manifest);
+            let is_forged = match ours {
+                Some(ours) => {
+                    files.is_some() && files != self.entry_of(ours).and_then(|it| it.manifest())
+                }
+                None => files.is_some() || theirs.is_none() && leaf.kind() == Kind::Asset.name(),
+            };
+            let version = ours.and(theirs.as_ref()).and_then(Entry::content_version);
+            let about = EntryRef::any_version(own.publisher(), (*slug).clone()).with_ags(own.ags());
+            is_forged.then(|| (ours.is_none(), theft_recall(&about, version, today)))
+        };
+        let mut recalls = Vec::from_iter(self.newest.iter().filter_map(recall));
+        recalls.sort_by_key(|(is_added, _)| *is_added);
+        let room = limits.entries - limits.ordinary().entries;
+        recalls
+            .into_iter()
+            .take(room / 2)
+            .map(|(_, recall)| recall)
+            .collect()
+    }
+
+    fn entry_of(&self, leaf: &Leaf) -> Option<Entry> {
+        Entry::parse(self.bytes_of(leaf)?).ok()
     }
 
     fn require_bytes(&self) -> Result<(), Failure> {
@@ -150,11 +235,12 @@ impl<'a> Selection<'a> {
         self.catalogs
             .iter()
             .find_map(|catalog| catalog.entries.get(&digest))
+            .or_else(|| Some(&self.added.iter().find(|(it, _)| it == leaf)?.1))
     }
 
     pub(super) fn entries(&self, language: Language) -> Vec<RecoveredEntry> {
         let title = |leaf: &Leaf| {
-            let entry = Entry::parse(self.bytes_of(leaf)?).ok()?;
+            let entry = self.entry_of(leaf)?;
             Some(entry.title()?.best(language.tag())?.1.into())
         };
         let entry = |leaf: &&Leaf| RecoveredEntry {
@@ -168,7 +254,7 @@ impl<'a> Selection<'a> {
 
     /// Returns the county's vouches before and after the recovery, sorted by slug.
     pub(super) fn vouches(&self) -> (Vec<Vouch>, Vec<Vouch>) {
-        let vouch = |leaf: &&Leaf| Vouch::from_entry(&Entry::parse(self.bytes_of(leaf)?).ok()?);
+        let vouch = |leaf: &&Leaf| Vouch::from_entry(&self.entry_of(leaf)?);
         let vouches_in = |leaves: &Leaves<'_>| leaves.values().filter_map(vouch).collect();
         (vouches_in(&self.newest), vouches_in(&self.chosen))
     }
@@ -207,6 +293,20 @@ impl<'a> Selection<'a> {
         };
         slugs.into_iter().filter_map(change).collect()
     }
+}
+
+/// Pairs an encoded entry with its leaf in the first head of an epoch.
+pub(super) fn with_leaf(bytes: Vec<u8>) -> Option<(Leaf, Vec<u8>)> {
+    let entry = Entry::parse(&bytes).ok()?;
+    Some((
+        Leaf::live(
+            entry.slug().clone(),
+            entry.kind_name().to_owned(),
+            1,
+            &bytes,
+        ),
+        bytes,
+    ))
 }
 
 fn leaves_of(catalog: Option<&Catalog>) -> Leaves<'_> {

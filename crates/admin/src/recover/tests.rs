@@ -4,7 +4,9 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
 use kreisnetz_api::LeafChange;
+use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{Change, LeafTree, Revision};
+use kreisnetz_identity::Class;
 use kreisnetz_store::{Publication, publish};
 use kreisnetz_testkit::{key, withdraw};
 use tempfile::TempDir;
@@ -17,6 +19,10 @@ use kreisnetz_home::store;
 struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
 impl Operator for ScriptedOperator {
+    fn was_key_stolen(&mut self) -> Result<bool, Failure> {
+        Ok(false)
+    }
+
     fn prompt_key(&mut self, _: usize) -> Result<RecoveryKey, Failure> {
         self.0.pop().ok_or(ErrorCode::MissingInput.into())
     }
@@ -131,7 +137,7 @@ impl County {
             &reader,
             &charter,
             &reader.publishers().unwrap(),
-            None,
+            false,
             &mut catalog,
         )
         .unwrap();
@@ -262,39 +268,20 @@ fn recovery_discards_the_attackers_changes_by_default() {
 }
 
 #[test]
-fn restores_erased_entries_from_snapshot() {
-    let county = County::new();
-    let erase = |slug: &str| withdraw(slug, "personal-data");
-    // The attacker erases in two steps. The county's own store keeps snapshots like any other
-    // replica.
-    county.publish(vec![erase("a")]);
-    let own = county.publish(vec![erase("b")]).head().publisher;
-    let path = county.folder.path().join("before.bundle");
-    let reader = store::open_reader(&county.home).unwrap();
-    let snapshot = Some(reader.snapshots(&own).unwrap()[0].1);
-    let charter = charter_file::load(&county.home).unwrap();
-    let file = fs::File::create(&path).unwrap();
-    kreisnetz_replica::bundle::write_bundle(&reader, &charter, &[own], snapshot, file).unwrap();
-    drop(reader);
-
-    let request = RecoverRequest {
-        from: Some(path),
-        ..county.request()
-    };
-    county.recover(request).unwrap();
-    assert_eq!(county.local_state().catalog.unwrap().entries.len(), 2);
-}
-
-#[test]
 fn recovery_fails_if_a_required_entry_is_missing() {
     let mut catalog = County::new().local_state().catalog.unwrap();
     catalog
         .entries
         .remove(&catalog.leaves[0].entry().unwrap().0);
     let blocking = |blocked| {
-        Selection::new(Some(&catalog), &[], &[], &[], |slug| {
-            slug.as_str() == blocked
-        })
+        Selection::new(
+            Some(&catalog),
+            &[],
+            &[],
+            &[],
+            |slug| slug.as_str() == blocked,
+            CatalogLimits::of(Class::County),
+        )
     };
     assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
     assert_eq!(blocking("b").unwrap_err().code(), ErrorCode::ImportInvalid);
@@ -363,7 +350,14 @@ fn missing_entries_are_filled_from_other_peers() {
     newest.entries.remove(&b.unwrap().entry().unwrap().0);
     let mut fetched = Fetched::default();
     let select = |fetched: &Fetched| {
-        let selection = Selection::new(fetched.catalog.as_ref(), &[], &[], &[], |_| false);
+        let selection = Selection::new(
+            fetched.catalog.as_ref(),
+            &[],
+            &[],
+            &[],
+            |_| false,
+            CatalogLimits::of(Class::County),
+        );
         selection
             .map(|it| it.bytes().count())
             .map_err(|failure| failure.code())
@@ -401,14 +395,14 @@ fn prefers_local_catalog_unless_private_key_is_lost() {
         ..Fetched::default()
     };
     assert_eq!(
-        choose_base(&county.local_state(), None, &fetched, false)
+        choose_base(&county.local_state(), None, &fetched, false, false)
             .unwrap()
             .0,
         CatalogSource::Home
     );
     fs::remove_file(county.home.signing_key()).unwrap();
     assert_eq!(
-        choose_base(&county.local_state(), None, &fetched, false)
+        choose_base(&county.local_state(), None, &fetched, false, false)
             .unwrap()
             .0,
         CatalogSource::Network
@@ -418,7 +412,7 @@ fn prefers_local_catalog_unless_private_key_is_lost() {
         ..Fetched::default()
     };
     assert_eq!(
-        choose_base(&county.local_state(), None, &silent, false)
+        choose_base(&county.local_state(), None, &silent, false, false)
             .unwrap_err()
             .code(),
         ErrorCode::Timeout
@@ -450,7 +444,7 @@ fn exposed_key_keeps_local_catalog() {
     };
     fs::set_permissions(county.home.signing_key(), fs::Permissions::from_mode(0o644)).unwrap();
     let local_state = county.local_state();
-    let (source, _) = choose_base(&local_state, None, &fetched, false).unwrap();
+    let (source, _) = choose_base(&local_state, None, &fetched, false, false).unwrap();
     assert_eq!(source, CatalogSource::Home);
 }
 
@@ -661,7 +655,15 @@ fn recovery_limits_the_number_of_tombstones() {
         catalog
             .leaves
             .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
-        let selection = Selection::new(Some(&catalog), &[&catalog], &[], &[], |_| false).unwrap();
+        let selection = Selection::new(
+            Some(&catalog),
+            &[&catalog],
+            &[],
+            &[],
+            |_| false,
+            CatalogLimits::of(Class::County),
+        )
+        .unwrap();
         assert_eq!(selection.leaves().len(), remaining);
     }
 }
@@ -675,6 +677,7 @@ fn explicitly_kept_entries_are_not_dropped() {
         &["*".into()],
         &["b".into()],
         |_| false,
+        CatalogLimits::of(Class::County),
     )
     .unwrap();
     assert_eq!(selection.dropped(), ["a", "evil"]);

@@ -10,12 +10,13 @@ backup-done =
     }
 backup-would = Vorschau: { $file } wird geschrieben.
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
-warning-backup_during_alarm = Diese Sicherung kann fremde Einträge enthalten, da anderswo signierte Stände noch nicht bestätigt sind. Ältere Sicherungen wurden nicht gelöscht. Siehe: kreisnetz status
+warning-backup_during_alarm = Anderswo signierte Stände sind noch nicht bestätigt. Diese Sicherung enthält deshalb den Katalog aus der Zeit davor; ältere Sicherungen wurden nicht gelöscht. Siehe: kreisnetz status
 backup-review = Nur der Katalog ist signiert. Wer Zugriff auf diese Sicherung hatte, kann die Entwürfe und die folgenden Angaben verändert haben. Prüfen Sie diese, bevor Sie den Knoten starten.
 backup-charter = Satzung: Prüfziffern { $digits }
 backup-go-on = Diese Sicherung zurückspielen? [j/N]
 backup-digits = Prüfziffern
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
+backup-lacking-files = Die Dateien dieser Einträge liegen dem Knoten nicht vor und fehlen deshalb in der Sicherung: { $slugs }
 backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
 backup-next = Weiter: in ein anderes Gebäude kopieren · kreisnetz backup verify { $file }
 backup-holds =

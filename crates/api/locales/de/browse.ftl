@@ -63,6 +63,7 @@ hint-unknown_command-join =
 hint-unknown_command-leave =
     eine Anmeldung gibt es nicht; den Knoten anhalten: sudo systemctl stop kreisnetz
     einen eigenen Eintrag entfernen: kreisnetz zurückziehen NAME
+    mit Ihrem Kreis aus dem Netz austreten: kreisnetz austreten
 hint-unknown_command-update =
     die Kataloge aktualisieren: kreisnetz abgleichen
     zur neuen Version eines Eintrags wechseln: kreisnetz nachnutzen EINTRAG --update
@@ -163,7 +164,7 @@ help-topic-all =
       vertrauen, trust               Prüfziffern und lokale Regeln
       satzung, charter               Treuhänder und Sperren des Netzes
     Für die IT
-      run · status · doctor · peers · config · backup · recover
+      run · status · doctor · peers · config · backup · recover · leave
       acknowledge · export · import · version · completions · man · help
 
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,

@@ -11,6 +11,12 @@ connect-counts =
        *[other] { $entries } Einträgen
     }
 connect-done = Netz „{ $network }“: { $counts }, Signaturen geprüft
+hint-already_initialised-member =
+    Einen verlorenen Rechner ersetzen Sie mit: kreisnetz recover --sheet DATEI
+    Nur wenn auch das Wiederherstellungsblatt verloren ist: kreisnetz init --new-identity
+error-already_initialised-member = { $name } ist bereits Mitglied dieses Netzes
+connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der Satzung aus der Einladung folgen? [j/N]
+connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Die Einladung führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
 connect-would = Das Netz „{ $network }“ wurde gefunden; nichts wurde gespeichert
 connect-digits = Prüfziffern der Satzung: { $digits }
 connect-compare = Die Satzung ist nur so vertrauenswürdig wie die Seite oder Datei, aus der sie stammt. Gleichen Sie im Zweifel die Prüfziffern mit einem Mitglied ab.

@@ -138,8 +138,6 @@ error-vouch_limit = Die Höchstzahl an Bürgschaften ist erreicht
 
 error-recalled = Der Eintrag wurde vom Anbieter zurückgerufen
 error-recalled-ref = { $ref } wurde vom Anbieter zurückgerufen
-error-files_unconfirmed = Diese Dateien sind unbestätigt und werden nicht herausgegeben
-error-files_unconfirmed-ref = Die Dateien von { $ref } sind unbestätigt und werden nicht herausgegeben: Der Anbieter hat seinen Signierschlüssel ersetzt und sie seither nicht wieder veröffentlicht
 
 error-declined = Abgebrochen; es wurde nichts geändert
 
@@ -161,7 +159,7 @@ error-too_large-limit = Das sind mehr als { $limit } Bytes
 error-too_large-response = Die Antwort des Knotens ist größer als { $mib } MiB
 error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf
 error-too_large-why = Der Katalog würde zu groß: { $why }
-error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $mib } MiB
+error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $kib } KiB. Ziehen Sie Einträge zurück, die Sie nicht mehr brauchen
 
 error-not_initialised = kreisnetz ist hier noch nicht eingerichtet
 error-not_initialised-home = In { $home } ist noch kein Knoten eingerichtet
@@ -247,8 +245,8 @@ error-disk_full-others = Auf dem Datenträger ist zu wenig Platz für Kataloge a
 error-disk_full-path = Der Datenträger ist voll: { $path }
 
 error-quota = Das Kontingent ist erschöpft
-error-quota-publisher = Die Dateien dieses Anbieters hätten { $needed } Bytes, höchstens { $limit } sind zulässig ({ $key })
-error-quota-total = Die Dateien anderer hätten { $needed } Bytes, höchstens { $limit } sind zulässig ({ $key })
+error-quota-publisher = Von den Dateien eines Anbieters verwahrt ein Knoten höchstens { $limit } Bytes
+error-quota-total = Die für andere verwahrten Dateien belegen bereits { $limit } Bytes (assets.total)
 
 error-store_damaged = Die Datenbank ist beschädigt
 error-store_damaged-path = Die Datenbank { $path } ist beschädigt

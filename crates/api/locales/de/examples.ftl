@@ -85,6 +85,8 @@ help-examples-trust =
 
 help-examples-recover =
     kreisnetz wiederherstellen --sheet blatt.txt --dry-run
+help-examples-leave =
+    kreisnetz austreten --sheet blatt.txt --dry-run
 
 help-examples-peers =
     kreisnetz verbindungen

@@ -6,7 +6,10 @@ check-part_failed = diese Teile des Knotens arbeiten im Moment nicht und werden 
 check-part_failed-hint = wenn es so bleibt, steht der Grund im Protokoll: journalctl -u kreisnetz -p warning
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
 check-disk_full-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
-check-key_missing = auf diesem Rechner liegt kein Signierschlüssel; der nächste Start des Knotens wird scheitern
+check-key_missing = { $left ->
+        [1] Ihr Kreis ist ausgetreten, die Schlüssel sind vernichtet; für die Rückkehr benötigen Sie das Wiederherstellungsblatt
+       *[0] auf diesem Rechner liegt kein Signierschlüssel; der nächste Start des Knotens wird scheitern
+    }
 check-key_missing-hint = kreisnetz recover
 check-moved = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
 check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
@@ -14,7 +17,7 @@ check-foreign_head =
     { $count ->
         [one] 1 Stand wurde
        *[other] { $count } Stände wurden
-    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover ausführen
+    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover --stolen ausführen
 check-foreign_head-hint = andernfalls: kreisnetz acknowledge
 check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; bei den anderen gilt dieser Kreis als inaktiv
 check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: kreisnetz peers
@@ -74,12 +77,23 @@ check-not_admitted-hint =
     }
 check-recalled = vom Anbieter zurückgerufen und bei Ihnen im Einsatz: { $names }
 check-recalled-hint = kreisnetz zeige { $first }
-check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries }, ausgelassene Kataloge oder Satzungen: { $statements }
+check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries ->
+        [0] 0
+       *[other] { $entries } (von { $names })
+    }, ausgelassene Kataloge oder Satzungen: { $statements }
 check-upgrade_needed-hint = eine neuere Version von kreisnetz installieren
+check-files_to_delete = nachgenutzte Dateien sind ausgeblendet und sollten gelöscht werden, weil ihr Eintrag gelöscht oder gesperrt wurde: { $names }
+check-files_to_delete-hint = zum Löschen: kreisnetz adopt { $first } --stage ended --ended-reason legal
+check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }
+check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: kreisnetz trust KREIS --block
+check-store_full = die Kataloge haben die Höchstgröße des Bestands erreicht; am größten sind { $names }
+check-store_full-hint = sprechen Sie diese oder einen Treuhänder an, oder sperren Sie einen Anbieter hier: kreisnetz trust KREIS --block
+check-copies_full = der Platz für die Dateien anderer ist belegt, vor allem durch { $names }
+check-copies_full-hint = andere Kreise springen ein; wenn Sie mehr verwahren möchten, erhöhen Sie assets.total
+check-undelivered = ein neuerer Katalog wurde angekündigt, ließ sich aber nicht abrufen: { $names }
+check-undelivered-hint = der Knoten versucht es weiter; bleibt es dabei, geben Sie dem Anbieter Bescheid
 check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
 check-few_copies-hint = diesen Knoten laufen lassen und sichern; kreisnetz doctor zeigt, ob er andere erreicht, kreisnetz zeige { $first } die Kopien
-check-files_unconfirmed = bei Ihnen im Einsatz, aber womöglich mit einem gestohlenen Schlüssel veröffentlicht: die Dateien von { $names }
-check-files_unconfirmed-hint = beim Anbieter nachfragen; dann kreisnetz nachnutzen { $first } mit --update oder --stage beendet
 
 # Teile des Knotens, wie ein ausgefallener genannt wird.
 part-storage = die Datenbank

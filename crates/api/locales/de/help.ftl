@@ -50,6 +50,7 @@ help-command-init =
                            mit der Endung .html zum Drucken. Nicht im Datenordner
       --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
       --network DATEI      die Satzung, anstelle von kreisnetz verbinden
+      --new-identity       obwohl der Kreis Mitglied ist: das Blatt ist verloren
       --found              ein neues Netz gründen, statt einem beizutreten
       --address HOST       mit --found: HOST, HOST:PORT oder https://HOST/kreisnetz
       --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
@@ -349,7 +350,6 @@ help-command-export =
 
       export bundle        alle Kataloge, in denen hier gesucht wird
       --publisher KREIS    nur von diesem Kreis; mehrfach möglich
-      --before-erasure TAG   sein Katalog vor einer Löschung, für recover
       -o DATEI             Zieldatei; überschreiben mit --yes
 
       export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
@@ -421,7 +421,16 @@ help-command-recover =
       --keep NAME          diese neuere Änderung übernehmen; '*' für alle
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
-      --retire             nach einer Fusion: zuletzt signieren, Schlüssel löschen
+      --stolen             Schlüssel entwendet: fremde Dateien zurückrufen
+
+help-command-leave =
+    kreisnetz austreten: verlässt das Netz; Einträge und Bürgschaften bleiben
+
+    Signiert den Katalog mit einem neuen Schlüssel, wartet, bis er samt Dateien bei
+    anderen vorliegt, und vernichtet die Schlüssel. Halten Sie den Knoten vorher an.
+
+      --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
+                           wird der Schlüssel abgefragt
 
 help-command-web =
     kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
@@ -525,23 +534,23 @@ help-topic-recovery =
     den Knoten und signiert Ihren Katalog erneut. Frühere Schlüssel gelten danach
     nicht mehr.
 
-    Rechner verloren: Führen Sie kreisnetz recover auf einem neuen Rechner aus.
-    Katalog und Dateien kommen von anderen Knoten. Einstellungen und Entwürfe
-    holen Sie vorher mit kreisnetz backup restore DATEI zurück. Ohne Sicherung
-    stellen Sie dem Befehl bei Bedarf Proxy oder private Adressen voran:
+    Rechner verloren: Führen Sie auf einem neuen Rechner kreisnetz connect EINLADUNG
+    aus, dann kreisnetz recover. Katalog und Dateien kommen von anderen Knoten. Mit
+    einer Sicherung tritt kreisnetz backup restore DATEI an die Stelle von connect.
+    Ohne Sicherung stellen Sie bei Bedarf Proxy oder private Adressen voran:
       KREISNETZ_PROXY__URL=http://proxy.intern:3128
       KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
 
     Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
-    Knoten an und führen dort kreisnetz recover aus. Anderswo signierte Änderungen
-    werden rückgängig gemacht. Auf einem neuen Rechner geben Sie mit --from eine
-    Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit --drop weg.
+    Knoten an und führen dort kreisnetz recover --stolen aus. Anderswo signierte
+    Änderungen werden rückgängig gemacht. Auf einem neuen Rechner geben Sie mit
+    --from eine Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit
+    --drop weg.
 
-    Eine Sicherung von nach dem Diebstahl enthält die fremden Einträge, ebenso
-    ein daraus wiederhergestellter Datenordner. Prüfen Sie die Liste von recover.
+    Prüfen Sie die Liste von recover: Sie kann Einträge des Diebes enthalten.
 
-    Blatt verloren oder gestohlen: Legen Sie mit kreisnetz init in einem leeren
-    Datenordner eine neue Identität an. Übernehmen Sie Ihre Einträge mit
+    Blatt verloren oder gestohlen: Führen Sie in einem leeren Datenordner
+    kreisnetz init --new-identity aus. Übernehmen Sie Ihre Einträge mit
     kreisnetz veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
     neue statt für die alte Identität zu bürgen.
 

@@ -47,7 +47,6 @@ hint-vouch_limit =
 hint-recalled =
     fragen Sie den Anbieter; der Kontakt steht in der Anzeige
     trotzdem nachnutzen: --despite-recall
-hint-files_unconfirmed = fragen Sie den Anbieter, ob die Dateien von ihm stammen, bevor Sie eine Kopie verwenden
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
 hint-draft_invalid-adopt = korrigieren Sie die genannte Angabe und wiederholen Sie den Befehl
 hint-draft_invalid =

@@ -39,12 +39,12 @@ sheet-use =
 sheet-no-charter =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
     sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Spielen Sie eine
-    Sicherung zurück, oder fordern Sie charter.cbor bei einem Mitglied an und
-    geben Sie die Datei mit --network DATEI an.
+    Sicherung zurück, oder führen Sie zuerst „kreisnetz connect EINLADUNG“ aus.
+    Eine Einladung erhalten Sie von jedem Mitglied.
 sheet-data =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
-    sie ein. Wenn Sie nur den Ausdruck und keine Sicherung haben, fordern Sie
-    charter.cbor bei einem Mitglied an und geben die Datei mit --network DATEI an.
+    sie ein. Wenn Sie nur den Ausdruck und keine Sicherung haben, führen Sie zuerst
+    „kreisnetz connect EINLADUNG“ aus. Eine Einladung erhalten Sie von jedem Mitglied.
 
 recover-key =
     { $number ->
@@ -52,6 +52,7 @@ recover-key =
        *[other] Schlüssel eines weiteren Blatts (8 Gruppen):
     }
 recover-title = Wiederherstellung für { $name }
+leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 recover-network = Satzung
 recover-digits = Prüfziffern { $digits }
 recover-source = Katalog
@@ -75,6 +76,13 @@ recover-changed = geändert
 recover-removed = entfernt
 recover-withdrawn = zurückgezogen ({ $reason })
 recover-check = Nach einem Diebstahl des Schlüssels kann diese Liste fremde Änderungen enthalten. Lassen Sie Einträge mit --drop NAME weg oder verwenden Sie mit --from DATEI eine Sicherung von vor dem Diebstahl.
+hint-timeout-leave = Führen Sie kreisnetz leave erneut aus, wenn andere Mitglieder erreichbar sind
+error-timeout-leave = Kein anderes Mitglied hat bestätigt, dass ihm Ihr letzter Katalog samt Dateien vorliegt. Die Schlüssel wurden deshalb nicht vernichtet
+hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Satzung ab: kreisnetz help charter
+error-usage-leave_trustee = Ein Treuhänder kann nicht austreten
+leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit kreisnetz recover machen Sie den Austritt rückgängig.
+leave-go-on = Dies ist Ihre letzte Veröffentlichung. Ihre Einträge und Bürgschaften bleiben im Netz. Sobald sie bei anderen Mitgliedern vorliegen, werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/N]
+recover-stolen = Im Netz stehen unter Ihrem Namen Änderungen, die nicht von diesem Rechner stammen. Wurde der Signaturschlüssel entwendet? Dann werden sie verworfen und ihre Dateien zurückgerufen. [j/N]
 recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/N]
 recover-done = Mit neuen Schlüsseln signiert, Epoche { $epoch } (der Zeitpunkt der Wiederherstellung in Unix-Sekunden). Andere Kreise erfahren davon, sobald der Knoten läuft.
 recover-peer-id = Peer-ID
@@ -83,7 +91,8 @@ recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
 warning-recover_missed_newer = Ein anderer Knoten hat einen neueren Katalog, der nicht heruntergeladen werden konnte. Mit dem Signieren dieses Katalogs gehen die neueren Änderungen verloren
 warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: kreisnetz satzung übernehmen DATEI
-warning-recover_catalog_only = Aus der Sicherung wird nur der Katalog übernommen. Für Einstellungen und Entwürfe zuvor: kreisnetz backup restore DATEI
+warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Entwürfe führen Sie zuerst aus: kreisnetz backup restore DATEI
+warning-recover_recalls = Die Fassungen mit Dateien des Diebes werden anhand ihrer Versionsnummer zurückgerufen. Hat er eine Ihrer Nummern beibehalten, trifft der Rückruf auch Ihre Fassung: Veröffentlichen Sie diese unter einer neuen Nummer
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
 warning-recover_drafts = Die Wiederherstellung ist abgeschlossen, aber die Entwürfe wurden nicht angepasst oder ihre Dateien nicht übernommen: { $where }
 warning-recover_new_drafts = Fehlende Entwürfe wurden aus den veröffentlichten Einträgen in { $where } neu erstellt. Unveröffentlichte Änderungen enthält nur eine Sicherung

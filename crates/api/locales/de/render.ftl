@@ -19,6 +19,7 @@ admission-blocked = gesperrt
 freshness-current = aktuell
 freshness-unchanged = unverändert seit { $day }
 freshness-silent = Anbieter inaktiv seit { $day }
+freshness-left = ausgetreten am { $day }
 freshness-expired = abgelaufen
 freshness-withdrawn = zurückgezogen
 
@@ -129,6 +130,7 @@ show-signature = { $name }, Nr. { $seq }, { $day }
 show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
 show-silent = Anbieter inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
 publisher-silent = Inaktiv seit
+publisher-left = Ausgetreten am
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Anbieter sind aktiv; siehe kreisnetz status
 show-withdrawn = vom Anbieter zurückgezogen
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
@@ -251,8 +253,8 @@ adopt-files =
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
 adopt-signed = Nachnutzung signiert, Nr. { $seq }; öffentlich sind auch Kosten, Aufwand und Bemerkung
-warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; nach 30 Tagen löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn; ihre Frist beginnt erst, wenn sie davon erfahren. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
-warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where } und werden nach 30 Tagen gelöscht. Kopieren Sie vorher heraus, was Sie noch brauchen, und veröffentlichen Sie eine bereinigte Fassung möglichst unter einem neuen Kurznamen.
+warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; binnen eines Tages löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn, bis sie davon erfahren. Wer die Dateien nachnutzt, wird gebeten, sie zu löschen. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
+warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where } und werden binnen eines Tages gelöscht. Kopieren Sie vorher heraus, was Sie noch brauchen, und veröffentlichen Sie eine bereinigte Fassung möglichst unter einem neuen Kurznamen.
 warning-draft_not_set_aside = Der Eintrag ist zurückgezogen, aber sein Entwurf ließ sich nicht verschieben. Bitte löschen Sie ihn mit seinen Dateien selbst: { $where }
 withdrawal-blocked = gesperrt
 adoption-title = { $title } in { $adopter }
@@ -354,7 +356,7 @@ publish-held =
     } vorhanden: { $names }
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 acknowledge-nothing = Es gibt nichts zu bestätigen.
-acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover` aus.
+acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover --stolen` aus.
 acknowledge-done = Bestätigt.
 publish-files-held =
     { $count ->
@@ -490,8 +492,6 @@ inbox-held-back =
 inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
 inbox-confirm-how = Ist { $ref } bei Ihnen noch in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz nachnutzen { $ref }
 inbox-what-recall = RÜCKRUF
-inbox-what-files_unconfirmed = Dateien unbestätigt
-inbox-files-unconfirmed = Schlüssel des Anbieters womöglich gestohlen: dort nachfragen
 inbox-what-refused = nicht auffindbar
 inbox-what-withdrawn = zurückgezogen
 inbox-what-confirm_due = Bestätigung fällig
@@ -509,7 +509,6 @@ warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Datei
 warning-files_not_listed = Die Dateiliste konnte nicht abgerufen werden: { $where }
 warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldungen
 warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
-warning-files_unconfirmed = Die mit { $where } übernommenen Dateien sind unbestätigt: Der Anbieter hat seinen Signierschlüssel ersetzt und sie seither nicht wieder veröffentlicht. Der alte Schlüssel war womöglich gestohlen. Bitte fragen Sie dort nach, ob sie von ihm stammen
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 
 show-recalled = Vom Anbieter ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Anbieter nach.

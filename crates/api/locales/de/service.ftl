@@ -32,10 +32,6 @@ status-all-ready = bereit: { $ready } von { $count }
 # Lesezugang und POST /v1/sync.
 error-not_initialised-reader = Dafür ist eine eigene Identität nötig; dieser Rechner hat nur einen Lesezugang
 hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: kreisnetz init
-error-not_initialised-reader_recover = Dieser Datenordner enthält nur einen Lesezugang und keine Identität, die sich wiederherstellen ließe
-hint-not_initialised-reader_recover =
-    einen Kreis in einem leeren Ordner wiederherstellen: kreisnetz --home ORDNER recover
-    erstmals teilnehmen: kreisnetz init
 error-timeout-sync = Kein anderer Knoten war erreichbar
 hint-timeout-sync =
     kreisnetz doctor zeigt, welche Verbindungen nach außen möglich sind
@@ -44,7 +40,7 @@ hint-timeout-sync_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten
 hint-timeout-sync_private = private Adressen werden nur angewählt, wenn network.private_ranges sie erlaubt, etwa: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
 error-timeout-sync_incomplete = Andere Knoten haben neuere Daten angekündigt, aber nicht vollständig geliefert (fehlende Kataloge: { $missing })
 hint-timeout-sync_incomplete = den Befehl später wiederholen
-warning-sync_undelivered = Ein Knoten hat neuere Daten angekündigt, aber nicht geliefert; die Kataloge sind auf dem Stand der übrigen Knoten
+warning-sync_undelivered = Diese Kataloge fehlen oder sind veraltet, weil kein Knoten sie geliefert hat: { $where }
 warning-sync_left_out = Diese Version von kreisnetz kann nicht alle Kataloge oder nicht die neueste Satzung lesen; bitte eine neuere Version installieren
 status-reader = Lesezugang ohne eigene Identität
 status-reader-program = kreisnetz { $version }

@@ -1,16 +1,17 @@
 ## Nachrichten an Nachnutzer
 
 notice-discontinued = { $name } hat { $entry } eingestellt.
-notice-erased = Der Anbieter hat { $ref } zur Löschung zurückgezogen ({ $reason }). Der Knoten löscht seine eigene Kopie. Löschen Sie Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
+notice-erased = Der Anbieter hat { $ref } zur Löschung zurückgezogen ({ $reason }). Der Knoten blendet die Dateien aus und löscht sie, sobald Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
 notice-blocked =
     { $source ->
         [policy] Der Anbieter von { $ref } ist durch die lokale Regel dieses Knotens gesperrt.
        *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Anbieter gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
-    } Der Knoten löscht den Eintrag und seine Dateien, nicht aber anderswo gespeicherte oder installierte Kopien. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls löschen Sie sie und beenden die Nachnutzung.
-notice-unavailable = { $entry } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen.
+    } Rückrufe dazu erreichen Sie nicht mehr. Der Knoten blendet den Eintrag und seine Dateien aus. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls beenden Sie die Nachnutzung und löschen anderswo gespeicherte oder installierte Kopien.
+notice-unavailable = { $entry } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen. Rückrufe erreichen Sie von dort nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten.
 notice-maintenance_ended = Die Wartung von { $entry } endete am { $day }.
 notice-maintenance_ending = Die Wartung von { $entry } endet am { $day }.
 notice-publisher_silent = { $name }, der Anbieter von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
+notice-publisher_returned = { $name }, der Anbieter von { $entry }, ist wieder im Netz aktiv. Davor stammte die letzte hier bekannte Veröffentlichung vom { $day }. Bitte fragen Sie dort nach, ob neue Fassungen echt sind, bevor Sie sie einsetzen.
 notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-new_identity = { $name } veröffentlicht { $entry } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
 other-users = Weitere Nachnutzer: { $mailboxes }
@@ -22,6 +23,7 @@ inbox-what-unavailable = nicht verfügbar
 inbox-what-maintenance_ended = Wartung beendet
 inbox-what-maintenance_ending = Wartung endet
 inbox-what-publisher_silent = Anbieter inaktiv
+inbox-what-publisher_returned = Anbieter nach langer Pause aktiv
 inbox-what-continued = fortgeführt
 inbox-what-new_identity = neue Identität
 inbox-what-revised = überarbeitet
@@ -31,6 +33,7 @@ web-news-label-unavailable = Nicht mehr verfügbar
 web-news-label-maintenance_ended = Wartung beendet
 web-news-label-maintenance_ending = Wartung endet
 web-news-label-publisher_silent = Anbieter inaktiv
+web-news-label-publisher_returned = Anbieter nach langer Pause aktiv
 web-news-label-continued = Vom Rechtsnachfolger fortgeführt
 web-news-label-new_identity = Neue Identität
 web-news-label-revised = Überarbeitet
@@ -71,7 +74,3 @@ warning-predecessor_returns = Ohne diesen Eintrag führen Verweise wieder zu { $
 
 ## Der letzte Katalogstand
 
-retire-go-on = Dies ist die letzte Veröffentlichung des Kreises. Danach hat dieser Rechner keinen Signierschlüssel mehr, und der Knoten startet nicht mehr. Signieren? [j/N]
-retire-done = Der letzte Katalogstand ist signiert, sein Schlüssel ist vernichtet. Andere Kreise erfahren davon, sobald ein Mitglied ihn importiert.
-retire-next = Weiter: { $command } · diese Datei und das Blatt dem Rechtsnachfolger übergeben
-warning-retire_no_successor = Der Eintrag county nennt keinen Rechtsnachfolger; kein anderer Kreis kann diese Einträge fortführen

@@ -10,12 +10,13 @@ backup-done =
     }
 backup-would = Would write { $file }.
 backup-without = It holds no key; other counties' catalogs come back from the network.
-warning-backup_during_alarm = this backup may contain a thief's entries, because heads that were signed elsewhere are not acknowledged; no older backup was removed. See: kreisnetz status
+warning-backup_during_alarm = heads that were signed elsewhere are not acknowledged, so this backup holds the catalog as it was before them; no older backup was removed. See: kreisnetz status
 backup-review = Only the catalog is signed. Anybody who had access to this backup could have changed its drafts and the following. Check them before the node runs.
 backup-charter = Charter: check digits { $digits }
 backup-go-on = Restore this backup? [y/N]
 backup-digits = Check digits
 backup-outside = Outside the home, and not in it: { $paths }
+backup-lacking-files = The node does not have the files of these entries, so the backup lacks them: { $slugs }
 backup-removed = Removed, beyond backup.keep: { $file }
 backup-next = Next: copy it to another building · kreisnetz backup verify { $file }
 backup-holds =

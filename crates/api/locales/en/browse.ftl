@@ -63,6 +63,7 @@ hint-unknown_command-join =
 hint-unknown_command-leave =
     there is no login; to stop the node: sudo systemctl stop kreisnetz
     to remove one of your entries: kreisnetz withdraw NAME
+    to leave the network with your county: kreisnetz leave
 hint-unknown_command-update =
     to refresh the catalogs: kreisnetz sync
     to move to an entry's new version: kreisnetz adopt REF --update
@@ -154,7 +155,7 @@ help-topic-all =
       trust                     show check digits and set local policy
       charter                   manage trustees and blocks
     Run a node
-      run · status · doctor · peers · config · backup · recover
+      run · status · doctor · peers · config · backup · recover · leave
       acknowledge · export · import · version · completions · man · help
 
     More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,

@@ -11,6 +11,12 @@ connect-counts =
        *[other] { $entries } entries
     }
 connect-done = Network "{ $network }": { $counts }, signatures verified
+hint-already_initialised-member =
+    to replace a lost machine: kreisnetz recover --sheet FILE
+    only if the recovery sheet is lost too: kreisnetz init --new-identity
+error-already_initialised-member = { $name } is already a member of this network
+connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the charter of the invitation? [y/N]
+connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). The invitation leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
 connect-would = Found the network "{ $network }"; nothing was stored
 connect-digits = Check digits of the charter: { $digits }
 connect-compare = The charter is only as trustworthy as the page or file it came from. To be sure, compare the check digits with a member.

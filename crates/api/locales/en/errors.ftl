@@ -121,8 +121,6 @@ error-vouch_limit = the limit of vouches is reached
 
 error-recalled = the entry was recalled by its publisher
 error-recalled-ref = { $ref } was recalled by its publisher
-error-files_unconfirmed = these files are unconfirmed and are not handed out
-error-files_unconfirmed-ref = the files of { $ref } are unconfirmed and are not handed out: their publisher has replaced its signing key and has not published them again
 
 error-declined = declined; nothing was done
 
@@ -144,7 +142,7 @@ error-too_large-limit = it is larger than { $limit } bytes
 error-too_large-response = the node's response is larger than { $mib } MiB
 error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have
 error-too_large-why = the catalog would be over its limit: { $why }
-error-too_large-catalog = the catalog would have more than { $limit } entries or { $mib } MiB
+error-too_large-catalog = the catalog would have more than { $limit } entries or { $kib } KiB; withdraw entries that are no longer needed
 
 error-not_initialised = kreisnetz is not set up here yet
 error-not_initialised-home = kreisnetz is not set up in { $home } yet
@@ -230,8 +228,8 @@ error-disk_full-others = there is not enough disk space for catalogs of other co
 error-disk_full-path = the disk is full: { $path }
 
 error-quota = the quota is used up
-error-quota-publisher = the files of this publisher would have { $needed } bytes, at most { $limit } are kept ({ $key })
-error-quota-total = the files of others would have { $needed } bytes, at most { $limit } are kept ({ $key })
+error-quota-publisher = a node keeps at most { $limit } bytes of the files of one publisher
+error-quota-total = the copies for others have reached { $limit } bytes (assets.total)
 
 error-store_damaged = the store is damaged
 error-store_damaged-path = the store { $path } is damaged

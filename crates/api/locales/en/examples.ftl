@@ -85,6 +85,8 @@ help-examples-trust =
 
 help-examples-recover =
     kreisnetz recover --sheet sheet.txt --dry-run
+help-examples-leave =
+    kreisnetz leave --sheet sheet.txt --dry-run
 
 help-examples-peers =
     kreisnetz peers

@@ -6,7 +6,10 @@ check-part_failed = these parts of the node have failed and are being restarted:
 check-part_failed-hint = if this persists, look for the reason in the log: journalctl -u kreisnetz -p warning
 check-disk_full = the disk is full; nothing can be published or withdrawn
 check-disk_full-hint = free some disk space; the node resumes automatically
-check-key_missing = this machine has no signing key; the next start of the node will fail
+check-key_missing = { $left ->
+        [1] your county has left the network, and its keys are destroyed; to return, use the recovery sheet
+       *[0] this machine has no signing key; the next start of the node will fail
+    }
 check-key_missing-hint = kreisnetz recover
 check-moved = the county has moved to another machine (epoch { $epoch }); this one signs nothing
 check-moved-hint = shut this node down; to move the county back here, stop the node and run: kreisnetz recover
@@ -14,7 +17,7 @@ check-foreign_head =
     { $count ->
         [one] 1 head was
        *[other] { $count } heads were
-    } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run kreisnetz recover
+    } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run kreisnetz recover --stolen
 check-foreign_head-hint = otherwise: kreisnetz acknowledge
 check-silent = your catalog was last signed on { $day }; others show this county as silent
 check-silent-hint = the node signs it again as soon as it has reached another node: kreisnetz peers
@@ -74,12 +77,23 @@ check-not_admitted-hint =
     }
 check-recalled = recalled by their publishers and in use here: { $names }
 check-recalled-hint = kreisnetz show { $first }
-check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries }, catalogs or charters left out: { $statements }
+check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries ->
+        [0] 0
+       *[other] { $entries } (from { $names })
+    }, catalogs or charters left out: { $statements }
 check-upgrade_needed-hint = install a newer version of kreisnetz
+check-files_to_delete = adopted files are hidden and should be deleted, because their entry was erased or blocked: { $names }
+check-files_to_delete-hint = to delete them: kreisnetz adopt { $first } --stage ended --ended-reason legal
+check-memory_short = memory is short, so guests are refused; the largest catalogs are { $names }
+check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: kreisnetz trust COUNTY --block
+check-store_full = the catalogs have reached what a node can hold; the largest are { $names }
+check-store_full-hint = ask them or a trustee, or block one here: kreisnetz trust COUNTY --block
+check-copies_full = the space for other publishers' files is full; most is taken by { $names }
+check-copies_full-hint = other counties step in; to keep more, raise assets.total
+check-undelivered = a newer catalog was announced, but could not be fetched: { $names }
+check-undelivered-hint = the node keeps trying; if this lasts, tell the publisher
 check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in total: { $count })
 check-few_copies-hint = keep this node running and back it up; kreisnetz doctor shows whether it reaches others, kreisnetz show { $first } the copies
-check-files_unconfirmed = in use here, but possibly published with a stolen key: the files of { $names }
-check-files_unconfirmed-hint = ask the publisher; then kreisnetz adopt { $first } with --update or --stage ended
 
 # Parts of the node, as a failed one is named.
 part-storage = the store

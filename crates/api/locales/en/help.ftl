@@ -50,6 +50,7 @@ help-command-init =
                            outside the data folder. Use .html for printing
       --root-keys 2/3      create three sheets, any two of which can recover
       --network FILE       charter file, in place of kreisnetz connect
+      --new-identity       although the county is a member: its sheet is lost
       --found              found a new network instead of joining one
       --address HOST       with --found: HOST, HOST:PORT or https://HOST/kreisnetz
       --proxy ADDRESS      proxy for outbound connections, or none
@@ -339,7 +340,6 @@ help-command-export =
                            archiving. Each catalog is signed, and verified while
                            the file is written
       --publisher COUNTY   only this county; repeatable
-      --before-erasure DAY   its catalog from before an erasure, for recover
       -o FILE              output file; use --yes to overwrite
 
       export dcat          your catalog as RDF for data portals (default: stdout)
@@ -409,7 +409,15 @@ help-command-recover =
       --keep SLUG          keep this change from a newer catalog; '*' keeps all
       --network FILE       charter, if the one on the sheet is missing or outdated
       --offline            do not contact other nodes
-      --retire             after a merger: sign one last time and keep no key
+      --stolen             the key was stolen: recall the files of the thief
+
+help-command-leave =
+    kreisnetz leave: leave the network; entries and vouches stay
+
+    Signs the catalog under a new key, waits until other members hold it with its
+    files, and destroys the keys. Stop the node first. kreisnetz recover undoes it.
+
+      --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
 
 help-command-web =
     kreisnetz web: print the URL of the web interface for your county's staff
@@ -510,22 +518,21 @@ help-topic-recovery =
     on any machine. kreisnetz recover uses it to create new keys for the node and
     sign your catalog again. After that, the earlier keys are invalid.
 
-    If the machine is lost, run kreisnetz recover on a new one. The catalog and its
-    files are fetched from other nodes. If you have a backup, first run
-    kreisnetz backup restore FILE to restore your settings and drafts. Otherwise,
+    If the machine is lost, run kreisnetz connect INVITATION on a new one, then
+    kreisnetz recover. The catalog and its files come from other nodes. If you have
+    a backup, run kreisnetz backup restore FILE in place of connect. Otherwise,
     set your proxy or private address ranges, if any, in the environment:
       KREISNETZ_PROXY__URL=http://proxy.intern:3128
       KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
 
     If the key is stolen and you still trust the machine, stop the node and run
-    kreisnetz recover there. It reverts the changes that this machine did not
-    sign. On a new machine, use --from with a backup from before the theft, or
+    kreisnetz recover --stolen there. It reverts the changes that this machine did
+    not sign. On a new machine, add --from with a backup from before the theft, or
     omit the thief's entries with --drop.
 
-    A backup created after the theft contains the thief's entries, and so does a
-    data folder restored from it. Review the list that recover shows.
+    Review the list that recover shows: it may contain entries of the thief.
 
-    If the sheet is lost or stolen, create a new identity with kreisnetz init in an
+    If the sheet is lost or stolen, run kreisnetz init --new-identity in an
     empty data folder. Import your entries with kreisnetz publish --from COUNTY, and
     ask the counties that vouched for you to vouch for the new identity instead.
 

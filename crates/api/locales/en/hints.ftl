@@ -47,7 +47,6 @@ hint-vouch_limit =
 hint-recalled =
     ask its publisher; `show` names the contact
     to adopt it all the same: --despite-recall
-hint-files_unconfirmed = ask the publisher whether the files were its own before you use a copy
 hint-declined = run it again and answer yes, or use --yes
 hint-draft_invalid-adopt = correct that value and run the command again
 hint-draft_invalid =

@@ -34,12 +34,12 @@ sheet-use =
     entries, confirm, and start the node. Help: kreisnetz help recovery
 sheet-no-charter =
     The data below is public. "kreisnetz recover --sheet FILE" reads it. You also
-    need the charter of your network: restore a backup, or get charter.cbor from
-    any member and name it with --network FILE.
+    need the charter of your network: restore a backup, or first run
+    "kreisnetz connect INVITATION" with an invitation from any member.
 sheet-data =
     The data below is public. "kreisnetz recover --sheet FILE" reads it. If you
-    have only the paper and no backup, get charter.cbor from any member and name
-    it with --network FILE.
+    have only the paper and no backup, first run "kreisnetz connect INVITATION"
+    with an invitation from any member.
 
 recover-key =
     { $number ->
@@ -47,6 +47,7 @@ recover-key =
        *[other] Recovery key of another sheet (8 groups):
     }
 recover-title = Recovery of { $name }
+leave-title = { $name } leaves the network; its entries and vouches stay
 recover-network = Charter
 recover-digits = check digits { $digits }
 recover-source = Catalog
@@ -70,6 +71,13 @@ recover-changed = changed
 recover-removed = removed
 recover-withdrawn = withdrawn ({ $reason })
 recover-check = If your key was stolen, this list may contain the thief's work. Leave entries out with --drop SLUG, or start from a backup from before the theft with --from FILE.
+hint-timeout-leave = run kreisnetz leave again when other members can be reached
+error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
+hint-usage-leave_trustee = hand over first, by a change of the charter: kreisnetz help charter
+error-usage-leave_trustee = a trustee cannot leave
+leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: kreisnetz recover undoes this.
+leave-go-on = This is your last publication. Your entries and vouches stay in the network. Once other members hold them, the keys on this machine are destroyed. Leave? [y/N]
+recover-stolen = The network has changes in your name that this machine did not make. Was the signing key stolen? If so, they are discarded and their files are recalled. [y/N]
 recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/N]
 recover-done = Signed with new keys, in epoch { $epoch } (the time of the recovery in Unix seconds). Other counties learn of it once the node runs.
 recover-peer-id = Peer id
@@ -78,7 +86,8 @@ recover-next = Next: { $command } · put the sheet back in the safe
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
 warning-recover_missed_newer = another node has a newer catalog, but its download failed; signing this catalog discards the newer changes
 warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: kreisnetz charter take FILE
-warning-recover_catalog_only = only the catalog is taken from the backup; for its settings and drafts, first run: kreisnetz backup restore FILE
+warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and drafts, first run: kreisnetz backup restore FILE
+warning-recover_recalls = the versions with files of the thief are recalled by their number. If the thief kept one of your numbers, your version is recalled too: publish it again under a new number
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
 warning-recover_drafts = the recovery is complete, but the drafts were not updated or their files not copied: { $where }
 warning-recover_new_drafts = missing drafts were made from the published entries, in { $where }; only a backup has unpublished changes

@@ -19,6 +19,7 @@ admission-blocked = blocked
 freshness-current = current
 freshness-unchanged = unchanged since { $day }
 freshness-silent = publisher silent since { $day }
+freshness-left = left the network on { $day }
 freshness-expired = expired
 freshness-withdrawn = withdrawn
 
@@ -135,6 +136,7 @@ show-signature = { $name }, seq { $seq }, { $day }
 show-expired = expired: its deadline or last day has passed
 show-silent = publisher silent since { $day }: no sign of life has arrived since. The entry may be out of date.
 publisher-silent = Silent since
+publisher-left = Left on
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see kreisnetz status
 show-withdrawn = withdrawn by its publisher
 show-altered = invisible characters were removed from its texts; --json has them
@@ -261,8 +263,8 @@ adopt-files =
        *[other] { $count } files
     }, { $size } verified; this node now holds them for others
 adopt-signed = Adoption signed, catalog seq { $seq }; it is public, including costs, effort and note
-warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it after 30 days. A node that is switched off or has no connection keeps it; its 30 days start when it learns of the withdrawal. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
-warning-draft_set_aside = the draft and its files are now in { $where } and will be deleted after 30 days. Copy out what you still need, and publish a cleaned version under a new slug if you can.
+warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it within a day. A node that is switched off or has no connection keeps it until it learns of the withdrawal. Adopters are asked to delete the files that they adopted. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
+warning-draft_set_aside = the draft and its files are now in { $where } and will be deleted within a day. Copy out what you still need, and publish a cleaned version under a new slug if you can.
 warning-draft_not_set_aside = the entry is withdrawn, but its draft could not be moved; delete it and its files yourself: { $where }
 withdrawal-blocked = blocked
 adoption-title = { $title } in { $adopter }
@@ -364,7 +366,7 @@ publish-held =
     }: { $names }
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 acknowledge-nothing = There is nothing to acknowledge.
-acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `kreisnetz recover` instead.
+acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `kreisnetz recover --stolen` instead.
 acknowledge-done = Acknowledged.
 publish-files-held =
     { $count ->
@@ -503,8 +505,6 @@ inbox-held-back =
 inbox-read = Read: kreisnetz inbox read { $id }
 inbox-confirm-how = Is { $ref } still in operation here? Confirm that once a year: kreisnetz adopt { $ref }
 inbox-what-recall = RECALLED
-inbox-what-files_unconfirmed = files unconfirmed
-inbox-files-unconfirmed = the publisher's key may have been stolen: ask there
 inbox-what-refused = not searched
 inbox-what-withdrawn = withdrawn
 inbox-what-confirm_due = confirmation due
@@ -522,7 +522,6 @@ warning-false_checksum = the list of files has an incorrect checksum; the files 
 warning-files_not_listed = the list of files could not be fetched: { $where }
 warning-inbox_full = only the { $where } most urgent messages are included
 warning-recalled = { $where } was RECALLED by its publisher: stop using it until you have asked the publisher
-warning-files_unconfirmed = the files that you adopted with { $where } are unconfirmed: the publisher has replaced its signing key and has not published them again. The old key may have been stolen. Ask there whether they were its own
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 
 show-recalled = RECALLED by its publisher. This is the version that this county adopted. Ask its publisher before you continue.

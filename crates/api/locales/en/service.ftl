@@ -32,10 +32,6 @@ status-all-ready = ready: { $ready } of { $count }
 # Readers, and POST /v1/sync.
 error-not_initialised-reader = this needs an identity, and this machine only reads the catalogs
 hint-not_initialised-reader = to take part with your county: kreisnetz init
-error-not_initialised-reader_recover = this folder only holds the catalogs for reading; there is no identity to recover in it
-hint-not_initialised-reader_recover =
-    to recover a county, use an empty folder: kreisnetz --home FOLDER recover
-    to take part for the first time: kreisnetz init
 error-timeout-sync = no other node could be reached
 hint-timeout-sync =
     kreisnetz doctor shows which outbound routes are open
@@ -44,7 +40,7 @@ hint-timeout-sync_proxy = the proxy does not let the connection through; for det
 hint-timeout-sync_private = private addresses are dialled only if network.private_ranges allows them, such as: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
 error-timeout-sync_incomplete = other nodes announced newer data but did not deliver all of it (catalogs missing: { $missing })
 hint-timeout-sync_incomplete = run the command again later
-warning-sync_undelivered = a node announced newer data but did not deliver it; the catalogs are as new as those of the other nodes
+warning-sync_undelivered = these catalogs are missing or outdated, because nobody delivered them: { $where }
 warning-sync_left_out = this version of kreisnetz cannot read all catalogs or the newest charter; install a newer version
 status-reader = reader without an identity
 status-reader-program = kreisnetz { $version }

@@ -1,16 +1,17 @@
 ## Messages to adopters
 
 notice-discontinued = { $name } has discontinued { $entry }.
-notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node deletes its own copy. Delete the copies that you saved or passed on, such as folders written by adopt --to.
+notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node hides the files, and deletes them when you end the adoption. Delete the copies that you saved or passed on too, such as folders written by adopt --to.
 notice-blocked =
     { $source ->
         [policy] This node's local policy blocks the publisher of { $ref }.
        *[charter] The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
-    } The node deletes the entry and its files, but not copies that were saved or installed elsewhere. Check whether these may still be used; if not, delete them and end the adoption.
-notice-unavailable = { $entry } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over.
+    } No recall of it will reach you. The node hides the entry and its files. Check whether they may still be used; if not, end the adoption, and delete the copies that were saved or installed elsewhere.
+notice-unavailable = { $entry } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over. No recall from it will reach you. The files that you adopted stay yours.
 notice-maintenance_ended = The maintenance of { $entry } ended on { $day }.
 notice-maintenance_ending = The maintenance of { $entry } ends on { $day }.
 notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
+notice-publisher_returned = { $name }, the publisher of { $entry }, has signed again. Before that, its last signature known here was from { $day }. Ask there whether new versions are genuine before you use them.
 notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
 notice-new_identity = { $name } now publishes { $entry } under a new identity. Our adoption now counts there.
 other-users = Other users: { $mailboxes }
@@ -22,6 +23,7 @@ inbox-what-unavailable = unavailable
 inbox-what-maintenance_ended = maintenance ended
 inbox-what-maintenance_ending = maintenance ending
 inbox-what-publisher_silent = publisher silent
+inbox-what-publisher_returned = publisher back after a long silence
 inbox-what-continued = continued
 inbox-what-new_identity = new identity
 inbox-what-revised = revised
@@ -31,6 +33,7 @@ web-news-label-unavailable = No longer available
 web-news-label-maintenance_ended = Maintenance ended
 web-news-label-maintenance_ending = Maintenance ending
 web-news-label-publisher_silent = Publisher silent
+web-news-label-publisher_returned = Publisher back after a long silence
 web-news-label-continued = Continued by a successor
 web-news-label-new_identity = New identity
 web-news-label-revised = Revised
@@ -71,7 +74,3 @@ warning-predecessor_returns = without this entry, references lead to { $where } 
 
 ## The last head
 
-retire-go-on = This is the county's last publication. Afterwards this machine has no signing key, and the node no longer starts. Sign it? [y/N]
-retire-done = The last head is signed, and its key is destroyed. Other counties learn of it once a member imports it.
-retire-next = Next: { $command } · give that file and the sheet to the successor
-warning-retire_no_successor = the entry county names no successor, so no other county can continue these entries

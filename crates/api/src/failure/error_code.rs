@@ -112,8 +112,6 @@ error_codes! {
     NotAdmitted "not_admitted" 21 403;
     /// The charter or the local policy blocks the publisher or the entry.
     Blocked "blocked" 21 403;
-    /// The publisher has not republished the files since replacing its signing key.
-    FilesUnconfirmed "files_unconfirmed" 21 403;
     /// The county has moved its node to another machine.
     Moved "moved" 23 409;
     /// The catalog's sequence number has reached its maximum. The county needs a new signing key to

@@ -46,9 +46,6 @@ pub struct AdoptionItem {
     pub held_bytes: u64,
     /// Total size of the entry's files.
     pub total_bytes: u64,
-    /// Whether the files may be forged, because they were published under a key that has since been
-    /// replaced.
-    pub files_unconfirmed: bool,
     /// Lifecycle state of the adopted entry, or one of these values:
     ///
     /// - `withdrawn`: the entry was withdrawn.

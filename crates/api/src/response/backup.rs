@@ -28,6 +28,8 @@ pub struct BackupData {
     pub members: u64,
     /// Configured paths outside the home directory, which are not backed up.
     pub outside: Vec<String>,
+    /// Slugs of the entries whose files are missing, because the node does not have them.
+    pub lacking_files: Vec<String>,
     /// Older backups that were deleted because of the `backup.keep` setting.
     pub removed: Vec<String>,
     /// Text of the `config.toml` that a restore writes. Anybody with access to the backup may have

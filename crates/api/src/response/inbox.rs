@@ -82,8 +82,8 @@ pub enum InboxKind {
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
-    /// This county has files that were published under a replaced key and may be forged.
-    FilesUnconfirmed,
+    /// The publisher of an adopted entry has signed again after more than 180 days of silence.
+    PublisherReturned,
     /// The files of an adopted entry changed, but its version did not.
     FilesChanged,
     /// A local entry is invalid, so no node indexes it.
@@ -156,7 +156,7 @@ impl InboxKind {
             Self::AllClear => "all_clear",
             Self::FilesChanged => "files_changed",
             Self::Blocked => "blocked",
-            Self::FilesUnconfirmed => "files_unconfirmed",
+            Self::PublisherReturned => "publisher_returned",
             Self::Refused => "refused",
             Self::Withdrawn => "withdrawn",
             Self::Discontinued => "discontinued",

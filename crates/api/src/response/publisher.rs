@@ -10,10 +10,12 @@ use crate::{Moment, PendingStatus, Publisher, UnmetCondition};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PublisherData {
     pub publisher: Publisher,
-    /// When the publisher last signed its catalog, if that was more than 30 days ago; otherwise
-    /// `null`.
+    /// When the publisher last signed its catalog, if it has left or that was more than 30 days ago;
+    /// otherwise `null`.
     #[serde(default)]
     pub silent_since: Option<crate::Moment>,
+    /// Whether the publisher has left the network. Its entries and vouches stay.
+    pub has_left: bool,
     /// Check digits to compare by telephone.
     pub check_digits: String,
     /// Why the publisher is or is not a member.

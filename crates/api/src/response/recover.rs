@@ -9,9 +9,8 @@ use crate::{Moment, UntrustedText};
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct RecoverData {
     pub dry_run: bool,
-    /// Whether the county is retiring. If so, it signs its catalog one last time and then discards
-    /// the new key.
-    pub retire: bool,
+    /// Whether the county leaves the network.
+    pub leave: bool,
     /// The publisher's id, 64 hex digits.
     pub publisher: String,
     pub name: UntrustedText,

@@ -249,6 +249,8 @@ pub struct BackupStatus {
 #[serde(rename_all = "snake_case")]
 pub enum Level {
     Ok,
+    /// Worth knowing, but only another county can fix it. The node counts as ready.
+    Notice,
     /// Something needs attention, but the node works.
     Warning,
     /// The node cannot operate.

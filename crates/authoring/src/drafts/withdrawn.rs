@@ -1,7 +1,7 @@
 //! Moves the drafts of erased entries aside and deletes them after the grace period.
 //!
 //! They are moved to the subfolder `.withdrawn/SLUG.TIME/`, which `publish`, `draft list`, `backup`
-//! and git all ignore. An accidental withdrawal therefore loses no work.
+//! and git all ignore. An accidental withdrawal can therefore be undone on the same day.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -18,8 +18,9 @@ use super::published::PublishedDrafts;
 use kreisnetz_home::{
     FOLDER_MODE, PLAIN_MODE, WITHDRAWN_FOLDER, create_folder, io_failure, replace, sync_parent,
 };
-use kreisnetz_replica::derived::erasure::GRACE_SECONDS;
 
+/// How long an erased draft stays. With an hourly check, it is gone within a day.
+const GRACE_SECONDS: u64 = 22 * 60 * 60;
 const GIT_IGNORE: &str = ".gitignore";
 
 /// Lock that is held while drafts are moved. A race could otherwise split a draft and its files
@@ -67,17 +68,12 @@ pub(crate) fn latest(folder: &Path, slug: &Slug) -> Result<Option<PathBuf>, Fail
         .max())
 }
 
-/// Deletes the withdrawn drafts of `slug` immediately.
-pub fn delete(folder: &Path, slug: &Slug) -> Result<(), Failure> {
-    let dirs = paths_for_slug(&folder.join(WITHDRAWN_FOLDER), slug)?;
-    dirs.iter().try_for_each(|dir| remove(dir))
-}
-
-/// Deletes the withdrawn drafts whose grace period has expired.
-pub fn expire(folder: &Path, now: Timestamp) -> Result<(), Failure> {
+/// Deletes the withdrawn drafts whose grace period has expired, except those of `kept`.
+pub fn expire(folder: &Path, kept: &BTreeSet<Slug>, now: Timestamp) -> Result<(), Failure> {
     let is_expired = |dir: &&PathBuf| {
         let since = dir.extension().and_then(|time| time.to_str()?.parse().ok());
         since.is_some_and(|since| now.as_seconds().saturating_sub(since) >= GRACE_SECONDS)
+            && slug_of(dir).is_none_or(|slug| !kept.contains(&slug))
     };
     let dirs = list(&folder.join(WITHDRAWN_FOLDER))?;
     dirs.iter()
@@ -143,9 +139,9 @@ mod tests {
         let dir = latest(drafts, &slug).unwrap().unwrap();
         assert_eq!(slugs(drafts).unwrap(), ["kuubu-2".parse().unwrap()]);
 
-        expire(drafts, at(GRACE_SECONDS - 1)).unwrap();
+        expire(drafts, &BTreeSet::new(), at(GRACE_SECONDS - 1)).unwrap();
         assert!(dir.join("kuubu.toml").exists());
-        expire(drafts, at(GRACE_SECONDS)).unwrap();
+        expire(drafts, &BTreeSet::new(), at(GRACE_SECONDS)).unwrap();
         assert!(!dir.exists());
         assert!(elsewhere.path().join("a.txt").exists());
     }

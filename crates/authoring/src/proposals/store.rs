@@ -18,6 +18,8 @@ use kreisnetz_home::{
     AtomicFile, FOLDER_MODE, SECRET_MODE, create_folder, io_failure, is_absent, open_file, replace,
     sync_parent,
 };
+use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::files::AssetFiles;
 use serde::{Deserialize, Serialize};
 
 use super::upload::{self, ReceivedFile};
@@ -95,6 +97,7 @@ pub(super) fn is_same_user(one: &str, other: &str) -> bool {
 #[derive(Debug)]
 pub struct Proposals {
     home: PathBuf,
+    own: PublisherId,
     blobs: Arc<BlobStore>,
     /// Ids of the proposals that are being changed or previewed.
     locked: Mutex<BTreeSet<String>>,
@@ -124,13 +127,14 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl Proposals {
     /// Opens the proposals folder and deletes interrupted uploads. The caller must hold the home
     /// lock.
-    pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
+    pub fn new(home: &Path, own: PublisherId, blobs: Arc<BlobStore>) -> Self {
         let incoming = home.join(FOLDER).join(INCOMING_FOLDER);
         if let Err(error) = ignore_not_found(fs::remove_dir_all(incoming)) {
             tracing::warn!(event = "uploads_not_removed", %error, "failed to delete interrupted uploads");
         }
         Self {
             home: home.to_owned(),
+            own,
             blobs,
             locked: Mutex::default(),
             unlocked: Condvar::new(),
@@ -233,8 +237,8 @@ impl Proposals {
 
     /// Returns the files of a published entry, or an empty list if they are unknown.
     pub(super) fn published_files(&self, entry: Option<&Entry>) -> Vec<ManifestFile> {
-        let summary = entry.and_then(Entry::manifest);
-        let manifest = summary.and_then(|it| self.blobs.manifest(&it.digest()).ok().flatten());
+        let files = entry.and_then(|entry| AssetFiles::from_entry(self.own, entry));
+        let manifest = files.and_then(|files| self.blobs.manifest(&files.id()).ok().flatten());
         manifest.map_or_else(Vec::new, |manifest| manifest.files().to_vec())
     }
 
@@ -425,7 +429,11 @@ mod tests {
     fn each_proposal_has_its_own_lock() {
         let home = tempfile::tempdir().unwrap();
         let blobs = BlobStore::open(&home.path().join("blobs"), Limits::default()).unwrap();
-        let proposals = Proposals::new(home.path(), Arc::new(blobs));
+        let proposals = Proposals::new(
+            home.path(),
+            PublisherId::from_bytes([1; 32]),
+            Arc::new(blobs),
+        );
         let (first, _second) = (proposals.lock("a"), proposals.lock("b"));
         std::thread::scope(|scope| {
             let waiting = scope.spawn(|| drop(proposals.lock("a")));

@@ -87,8 +87,8 @@ impl Office {
         let blobs = kreisnetz_replica::files::open_store(&home, &assets).unwrap();
         node.authoring = node.authoring.with_files(OwnFiles::new(blobs.clone()));
         let office = Self {
+            proposals: Proposals::new(home.root(), node.authoring.sources.view().own(), blobs),
             node,
-            proposals: Proposals::new(home.root(), blobs),
             runtime: Runtime::new().unwrap(),
             four_eyes: false,
         };

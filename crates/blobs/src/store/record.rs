@@ -1,9 +1,10 @@
-//! On-disk records of the assets that this node keeps. Each record contains the manifest and the
-//! reasons for keeping the asset.
+//! The records of the file sets that this node keeps, one file for each.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
@@ -11,146 +12,227 @@ use kreisnetz_identity::{Digest, PublisherId};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
-use crate::WriteError;
+use crate::{Blob, FILES_MAX, WriteError};
 
-/// Maximum size of a retention record, excluding its manifest.
-const RECORD_BYTES_MAX: usize = 1_024;
+const RECORD_BYTES_MAX: usize = MANIFEST_BYTES_MAX + FILES_MAX + 1_024;
 
-/// Reason for keeping the files of an asset.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum RetentionReason {
-    /// This node has published the asset.
-    Own,
-    /// This node's county uses the asset.
-    Adopted,
-    /// This node was selected to keep a replica of the asset for the network.
-    Stewarded,
-    /// The operator has asked to keep the asset.
-    Pinned,
-    /// A download of the asset was requested. This reason expires after seven days.
-    Wanted,
-    /// The asset was removed or replaced. Its files are kept for a grace period.
-    Retired,
+/// The files of one version of an entry. Files are held, requested and served by file set, so an
+/// entry that names the manifest of another gains nothing.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct FileSet {
+    pub publisher: PublisherId,
+    pub slug: Slug,
+    pub manifest: Digest,
 }
 
-/// An asset whose files are kept.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct RetainedAsset {
-    pub publisher: PublisherId,
-    /// Order of arrival: higher than that of every asset that was already stored.
-    pub seq: u64,
-    /// The reasons for keeping the asset. There is always at least one.
-    pub reasons: BTreeSet<RetentionReason>,
-    /// Number of bytes that the asset counts towards the storage quota.
-    pub bytes: u64,
+impl FileSet {
+    /// Returns the name of the set on the wire and on disk.
+    pub fn id(&self) -> Digest {
+        Digest::of_parts(&[
+            b"kreisnetz/files/1",
+            self.publisher.as_bytes(),
+            self.manifest.as_bytes(),
+            self.slug.as_str().as_bytes(),
+        ])
+    }
+}
+
+/// Why a file set is kept. Times are Unix seconds.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Purpose {
+    /// The entry was withdrawn or replaced, or its publisher is no longer a member.
+    Retired {
+        since: u64,
+    },
+    /// A copy of a live entry that this node is no longer asked to keep.
+    Spare {
+        is_publisher_silent: bool,
+    },
+    /// A copy kept as a steward. `position` is 0 for the first steward.
+    Stewarded {
+        position: u8,
+    },
+    /// A user has asked for the files, or is about to publish them. `since` is set later.
+    Requested {
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        since: Option<u64>,
+    },
+    Adopted,
+    Own,
+}
+
+impl Purpose {
+    pub const REQUESTED: Self = Self::Requested { since: None };
+
+    /// Whether the files are kept for others. Only these count against the quotas and are evicted.
+    pub const fn is_copy(self) -> bool {
+        matches!(
+            self,
+            Self::Retired { .. } | Self::Spare { .. } | Self::Stewarded { .. }
+        )
+    }
+
+    /// A file set evicts only copies of a lower priority.
+    pub(super) fn priority(self) -> (u8, u64) {
+        match self {
+            Self::Retired { since } => (0, since),
+            Self::Spare {
+                is_publisher_silent,
+            } => (1, is_publisher_silent.into()),
+            Self::Stewarded { position } => (2, (u8::MAX - position).into()),
+            Self::Requested { .. } | Self::Adopted | Self::Own => (3, 0),
+        }
+    }
+}
+
+/// The peers to which a file set is served.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Audience {
+    Nobody,
+    Members,
+    Everybody,
+}
+
+/// What the node has decided about a file set.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct Retention {
+    pub purpose: Purpose,
+    /// Whether the entry was erased or blocked. The mark outlasts a new entry under the same slug.
+    pub is_erased: bool,
+    /// Not persisted: nothing is served after a start until the node has decided again.
+    pub audience: Audience,
+}
+
+/// A file set that is kept, though perhaps without all of its files.
+#[derive(Clone, Debug)]
+pub struct Kept {
+    pub set: FileSet,
+    pub retention: Retention,
+    /// Bytes of files that have arrived.
+    pub received: u64,
+    pub(super) manifest_bytes: u64,
     /// Whether the SHA-256 sums in the manifest are correct. `None` until checked.
     pub valid: Option<bool>,
-    /// Slug of the catalog entry that most recently referenced the asset.
-    pub slug: Option<Slug>,
-    /// Unix time at which the asset was removed or replaced.
-    pub retired: Option<u64>,
-    /// Whether the publisher has asked for the asset to be erased.
-    pub is_erased: bool,
+    /// Bytes that count against the publisher's quota.
+    pub(super) claimed: u64,
+    /// The files that were received for this entry.
+    pub(super) held: Arc<BTreeSet<Blob>>,
 }
 
-/// Returns the quota usage of `manifest`: its total size, but at least 4 KiB per file.
-pub(super) fn charged_bytes(manifest: &Manifest) -> u64 {
-    manifest.bytes().max(manifest.files().len() as u64 * 4096)
-}
-
-impl RetainedAsset {
-    /// Whether the asset counts against the storage quotas. Our own and pinned assets are exempt.
-    pub(super) fn counts_against_quota(&self) -> bool {
-        !self.reasons.contains(&RetentionReason::Own)
-            && !self.reasons.contains(&RetentionReason::Pinned)
+impl Kept {
+    /// Returns the bytes that count against the total.
+    pub const fn size(&self) -> u64 {
+        self.received + self.manifest_bytes
     }
+}
+
+/// Returns what a manifest counts against its publisher's quota. The minimums limit the number of
+/// files and records.
+pub(super) fn claimed_bytes(bytes: u64, files: u64) -> u64 {
+    bytes.max(files.saturating_mul(16 << 10)).max(256 << 10)
 }
 
 #[derive(Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Record {
-    pub(super) v: u64,
-    /// Zero in older records. It must stay omitted, because decoding checks the re-encoded bytes.
-    #[serde(default, skip_serializing_if = "is_zero")]
-    pub(super) seq: u64,
+struct Record {
+    /// One byte for each file of the manifest: 1 if it is held.
+    held: ByteBuf,
+    slug: Slug,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) slug: Option<Slug>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) valid: Option<bool>,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(super) erased: bool,
-    pub(super) reasons: BTreeSet<RetentionReason>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) retired: Option<u64>,
-    pub(super) manifest: ByteBuf,
-    pub(super) publisher: PublisherId,
+    valid: Option<bool>,
+    erased: bool,
+    purpose: Purpose,
+    manifest: ByteBuf,
+    received: u64,
+    publisher: PublisherId,
 }
 
-const fn is_zero(number: &u64) -> bool {
-    *number == 0
+/// Reads the manifest of the file set `id` without opening the store in `folder`. Returns `None` if
+/// the set is not kept or its checksums are wrong.
+pub fn read_manifest(folder: &Path, id: &Digest) -> Result<Option<Manifest>, WriteError> {
+    let found = read(folder, id)?.filter(|(kept, _)| kept.valid != Some(false));
+    Ok(found.map(|(_, manifest)| manifest))
 }
 
-/// Reads a manifest from the store in `folder` without opening the store. Returns `None` if the
-/// manifest is missing or invalid.
-pub fn read_manifest(folder: &Path, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
-    let document = read(&record_path(folder, digest))?
-        .filter(|record| record.valid != Some(false))
-        .map(|record| record.manifest);
-    let matches_digest = |document: &ByteBuf| Digest::of(document) == *digest;
-    Ok(document
-        .filter(matches_digest)
-        .and_then(|document| Manifest::decode(&document).ok()))
+pub(super) fn path(folder: &Path, id: &Digest) -> PathBuf {
+    folder.join("kept").join(id.to_string())
 }
 
-pub(super) fn record_path(folder: &Path, digest: &Digest) -> std::path::PathBuf {
-    folder.join("kept").join(digest.to_string())
-}
-
-/// Reads the records of all retained assets. Fails if any record is unreadable. Skipping a record
-/// would let garbage collection delete the asset's files.
-pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, RetainedAsset>, WriteError> {
-    let mut retained = BTreeMap::new();
-    for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {
-        let path = entry.map_err(|error| WriteError::at(folder, error))?.path();
-        let Some(digest) = path
-            .file_name()
-            .and_then(|name| name.to_str())
-            .and_then(|name| name.parse::<Digest>().ok())
-        else {
-            continue;
-        };
-        let Some(record) = read(&path)? else { continue };
-        let bytes =
-            Manifest::decode(&record.manifest).map_or(0, |manifest| charged_bytes(&manifest));
-        retained.insert(
-            digest,
-            RetainedAsset {
-                publisher: record.publisher,
-                seq: record.seq,
-                reasons: record.reasons,
-                bytes,
-                valid: record.valid,
-                slug: record.slug,
-                retired: record.retired,
-                is_erased: record.erased,
-            },
-        );
+/// Reads all records. Fails if one is unreadable, since garbage collection would delete its files.
+pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
+    let (records, mut all) = (folder.join("kept"), BTreeMap::new());
+    let failed = |error| WriteError::at(&records, error);
+    for file in fs::read_dir(&records).map_err(failed)? {
+        if let Ok(id) = file.map_err(failed)?.file_name().to_string_lossy().parse() {
+            all.extend(read(folder, &id)?.map(|(kept, _)| (id, kept)));
+        }
     }
-    Ok(retained)
+    Ok(all)
 }
 
-pub(super) fn read(path: &Path) -> Result<Option<Record>, WriteError> {
-    let bytes = match fs::read(path) {
+pub(super) fn read(folder: &Path, id: &Digest) -> Result<Option<(Kept, Manifest)>, WriteError> {
+    let path = path(folder, id);
+    let bytes = match fs::read(&path) {
         Ok(bytes) => bytes,
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(None),
-        Err(error) => return Err(WriteError::at(path, error)),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
+        Err(error) => return Err(WriteError::at(&path, error)),
     };
-    let record = kreisnetz_canonical::decode(&bytes, MANIFEST_BYTES_MAX + RECORD_BYTES_MAX);
-    record.map(Some).map_err(|error| {
-        WriteError::at(
-            path,
-            std::io::Error::new(std::io::ErrorKind::InvalidData, error.to_string()),
-        )
-    })
+    let found = decode(&bytes).filter(|(kept, _)| kept.set.id() == *id);
+    let damaged = || WriteError::at(&path, io::Error::from(io::ErrorKind::InvalidData));
+    found.map(Some).ok_or_else(damaged)
+}
+
+fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
+    let record: Record = kreisnetz_canonical::decode(bytes, RECORD_BYTES_MAX).ok()?;
+    let manifest = Manifest::decode(&record.manifest).ok()?;
+    let files = manifest.files().iter().zip(record.held.iter());
+    let held = files
+        .filter(|(_, is_held)| **is_held == 1)
+        .map(|(file, _)| file.into());
+    let kept = Kept {
+        set: FileSet {
+            publisher: record.publisher,
+            slug: record.slug,
+            manifest: manifest.digest(),
+        },
+        retention: Retention {
+            purpose: record.purpose,
+            is_erased: record.erased,
+            audience: Audience::Nobody,
+        },
+        received: record.received,
+        manifest_bytes: record.manifest.len() as u64,
+        valid: record.valid,
+        claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
+        held: Arc::new(held.collect()),
+    };
+    Some((kept, manifest))
+}
+
+/// Replaces a record atomically. The caller syncs the folder.
+pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(), WriteError> {
+    let held = manifest
+        .files()
+        .iter()
+        .map(|file| u8::from(kept.held.contains(&file.into())));
+    let record = Record {
+        held: ByteBuf::from(Vec::from_iter(held)),
+        slug: kept.set.slug.clone(),
+        valid: kept.valid,
+        erased: kept.retention.is_erased,
+        purpose: kept.retention.purpose,
+        manifest: ByteBuf::from(manifest.encode()),
+        received: kept.received,
+        publisher: kept.set.publisher,
+    };
+    let path = path(folder, &kept.set.id());
+    let temp = path.with_extension("new");
+    let write = || {
+        let mut file = fs::File::create(&temp)?;
+        file.write_all(&kreisnetz_canonical::encode(&record))?;
+        file.sync_all()?;
+        fs::rename(&temp, &path)
+    };
+    write().map_err(|error| WriteError::at(&path, error))
 }

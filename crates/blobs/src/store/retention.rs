@@ -1,27 +1,26 @@
-//! Retention, quotas and garbage collection.
+//! Which file sets are kept, the quotas on copies, and garbage collection.
+//!
+//! A publisher's quota counts the sizes that its manifests claim, since a false claim then displaces
+//! only its own files. The total and the disk count the bytes that have arrived.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::ops::Range;
 use std::path::Path;
-use std::time::{Duration, SystemTime};
+use std::sync::Arc;
 
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 use rustix::fs::statvfs;
-use serde_bytes::ByteBuf;
 
-use super::record::{self, Record, RetainedAsset, RetentionReason, read, read_manifest};
-use super::{BlobStore, lock, rename, sync_folder};
-use crate::{Blob, WriteError};
-
-/// How long the files of an unfinished download are kept.
-const UNFINISHED_FETCH_TTL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+use super::record::{self, Audience, FileSet, Kept, Purpose, Retention, claimed_bytes};
+use super::{BlobStore, lock, sync_folder};
+use crate::ReceiveError;
+use crate::{Blob, ManifestSummary, WriteError};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Limits {
-    /// Maximum bytes per publisher.
-    pub quota_per_publisher: u64,
-    /// Maximum bytes across all publishers.
+    /// Maximum bytes of all copies kept for others.
     pub total: u64,
     /// Bytes to keep free on the disk.
     pub free_min: u64,
@@ -30,317 +29,368 @@ pub struct Limits {
 impl Default for Limits {
     fn default() -> Self {
         Self {
-            quota_per_publisher: 2 << 30,
             total: 64 << 30,
             free_min: 1 << 30,
         }
     }
 }
 
+/// Why there is no room for files.
 #[derive(Debug, thiserror::Error)]
-pub enum RetainError {
-    /// The publisher's quota would be exceeded.
-    #[error("publisher quota exceeded ({needed} bytes needed, limit {limit})")]
-    Quota {
-        limit: u64,
-        /// Bytes needed, including the new asset.
-        needed: u64,
-    },
-    /// The total limit would be exceeded.
-    #[error("total quota exceeded ({needed} bytes needed, limit {limit})")]
-    Total {
-        limit: u64,
-        /// Bytes needed, including the new asset.
-        needed: u64,
-    },
-    /// Writing the record failed.
+pub enum RoomError {
+    #[error("publisher quota of {limit} bytes exceeded")]
+    Quota { limit: u64 },
+    #[error("total quota of {limit} bytes exceeded")]
+    Total { limit: u64 },
     #[error(transparent)]
     Write(#[from] WriteError),
 }
 
-/// Statistics of a garbage collection.
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub struct GcStats {
-    /// Number of expired assets.
-    pub assets: usize,
-    /// Number of deleted files, complete or partial.
-    pub files: usize,
-    /// Disk space freed.
-    pub bytes: u64,
-}
+type Records = BTreeMap<Digest, Kept>;
 
 impl BlobStore {
-    /// Protects an asset's files from garbage collection, and records the `reason`.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a new asset would exceed a quota, or the record cannot be written.
-    pub fn retain(
+    /// Checks that a new copy is within its publisher's `quota`, and evicts that publisher's copies
+    /// of a lower priority if necessary.
+    pub fn admit_copy(
         &self,
         publisher: PublisherId,
+        summary: &ManifestSummary,
+        purpose: Purpose,
+        quota: u64,
+    ) -> Result<(), RoomError> {
+        let mut records = lock(&self.kept);
+        let claimed = |kept: &Kept| kept.claimed * u64::from(kept.set.publisher == publisher);
+        let needed = claimed_bytes(summary.bytes, summary.files);
+        let excess = needed
+            .saturating_add(sum_of_copies(&records, claimed))
+            .saturating_sub(quota);
+        let victims = victims(&records, purpose, excess, claimed);
+        let victims = victims.ok_or(RoomError::Quota { limit: quota })?;
+        Ok(self.evict(&mut records, &victims)?)
+    }
+
+    /// Starts to keep a file set. The files that are held for other versions of the entry are held
+    /// for this one too. An existing record changes only for a user's request.
+    pub fn keep(
+        &self,
+        set: &FileSet,
         manifest: &Manifest,
-        reason: RetentionReason,
-    ) -> Result<(), RetainError> {
-        let mut retained = lock(&self.retained);
-        let digest = manifest.digest();
-        let mut next = match retained.get(&digest) {
-            Some(existing) if existing.reasons.contains(&reason) => return Ok(()),
-            Some(existing) => existing.clone(),
-            None => RetainedAsset {
-                publisher,
-                seq: retained.values().map(|other| other.seq).max().unwrap_or(0) + 1,
-                reasons: BTreeSet::new(),
-                bytes: super::record::charged_bytes(manifest),
-                valid: None,
-                slug: None,
-                retired: None,
-                is_erased: false,
-            },
+        purpose: Purpose,
+    ) -> Result<(), WriteError> {
+        let mut records = lock(&self.kept);
+        let mut kept = match records.get(&set.id()) {
+            Some(_) if purpose != Purpose::REQUESTED => return Ok(()),
+            Some(kept) => kept.clone(),
+            None => {
+                let is_version = |other: &&Kept| {
+                    (other.set.publisher, &other.set.slug) == (set.publisher, &set.slug)
+                        && !other.retention.is_erased
+                };
+                let versions = Vec::from_iter(records.values().filter(is_version));
+                let mut held = BTreeSet::from_iter(manifest.files().iter().map(Blob::from));
+                held.retain(|blob| versions.iter().any(|other| other.held.contains(blob)));
+                Kept {
+                    set: set.clone(),
+                    retention: Retention {
+                        purpose,
+                        is_erased: false,
+                        audience: Audience::Everybody,
+                    },
+                    received: held.iter().map(Blob::size).sum(),
+                    manifest_bytes: manifest.encode().len() as u64,
+                    valid: None,
+                    claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
+                    held: Arc::new(held),
+                }
+            }
         };
-        next.reasons.insert(reason);
-        // Cancel the grace period. Otherwise it could expire after we store our files but before we
-        // sign the entry.
-        next.retired = None;
-        next.reasons.remove(&RetentionReason::Retired);
-        if next.counts_against_quota() && !retained.contains_key(&digest) {
-            self.check_quotas(&retained, &next)?;
-        }
-        self.write_record(&digest, &next, manifest.encode())?;
-        retained.insert(digest, next);
-        Ok(())
+        kept.retention.purpose = purpose;
+        self.save(&mut records, kept, manifest)
     }
 
-    /// Removes `reason` from the reasons for keeping an asset. Once none is left, the asset is
-    /// garbage collected.
-    pub fn release(&self, manifest: &Digest, reason: RetentionReason) -> Result<(), WriteError> {
-        let mut retained = lock(&self.retained);
-        let Some(mut next) = retained.get(manifest).cloned() else {
+    /// Replaces the retention of a file set, or stops keeping it if `next` is `None`. Does nothing if
+    /// it has changed since the caller saw it as `seen`.
+    pub fn set_retention(
+        &self,
+        id: &Digest,
+        seen: Retention,
+        next: Option<Retention>,
+    ) -> Result<(), WriteError> {
+        let mut records = lock(&self.kept);
+        let Some(kept) = records.get_mut(id).filter(|kept| kept.retention == seen) else {
             return Ok(());
         };
-        if !next.reasons.remove(&reason) {
+        let Some(next) = next else {
+            return self.forget(&mut records, id);
+        };
+        // Takes effect even if the record cannot be written.
+        kept.retention.audience = next.audience;
+        if kept.retention == next {
             return Ok(());
         }
-        let path = self.record_path(manifest);
-        if next.reasons.is_empty() {
-            fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
-            retained.remove(manifest);
-            return Ok(());
-        }
-        let record = read(&path)?;
-        self.write_record(
-            manifest,
-            &next,
-            record
-                .map(|record| record.manifest.into_vec())
-                .unwrap_or_default(),
-        )?;
-        retained.insert(*manifest, next);
-        Ok(())
+        self.update(&mut records, id, |kept| kept.retention = next)
     }
 
-    /// Records whether the SHA-256 sums in a manifest are correct.
+    /// Records that all bytes of `blobs` were received for a file set.
+    pub fn hold(&self, id: &Digest, blobs: &[Blob]) -> Result<(), WriteError> {
+        self.update(&mut lock(&self.kept), id, |kept| {
+            Arc::make_mut(&mut kept.held).extend(blobs);
+            kept.received = kept.received.max(kept.held.iter().map(Blob::size).sum());
+        })
+    }
+
+    /// Whether a file is complete, and was received for this file set.
+    pub fn holds(&self, id: &Digest, blob: &Blob) -> bool {
+        self.get(id).is_some_and(|kept| kept.held.contains(blob)) && self.is_complete(blob)
+    }
+
+    /// Returns the number of groups at the start of a file that need not be fetched for a file set.
     ///
-    /// The files of an invalid manifest are garbage collected and not fetched again. The manifest
-    /// still counts against the quota.
-    pub fn set_valid(&self, manifest: &Manifest, valid: bool) -> Result<(), WriteError> {
-        let digest = manifest.digest();
-        if let Some(retained) = lock(&self.retained).get_mut(&digest) {
-            retained.valid = Some(valid);
-            self.write_record(&digest, retained, manifest.encode())?;
+    /// What was stored for another entry is fetched again. Otherwise naming a file would be enough
+    /// to revive it, or to learn who has it.
+    pub fn held_groups(&self, id: &Digest, blob: &Blob) -> Result<u64, WriteError> {
+        if self.get(id).is_some_and(|kept| kept.held.contains(blob)) {
+            self.stored_groups(blob)
+        } else if self.is_complete(blob) {
+            Ok(0)
+        } else {
+            Ok(self
+                .stored_groups(blob)?
+                .min(blob.groups().end.saturating_sub(1)))
         }
-        Ok(())
+    }
+
+    /// Records whether the SHA-256 sums in a manifest are correct. If not, the files are released,
+    /// and the record remains so that they are not fetched again.
+    pub fn set_valid(&self, id: &Digest, is_valid: bool) -> Result<(), WriteError> {
+        self.update(&mut lock(&self.kept), id, |kept| {
+            kept.valid = Some(is_valid);
+            if !is_valid {
+                (kept.held, kept.received) = (Arc::default(), 0);
+            }
+        })
     }
 
     /// Returns whether the manifest's SHA-256 sums are correct, or `None` if they are unchecked.
-    pub fn is_valid(&self, manifest: &Digest) -> Option<bool> {
-        lock(&self.retained).get(manifest)?.valid
+    pub fn is_valid(&self, id: &Digest) -> Option<bool> {
+        self.get(id)?.valid
     }
 
-    /// Returns all kept assets by manifest digest.
-    pub fn retained(&self) -> BTreeMap<Digest, RetainedAsset> {
-        lock(&self.retained).clone()
+    pub fn get(&self, id: &Digest) -> Option<Kept> {
+        lock(&self.kept).get(id).cloned()
     }
 
-    /// Returns the reasons for keeping an asset.
-    pub fn retention_reasons(&self, manifest: &Digest) -> BTreeSet<RetentionReason> {
-        lock(&self.retained)
-            .get(manifest)
-            .map(|retained| retained.reasons.clone())
-            .unwrap_or_default()
+    /// Returns all file sets by their id.
+    pub fn kept(&self) -> BTreeMap<Digest, Kept> {
+        lock(&self.kept).clone()
     }
 
-    /// Returns the manifest of a retained asset, or `None` if it is missing or corrupt.
-    pub fn manifest(&self, digest: &Digest) -> Result<Option<Manifest>, WriteError> {
-        if !lock(&self.retained).contains_key(digest) {
-            return Ok(None);
+    /// Returns the manifest of a file set, unless it is not kept or its checksums are wrong.
+    pub fn manifest(&self, id: &Digest) -> Result<Option<Manifest>, WriteError> {
+        record::read_manifest(&self.folder, id)
+    }
+
+    /// Fails with [`WriteError::DiskFull`] if writing `bytes` would touch the disk's reserve.
+    pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
+        match self.disk_shortage(bytes)? {
+            0 => Ok(()),
+            _ => Err(WriteError::DiskFull),
         }
-        read_manifest(&self.folder, digest)
     }
 
-    /// Checks that there is enough disk space to write `bytes`.
+    /// Checks that [`Self::make_room`] could succeed, without evicting anything.
+    pub fn check_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
+        self.displaced(&lock(&self.kept), purpose, bytes).map(drop)
+    }
+
+    /// Evicts copies of a lower priority than `purpose` until `bytes` fit.
+    pub fn make_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
+        let mut records = lock(&self.kept);
+        // A victim frees less than expected if it shares files with another set.
+        loop {
+            match &self.displaced(&records, purpose, bytes)?[..] {
+                [] => return Ok(()),
+                victims => self.evict(&mut records, victims)?,
+            }
+        }
+    }
+
+    /// Verifies and writes groups that have arrived for a file set, and charges them to it. Returns
+    /// whether they are valid. Only valid groups evict anything.
+    pub fn receive(
+        &self,
+        id: &Digest,
+        blob: &Blob,
+        groups: &Range<u64>,
+        slice: &[u8],
+    ) -> Result<bool, RoomError> {
+        if self.is_complete(blob) {
+            if !blob.is_valid_slice(groups, slice) {
+                return Ok(false);
+            }
+        } else {
+            match self.partial(blob)?.receive(groups, slice) {
+                Ok(()) => {}
+                Err(ReceiveError::Invalid) => return Ok(false),
+                Err(ReceiveError::Write(error)) => return Err(error.into()),
+            }
+        }
+        let bytes = blob.offset(groups.end) - blob.offset(groups.start);
+        let purpose = lock(&self.kept).get_mut(id).map(|kept| {
+            kept.received = kept.claimed.min(kept.received + bytes);
+            kept.retention.purpose
+        });
+        purpose.map_or(Ok(()), |purpose| self.make_room(purpose, 0))?;
+        Ok(true)
+    }
+
+    /// Deletes the files that no file set holds or awaits, and returns their number.
     ///
     /// # Errors
     ///
-    /// [`WriteError::DiskFull`] if free space would drop below the reserve.
-    pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
+    /// Nothing is deleted if a record is unreadable.
+    pub fn collect_garbage(&self) -> Result<usize, WriteError> {
+        self.collect(&lock(&self.kept))
+    }
+
+    fn collect(&self, records: &Records) -> Result<usize, WriteError> {
+        let (mut held, mut listed) = (BTreeSet::new(), BTreeSet::new());
+        for (id, kept) in records {
+            held.extend(kept.held.iter().map(Blob::file_name));
+            if let Some(manifest) = self.manifest(id)? {
+                let blobs = manifest.files().iter().map(Blob::from);
+                // An erased set is no longer downloaded.
+                listed.extend(
+                    blobs
+                        .filter(|_| !kept.retention.is_erased)
+                        .map(|blob| blob.file_name()),
+                );
+            }
+        }
+        listed.extend(held.iter().cloned());
+        lock(&self.partials).retain(|blob, _| listed.contains(&blob.file_name()));
+        // A crash can leave a temporary record behind, which contains file names.
+        sweep(
+            &self.folder.join("kept"),
+            &records.keys().map(Digest::to_string).collect(),
+        )?;
+        Ok(sweep(&self.folder.join("files"), &held)?
+            + sweep(&self.folder.join("partial"), &listed)?)
+    }
+
+    fn disk_shortage(&self, bytes: u64) -> Result<u64, WriteError> {
         let disk = statvfs(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
         let free = disk.f_bavail.saturating_mul(disk.f_frsize);
-        if free < bytes.saturating_add(self.limits.free_min) {
-            Err(WriteError::DiskFull)
-        } else {
-            Ok(())
-        }
+        Ok(bytes
+            .saturating_add(self.limits.free_min)
+            .saturating_sub(free))
     }
 
-    /// Releases expired assets, then deletes all files that no retained asset needs.
-    ///
-    /// # Errors
-    ///
-    /// Fails on I/O errors. No files are deleted if a manifest is unreadable.
-    pub fn collect_garbage(&self, now: SystemTime) -> Result<GcStats, WriteError> {
-        // Hold the lock throughout, so that an asset cannot be kept while it is being deleted.
-        let mut retained = lock(&self.retained);
-        let mut stats = GcStats::default();
-        let expired: Vec<Digest> = retained
-            .iter()
-            .filter(|(digest, retained)| self.is_expired(digest, retained, now))
-            .map(|(digest, _)| *digest)
-            .collect();
-        for digest in expired {
-            let path = self.record_path(&digest);
-            fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
-            retained.remove(&digest);
-            stats.assets += 1;
-        }
-        let mut roots = BTreeSet::new();
-        for (digest, _) in retained
-            .iter()
-            .filter(|(_, retained)| retained.valid != Some(false))
-        {
-            let path = self.record_path(digest);
-            let unreadable =
-                || WriteError::at(&path, std::io::Error::from(std::io::ErrorKind::InvalidData));
-            let record = read(&path)?.ok_or_else(unreadable)?;
-            let manifest = Manifest::decode(&record.manifest).map_err(|_| unreadable())?;
-            roots.extend(
-                manifest
-                    .files()
-                    .iter()
-                    .map(|file| Blob::from(file).file_name()),
-            );
-        }
-        lock(&self.partials).retain(|blob, _| roots.contains(&blob.file_name()));
-        // A crash can leave a temporary record behind, which contains file names.
-        let records = retained.keys().map(Digest::to_string).collect();
-        let mut record_stats = GcStats::default();
-        self.sweep(&self.folder.join("kept"), &records, &mut record_stats)?;
-        for part in ["files", "partial"] {
-            self.sweep(&self.folder.join(part), &roots, &mut stats)?;
-        }
-        Ok(stats)
-    }
-
-    fn is_expired(&self, digest: &Digest, retained: &RetainedAsset, now: SystemTime) -> bool {
-        let modified_at = || {
-            fs::metadata(self.record_path(digest))
-                .and_then(|record| record.modified())
-                .ok()
-        };
-        let is_old = || {
-            modified_at()
-                .and_then(|modified_at| now.duration_since(modified_at).ok())
-                .is_some_and(|age| age > UNFINISHED_FETCH_TTL)
-        };
-        retained
-            .reasons
-            .iter()
-            .all(|reason| *reason == RetentionReason::Wanted)
-            && is_old()
-    }
-
-    fn sweep(
+    /// Returns the copies to evict so that `bytes` fit into the total and on the disk.
+    fn displaced(
         &self,
-        folder: &Path,
-        roots: &BTreeSet<String>,
-        stats: &mut GcStats,
-    ) -> Result<(), WriteError> {
-        for entry in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {
-            let entry = entry.map_err(|error| WriteError::at(folder, error))?;
-            let name = entry.file_name().to_string_lossy().into_owned();
-            let root = name.strip_suffix(".tree").unwrap_or(&name);
-            if roots.contains(root) {
-                continue;
-            }
-            stats.bytes += entry.metadata().map_or(0, |metadata| {
-                std::os::unix::fs::MetadataExt::blocks(&metadata) * 512
-            });
-            stats.files += usize::from(root == name);
-            fs::remove_file(entry.path()).map_err(|error| WriteError::at(&entry.path(), error))?;
+        records: &Records,
+        purpose: Purpose,
+        bytes: u64,
+    ) -> Result<Vec<Digest>, RoomError> {
+        let limit = self.limits.total;
+        let used = sum_of_copies(records, Kept::size).saturating_add(bytes);
+        let over_total = used.saturating_sub(limit) * u64::from(purpose.is_copy());
+        let over_disk = self.disk_shortage(bytes)?;
+        victims(records, purpose, over_total.max(over_disk), Kept::size).ok_or(
+            if over_total > over_disk {
+                RoomError::Total { limit }
+            } else {
+                WriteError::DiskFull.into()
+            },
+        )
+    }
+
+    fn evict(&self, records: &mut Records, victims: &[Digest]) -> Result<(), WriteError> {
+        if !victims.is_empty() {
+            victims.iter().try_for_each(|id| self.forget(records, id))?;
+            self.collect(records)?;
         }
         Ok(())
     }
 
-    fn check_quotas(
-        &self,
-        retained: &BTreeMap<Digest, RetainedAsset>,
-        next: &RetainedAsset,
-    ) -> Result<(), RetainError> {
-        // Retired assets have a separate quota, so that they cannot block a new version.
-        let counted = || {
-            retained
-                .values()
-                .filter(|retained| retained.counts_against_quota() && retained.retired.is_none())
-        };
-        let needed = counted()
-            .filter(|retained| retained.publisher == next.publisher)
-            .map(|retained| retained.bytes)
-            .sum::<u64>()
-            .saturating_add(next.bytes);
-        let limit = self.limits.quota_per_publisher;
-        if needed > limit {
-            return Err(RetainError::Quota { limit, needed });
-        }
-        let needed = counted()
-            .map(|retained| retained.bytes)
-            .sum::<u64>()
-            .saturating_add(next.bytes);
-        let limit = self.limits.total;
-        if needed > limit {
-            Err(RetainError::Total { limit, needed })
-        } else {
-            Ok(())
-        }
-    }
-
-    pub(super) fn write_record(
-        &self,
-        digest: &Digest,
-        retained: &RetainedAsset,
-        manifest: Vec<u8>,
-    ) -> Result<(), WriteError> {
-        let record = Record {
-            v: 1,
-            seq: retained.seq,
-            valid: retained.valid,
-            slug: retained.slug.clone(),
-            erased: retained.is_erased,
-            retired: retained.retired,
-            reasons: retained.reasons.clone(),
-            manifest: ByteBuf::from(manifest),
-            publisher: retained.publisher,
-        };
-        let path = self.record_path(digest);
-        let temp_path = path.with_extension("new");
-        let written = fs::File::create(&temp_path).and_then(|mut file| {
-            std::io::Write::write_all(&mut file, &kreisnetz_canonical::encode(&record))?;
-            file.sync_all()
-        });
-        written.map_err(|error| WriteError::at(&temp_path, error))?;
-        rename(&temp_path, &path)?;
+    fn forget(&self, records: &mut Records, id: &Digest) -> Result<(), WriteError> {
+        let path = record::path(&self.folder, id);
+        fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
+        records.remove(id);
         sync_folder(&self.folder.join("kept"))
     }
 
-    pub(super) fn record_path(&self, digest: &Digest) -> std::path::PathBuf {
-        record::record_path(&self.folder, digest)
+    /// Changes a record, if it exists.
+    fn update(
+        &self,
+        records: &mut Records,
+        id: &Digest,
+        change: impl FnOnce(&mut Kept),
+    ) -> Result<(), WriteError> {
+        let Some((mut kept, (_, manifest))) = records
+            .get(id)
+            .cloned()
+            .zip(record::read(&self.folder, id)?)
+        else {
+            return Ok(());
+        };
+        change(&mut kept);
+        self.save(records, kept, &manifest)
     }
+
+    fn save(
+        &self,
+        records: &mut Records,
+        kept: Kept,
+        manifest: &Manifest,
+    ) -> Result<(), WriteError> {
+        record::write(&self.folder, &kept, manifest)?;
+        records.insert(kept.set.id(), kept);
+        sync_folder(&self.folder.join("kept"))
+    }
+}
+
+fn sum_of_copies(records: &Records, size: impl Fn(&Kept) -> u64) -> u64 {
+    let copies = records
+        .values()
+        .filter(|kept| kept.retention.purpose.is_copy());
+    copies.map(size).sum()
+}
+
+/// Returns the least important copies below `purpose` whose sizes add up to `excess`, if there are
+/// enough.
+fn victims(
+    records: &Records,
+    purpose: Purpose,
+    mut excess: u64,
+    size: impl Fn(&Kept) -> u64,
+) -> Option<Vec<Digest>> {
+    let priority = |kept: &Kept| kept.retention.purpose.priority();
+    let is_candidate =
+        |kept: &Kept| excess > 0 && priority(kept) < purpose.priority() && size(kept) > 0;
+    let mut candidates = Vec::from_iter(records.iter().filter(|(_, kept)| is_candidate(kept)));
+    candidates.sort_by_key(|(_, kept)| priority(kept));
+    let (mut candidates, mut victims) = (candidates.into_iter(), Vec::new());
+    while excess > 0 {
+        let (id, kept) = candidates.next()?;
+        excess = excess.saturating_sub(size(kept));
+        victims.push(*id);
+    }
+    Some(victims)
+}
+
+/// Deletes the files in `folder` that are not in `names`, and returns their number.
+fn sweep(folder: &Path, names: &BTreeSet<String>) -> Result<usize, WriteError> {
+    let mut count = 0;
+    for file in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {
+        let file = file.map_err(|error| WriteError::at(folder, error))?;
+        let name = file.file_name().to_string_lossy().into_owned();
+        let root = name.strip_suffix(".tree").unwrap_or(&name);
+        if !names.contains(root) {
+            fs::remove_file(file.path()).map_err(|error| WriteError::at(&file.path(), error))?;
+            count += usize::from(root == name);
+        }
+    }
+    Ok(count)
 }

@@ -5,13 +5,10 @@ use std::io::Read;
 use std::os::unix::fs::FileExt;
 use std::time::SystemTime;
 
-use kreisnetz_blobs::{Blob, ReadError, RetentionReason, read_complete};
-use kreisnetz_entries::manifest::{Manifest, ManifestFile};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_blobs::{Blob, ReadError, read_complete};
+use kreisnetz_entries::manifest::ManifestFile;
 
-use crate::support::{TestStore, blob, content, manifest, manifest_file};
-
-const UELZEN: PublisherId = PublisherId::from_bytes([1; 32]);
+use crate::support::{TestStore, blob, content, manifest_file};
 
 fn forged(path: &str, bytes: &[u8]) -> ManifestFile {
     let blob = blob(bytes);
@@ -53,25 +50,6 @@ fn refuses_file_that_is_damaged_on_disk() {
         Err(ReadError::Incomplete)
     ));
     assert!(!fixture.store.is_complete(&blob(&bytes)));
-}
-
-#[test]
-fn invalid_manifest_does_not_prevent_garbage_collection() {
-    let (shared, other) = (content(1, 100), content(2, 100));
-    let fixture = TestStore::with_files(&[&shared, &other]);
-    let invalid = Manifest::new(vec![forged("a", &shared), manifest_file("b", &other)]).unwrap();
-    for manifest in [&invalid, &manifest(&[("a", &shared)])] {
-        fixture
-            .store
-            .retain(UELZEN, manifest, RetentionReason::Stewarded)
-            .unwrap();
-    }
-    fixture.store.set_valid(&invalid, false).unwrap();
-    let fixture = fixture.reopened();
-    fixture.store.collect_garbage(SystemTime::now()).unwrap();
-    assert_eq!(fixture.store.is_valid(&invalid.digest()), Some(false));
-    assert!(fixture.store.manifest(&invalid.digest()).unwrap().is_none());
-    assert!(fixture.store.is_complete(&blob(&shared)) && !fixture.store.is_complete(&blob(&other)));
 }
 
 #[test]

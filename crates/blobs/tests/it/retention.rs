@@ -1,286 +1,227 @@
-//! Retention, quotas and garbage collection.
+//! File sets: what they hold, the quotas, eviction and garbage collection.
 
-use std::time::{Duration, SystemTime};
-
-use kreisnetz_blobs::{BlobStore, Limits, RetainError, RetentionReason, WriteError};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, ManifestSummary, Purpose, Retention, RoomError};
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::support::{LIMITS, TestStore, blob, content, manifest};
 
-const UELZEN: PublisherId = PublisherId::from_bytes([1; 32]);
-const COESFELD: PublisherId = PublisherId::from_bytes([2; 32]);
+const FIRST: Purpose = Purpose::Stewarded { position: 0 };
+const FIFTH: Purpose = Purpose::Stewarded { position: 4 };
+/// Two files of this size fit into the total.
+const LARGE: usize = 8_000_000;
 
-fn soon() -> SystemTime {
-    SystemTime::now() + Duration::from_secs(3_600)
-}
-
-fn much_later() -> SystemTime {
-    SystemTime::now() + Duration::from_secs(30 * 24 * 3_600)
-}
-
-#[test]
-fn garbage_collection_removes_only_unreferenced_or_expired_files() {
-    let files: Vec<Vec<u8>> = (0..6).map(|seed| content(seed, 40_000)).collect();
-    let fixture = TestStore::with_files(&files.iter().map(Vec::as_slice).collect::<Vec<_>>());
-    let reasons = [
-        RetentionReason::Own,
-        RetentionReason::Adopted,
-        RetentionReason::Stewarded,
-        RetentionReason::Pinned,
-        RetentionReason::Wanted,
-    ];
-    for (bytes, reason) in files.iter().zip(reasons) {
-        fixture
-            .store
-            .retain(UELZEN, &manifest(&[("a", bytes)]), reason)
-            .unwrap();
-    }
-    let present = |fixture: &TestStore| {
-        files
-            .iter()
-            .map(|bytes| fixture.store.is_complete(&blob(bytes)))
-            .collect::<Vec<_>>()
+fn keep(
+    store: &BlobStore,
+    (publisher, slug): (u8, &str),
+    manifest: &Manifest,
+    purpose: Purpose,
+) -> Digest {
+    let set = FileSet {
+        publisher: PublisherId::from_bytes([publisher; 32]),
+        slug: slug.parse().unwrap(),
+        manifest: manifest.digest(),
     };
-    let collected = fixture.store.collect_garbage(soon()).unwrap();
-    assert_eq!((collected.assets, collected.files), (0, 1));
-    assert!(collected.bytes >= 40_000);
-    assert_eq!(
-        present(&fixture),
-        [true, true, true, true, true, false],
-        "unfinished fetch should be kept for a week"
+    store.keep(&set, manifest, purpose).unwrap();
+    set.id()
+}
+
+/// Keeps a set of one file, and stores the file as a download does.
+fn receive(store: &BlobStore, entry: (u8, &str), bytes: &[u8], purpose: Purpose) -> Digest {
+    let (id, file) = (
+        keep(store, entry, &manifest(&[("a", bytes)]), purpose),
+        blob(bytes),
     );
-    let fixture = fixture.reopened();
-    assert_eq!(
-        fixture.store.collect_garbage(much_later()).unwrap().assets,
-        1
-    );
-    assert_eq!(present(&fixture), [true, true, true, true, false, false]);
+    let slice = TestStore::with_files(&[bytes])
+        .store
+        .slice(&file, &file.groups())
+        .unwrap();
+    assert!(store.receive(&id, &file, &file.groups(), &slice).unwrap());
+    store.hold(&id, &[file]).unwrap();
+    store.finish(&[file]).unwrap();
+    id
+}
+
+fn discard(store: &BlobStore, id: &Digest) {
+    store
+        .set_retention(id, store.get(id).unwrap().retention, None)
+        .unwrap();
+    store.collect_garbage().unwrap();
 }
 
 #[test]
-fn garbage_collection_keeps_referenced_files() {
-    let (shared, only) = (content(1, 30_000), content(2, 30_000));
-    let fixture = TestStore::with_files(&[&shared, &only]);
-    let (first, second) = (
-        manifest(&[("a", &shared), ("b", &only)]),
-        manifest(&[("c", &shared)]),
-    );
-    fixture
-        .store
-        .retain(UELZEN, &first, RetentionReason::Adopted)
-        .unwrap();
-    fixture
-        .store
-        .retain(UELZEN, &first, RetentionReason::Stewarded)
-        .unwrap();
-    fixture
-        .store
-        .retain(COESFELD, &second, RetentionReason::Pinned)
-        .unwrap();
-    fixture
-        .store
-        .release(&first.digest(), RetentionReason::Adopted)
-        .unwrap();
-    assert_eq!(
-        fixture.store.collect_garbage(soon()).unwrap().files,
-        0,
-        "one retention reason remains"
-    );
+fn naming_a_file_does_not_hold_it() {
+    let (fixture, bytes) = (TestStore::empty(), content(1, 40_000));
+    let (file, list) = (blob(&bytes), manifest(&[("a", &bytes)]));
+    let original = receive(&fixture.store, (1, "kuubu"), &bytes, FIRST);
+    let named = [(2, "kuubu"), (1, "other")].map(|entry| keep(&fixture.store, entry, &list, FIRST));
+
     let fixture = fixture.reopened();
-    assert_eq!(
-        fixture
-            .store
-            .retention_reasons(&first.digest())
-            .into_iter()
-            .collect::<Vec<_>>(),
-        [RetentionReason::Stewarded]
-    );
-    assert_eq!(
-        fixture.store.manifest(&first.digest()).unwrap(),
-        Some(first.clone())
-    );
-    fixture
-        .store
-        .release(&first.digest(), RetentionReason::Stewarded)
-        .unwrap();
-    assert_eq!(fixture.store.collect_garbage(soon()).unwrap().files, 1);
-    assert!(fixture.store.is_complete(&blob(&shared)) && !fixture.store.is_complete(&blob(&only)));
+    let store = &fixture.store;
+    assert!(store.holds(&original, &file));
+    for id in &named {
+        assert!(!store.holds(id, &file));
+        assert_eq!(store.held_groups(id, &file).unwrap(), 0);
+        assert!(!store.receive(id, &file, &(0..1), &[0; 100]).unwrap());
+    }
+    discard(store, &original);
+    assert!(!store.is_complete(&file));
 }
 
 #[test]
-fn own_and_pinned_assets_are_exempt_from_quotas() {
+fn file_stays_while_any_set_holds_it() {
+    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let store = &fixture.store;
+    let first = receive(store, (1, "kuubu"), &bytes, FIRST);
+    let next_version = keep(store, (1, "kuubu"), &manifest(&[("b", &bytes)]), FIRST);
+    let other = receive(store, (2, "copy"), &bytes, FIRST);
+    assert!(store.holds(&next_version, &blob(&bytes)));
+    for id in [first, next_version, other] {
+        assert!(store.is_complete(&blob(&bytes)));
+        discard(store, &id);
+    }
+    assert!(!store.is_complete(&blob(&bytes)));
+}
+
+#[test]
+fn claimed_sizes_take_no_room() {
     let fixture = TestStore::empty();
-    let asset = |seed| manifest(&[("a", &content(seed, 4_000_000))]);
-    fixture
-        .store
-        .retain(UELZEN, &asset(0), RetentionReason::Own)
-        .unwrap();
-    fixture
-        .store
-        .retain(UELZEN, &asset(1), RetentionReason::Pinned)
-        .unwrap();
-    fixture
-        .store
-        .retain(UELZEN, &asset(2), RetentionReason::Stewarded)
-        .unwrap();
-    fixture
-        .store
-        .retain(UELZEN, &asset(3), RetentionReason::Adopted)
-        .unwrap();
-    let error = fixture
-        .store
-        .retain(UELZEN, &asset(4), RetentionReason::Stewarded)
-        .unwrap_err();
-    assert!(
-        matches!(
-            error,
-            RetainError::Quota {
-                limit: 10_000_000,
-                needed: 12_000_000
-            }
-        ),
-        "{error}"
+    let store = &fixture.store;
+    let old = receive(
+        store,
+        (1, "old"),
+        &content(1, LARGE),
+        Purpose::Retired { since: 1 },
     );
-    assert_eq!(
-        fixture.store.retained().len(),
-        4,
-        "rejected asset should leave no record"
-    );
-    fixture
-        .store
-        .retain(UELZEN, &asset(3), RetentionReason::Stewarded)
-        .unwrap();
-    fixture
-        .store
-        .retain(COESFELD, &asset(5), RetentionReason::Wanted)
-        .unwrap();
-    fixture
-        .store
-        .retain(COESFELD, &asset(6), RetentionReason::Wanted)
-        .unwrap();
-    let other = PublisherId::from_bytes([3; 32]);
-    fixture
-        .store
-        .retain(other, &asset(7), RetentionReason::Wanted)
-        .unwrap();
-    let error = fixture
-        .store
-        .retain(other, &asset(8), RetentionReason::Wanted)
-        .unwrap_err();
-    assert!(
-        matches!(
-            error,
-            RetainError::Total {
-                limit: 20_000_000,
-                ..
-            }
-        ),
-        "{error}"
-    );
+    for publisher in 2..40 {
+        let file = ManifestFile::new(
+            "a".parse().unwrap(),
+            2 << 30,
+            [publisher; 32],
+            [publisher; 32],
+        );
+        let id = keep(
+            store,
+            (publisher, "claim"),
+            &Manifest::new(vec![file]).unwrap(),
+            FIRST,
+        );
+        assert!(
+            !store
+                .receive(
+                    &id,
+                    &Blob::new([publisher; 32], 2 << 30),
+                    &(0..1),
+                    &[0; 20_000]
+                )
+                .unwrap()
+        );
+    }
+    receive(store, (40, "honest"), &content(2, LARGE), FIFTH);
+    assert!(store.get(&old).is_some());
 }
 
 #[test]
-fn empty_files_count_against_the_quota() {
-    let paths: Vec<String> = (0..3_000).map(|number| format!("{number:04}")).collect();
-    let files: Vec<(&str, &[u8])> = paths.iter().map(|path| (&**path, &[][..])).collect();
-    let kept =
-        TestStore::empty()
-            .store
-            .retain(UELZEN, &manifest(&files), RetentionReason::Stewarded);
-    assert!(matches!(kept, Err(RetainError::Quota { .. })), "{kept:?}");
+fn manifest_without_files_is_evicted() {
+    let fixture = TestStore::empty();
+    let old = keep(&fixture.store, (1, "old"), &manifest(&[("a", b"1")]), FIFTH);
+    fixture.store.make_room(FIRST, LIMITS.total).unwrap();
+    assert!(fixture.store.get(&old).is_none());
 }
 
 #[test]
-fn enforces_minimum_free_disk_space() {
-    let folder = tempfile::tempdir().unwrap();
-    let store = BlobStore::open(
-        folder.path(),
-        Limits {
-            free_min: u64::MAX / 2,
-            ..LIMITS
-        },
-    )
-    .unwrap();
+fn full_store_gives_up_a_fifth_copy_for_a_first() {
+    let fixture = TestStore::empty();
+    let store = &fixture.store;
+    let fifth = receive(store, (1, "a"), &content(1, LARGE), FIFTH);
+    let first = receive(store, (2, "a"), &content(2, LARGE), FIRST);
     assert!(matches!(
-        store.require_free_space(1),
-        Err(WriteError::DiskFull)
+        store.check_room(FIFTH, LARGE as u64),
+        Err(RoomError::Total { .. })
     ));
-    assert!(TestStore::empty().store.require_free_space(1).is_ok());
+
+    let adopted = receive(store, (3, "a"), &content(3, LARGE), Purpose::Adopted);
+    assert!(store.get(&fifth).is_some(), "adopted files do not count");
+    let new = receive(store, (4, "a"), &content(4, LARGE), FIRST);
+    let kept = [fifth, first, adopted, new].map(|id| store.get(&id).is_some());
+    assert_eq!(kept, [false, true, true, true]);
+    assert!(!store.is_complete(&blob(&content(1, LARGE))));
 }
 
 #[test]
-fn corrupt_retention_record_does_not_cause_file_deletion() {
-    let bytes = content(1, 1_000);
-    let fixture = TestStore::with_files(&[&bytes]);
-    let asset = manifest(&[("a", &bytes)]);
-    fixture
-        .store
-        .retain(UELZEN, &asset, RetentionReason::Adopted)
-        .unwrap();
+fn quota_displaces_only_old_files_of_its_publisher() {
+    let fixture = TestStore::empty();
+    let (store, retired) = (&fixture.store, Purpose::Retired { since: 1 });
+    let ids = [
+        ((1, "old"), retired),
+        ((1, "live"), FIRST),
+        ((2, "old"), retired),
+    ]
+    .map(|(entry, purpose)| receive(store, entry, &content(1, 400_000), purpose));
+    let admit = |bytes| {
+        let summary = ManifestSummary {
+            digest: Digest::of(b"new"),
+            bytes,
+            files: 1,
+        };
+        store.admit_copy(PublisherId::from_bytes([1; 32]), &summary, FIRST, 1_000_000)
+    };
+    assert!(matches!(admit(700_000), Err(RoomError::Quota { .. })));
+    assert!(
+        store.get(&ids[0]).is_some(),
+        "evicting would not have been enough"
+    );
+    admit(500_000).unwrap();
+    assert_eq!(ids.map(|id| store.get(&id).is_some()), [false, true, true]);
+}
+
+#[test]
+fn stale_decision_does_not_undo_a_request() {
+    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let store = &fixture.store;
+    let id = receive(store, (1, "kuubu"), &bytes, FIFTH);
+    let seen: Retention = store.get(&id).unwrap().retention;
+    keep(
+        store,
+        (1, "kuubu"),
+        &manifest(&[("a", &bytes)]),
+        Purpose::REQUESTED,
+    );
+    store.set_retention(&id, seen, None).unwrap();
+    assert!(store.holds(&id, &blob(&bytes)));
+}
+
+#[test]
+fn invalid_set_releases_its_files() {
+    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let id = receive(&fixture.store, (1, "kuubu"), &bytes, FIRST);
+    fixture.store.set_valid(&id, false).unwrap();
+    let fixture = fixture.reopened();
+    assert_eq!(fixture.store.collect_garbage().unwrap(), 1);
+    assert_eq!(fixture.store.is_valid(&id), Some(false));
+    assert!(fixture.store.manifest(&id).unwrap().is_none());
+}
+
+#[test]
+fn damaged_record_deletes_nothing() {
+    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let id = receive(&fixture.store, (1, "kuubu"), &bytes, Purpose::Adopted);
     std::fs::write(
-        fixture
-            .folder
-            .path()
-            .join("kept")
-            .join(asset.digest().to_string()),
-        b"torn",
+        fixture.folder.path().join("kept").join(id.to_string()),
+        b"?",
     )
     .unwrap();
-    assert!(fixture.store.collect_garbage(much_later()).is_err());
-    assert!(BlobStore::open(fixture.folder.path(), LIMITS).is_err());
+    assert!(fixture.store.collect_garbage().is_err());
     assert!(fixture.store.is_complete(&blob(&bytes)));
+    assert!(BlobStore::open(fixture.folder.path(), LIMITS).is_err());
 }
 
 #[test]
-fn keeps_old_versions_only_within_quota() {
-    let fixture = TestStore::empty();
-    let versions = [1, 2].map(|seed| manifest(&[("a", &content(seed, 6_000_000))]));
-    for (version, fits) in versions.iter().zip([true, false]) {
-        let digest = version.digest();
-        fixture
-            .store
-            .retain(UELZEN, version, RetentionReason::Stewarded)
-            .unwrap();
-        assert_eq!(fixture.store.retire(&digest, 100).unwrap(), fits);
-        fixture
-            .store
-            .release(&digest, RetentionReason::Stewarded)
-            .unwrap();
-    }
-    let (store, first) = (fixture.reopened(), versions[0].digest());
-    assert!(store.store.retire(&first, 200).unwrap());
-    let kept = store.store.retained();
-    assert_eq!((kept.len(), kept[&first].retired), (1, Some(100)));
-}
-
-#[test]
-fn newer_files_cannot_displace_older_ones() {
-    let fixture = TestStore::empty();
-    let [genuine, junk] = [1, 2].map(|seed| manifest(&[("a", &content(seed, 4_000_000))]));
-    let more_junk = manifest(&[("a", &content(3, 4_000_000))]);
-    let reason = RetentionReason::Stewarded;
-    fixture.store.retain(UELZEN, &genuine, reason).unwrap();
-    for asset in [&junk, &more_junk] {
-        fixture.store.retain(UELZEN, asset, reason).unwrap();
-        assert!(fixture.store.retire(&asset.digest(), 100).unwrap());
-    }
-    let fixture = fixture.reopened();
-    assert!(fixture.store.retire(&genuine.digest(), 200).unwrap());
-    let kept = fixture.store.retained();
-    let is_kept = [genuine, junk, more_junk].map(|asset| kept.contains_key(&asset.digest()));
-    assert_eq!(is_kept, [true, true, false]);
-}
-
-#[test]
-fn reads_records_without_seq() {
-    let (fixture, asset) = (TestStore::empty(), manifest(&[("a", &content(1, 10))]));
-    let (digest, reason) = (asset.digest(), RetentionReason::Stewarded);
-    fixture.store.retain(UELZEN, &asset, reason).unwrap();
-    let path = fixture.folder.path().join("kept").join(digest.to_string());
-    let mut record = std::fs::read(&path).unwrap();
-    // The field follows the CBOR map header and `v`. The header contains the number of fields.
-    assert_eq!(Vec::from_iter(record.drain(4..9)), b"\x63seq\x01");
-    record[0] -= 1;
-    std::fs::write(&path, record).unwrap();
-    assert_eq!(fixture.reopened().store.retained()[&digest].seq, 0);
+fn reserve_of_the_disk_is_kept() {
+    let store = TestStore::empty();
+    assert!(store.store.require_free_space(1).is_ok());
+    assert!(matches!(
+        store.store.check_room(Purpose::Own, u64::MAX / 2),
+        Err(RoomError::Write(_))
+    ));
 }

@@ -12,7 +12,6 @@ pub(crate) struct TestStore {
 }
 
 pub(crate) const LIMITS: Limits = Limits {
-    quota_per_publisher: 10_000_000,
     total: 20_000_000,
     free_min: 0,
 };

@@ -31,7 +31,7 @@ impl Client {
     /// Starts downloading a bundle.
     pub async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
         // Only the control socket exports erased entries.
-        let socket = if request.before_erasure.is_some() {
+        let socket = if request.for_backup {
             &self.control
         } else {
             &self.read

@@ -13,8 +13,8 @@ use kreisnetz_present::wording::{labels, notices};
 use crate::args::Choice;
 use crate::connect::open;
 use crate::output_file;
-use crate::render::layout::{marked_line, message_line, next_hint};
-use crate::render::screen::{Layout, Mark, Screen};
+use crate::render::layout::{message_line, next_hint};
+use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
@@ -77,15 +77,6 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
     }
     if screen.layout() == Layout::Accessible {
         out.push('\n');
-    }
-    for item in items.iter().filter(|item| item.files_unconfirmed) {
-        let msg_args = args!["where" => &item.reference];
-        out.push_str(&marked_line(
-            screen,
-            Mark::Warning,
-            "warning-files_unconfirmed",
-            &msg_args,
-        ));
     }
     for item in items {
         out.push_str(&super::inbox::render_notices(&item.notices, screen));

@@ -121,7 +121,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     let export: Export = backend
         .export(&ExportRequest {
             publisher: vec![own.id.clone()],
-            before_erasure: None,
+            for_backup: true,
         })
         .await
         .map_err(|failure| match failure.code() {
@@ -264,6 +264,10 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
             "backup-outside",
             &args!["paths" => data.outside.join(", ")],
         ));
+    }
+    if !data.lacking_files.is_empty() {
+        let slugs = args!["slugs" => data.lacking_files.join(", ")];
+        text += &marked_line(screen, Mark::Warning, "backup-lacking-files", &slugs);
     }
     for file in &data.removed {
         text.push_str(&message_line(

@@ -257,7 +257,10 @@ fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(
     write_new(path, PLAIN_MODE, &contents.map_err(Failure::internal)?)
 }
 
-async fn send(session: &Session<'_>, operation: &CharterOperation) -> ApiResult<CharterData> {
+pub(super) async fn send(
+    session: &Session<'_>,
+    operation: &CharterOperation,
+) -> ApiResult<CharterData> {
     match open(session).await? {
         Backend::Node(client) => client.call(operation).await,
         Backend::Store(stopped) => stopped.charter(operation),

@@ -11,9 +11,12 @@ use kreisnetz_api::{
     ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, ImportRequest, Source,
     SyncData, SyncProgressRequest,
 };
+use kreisnetz_api::{ApplyCharter, CharterOperation};
+use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::load;
 
+use super::charter;
 use super::{import, sync};
 use crate::connect::{Node, embedded, node_or_embedded};
 use crate::embedded::uninterrupted;
@@ -76,8 +79,10 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         Input::Bundle(path) => Network::from_bundle(path)?,
     };
     let is_new = !home.is_initialised();
-    if !is_new {
-        network.require_same(&home)?;
+    if !is_new
+        && let Some(own) = network.other_charter(&home, matches!(input, Input::Invitation(_)))?
+    {
+        replace_charter(session, &own, &network.charter).await?;
     }
     let mut data = ConnectData {
         dry_run: session.global.dry_run,
@@ -113,6 +118,38 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         flaws.unwrap_or_default() + &render(&response.data, has_digest, screen)
     })?;
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
+}
+
+/// Replaces the home's charter after confirmation. Its identity and entries stay.
+async fn replace_charter(
+    session: &mut Session<'_>,
+    own: &Chain,
+    new: &Chain,
+) -> Result<(), Failure> {
+    let values = args![
+        "own" => &own.name, "own_version" => own.number(), "own_digits" => own.check_digits().to_string(),
+        "new" => &new.name, "new_version" => new.number(), "new_digits" => new.check_digits().to_string(),
+    ];
+    let both = marked_line(
+        session.screen,
+        Mark::Warning,
+        "connect-other-charter",
+        &values,
+    );
+    if !session.needs_confirmation() {
+        session.output.note(both.trim_end());
+    } else {
+        session.confirm_statement(&both, "connect-replace")?;
+    }
+    let request = ApplyCharter {
+        contents: hex::encode(new.encode()),
+        replaces: Some(own.digest().to_string()),
+        without_majority: false,
+        dry_run: session.global.dry_run,
+    };
+    charter::send(session, &CharterOperation::Take(request))
+        .await
+        .map(drop)
 }
 
 /// Fills a new home with catalogs from the network or a bundle.

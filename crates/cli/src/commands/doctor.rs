@@ -107,7 +107,7 @@ fn exit_code(checks: &[Check]) -> u8 {
     match checks.iter().map(|check| check.level).max() {
         Some(Level::Error) => ErrorCode::NotReady.exit(),
         Some(Level::Warning) => ErrorCode::Degraded.exit(),
-        Some(Level::Ok) | None => 0,
+        Some(Level::Ok | Level::Notice) | None => 0,
     }
 }
 

@@ -27,8 +27,6 @@ enum ExportAction {
     Bundle {
         #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
         publisher: Vec<String>,
-        #[arg(long, value_name = "DAY")]
-        before_erasure: Option<String>,
         #[arg(short = 'o', value_name = "FILE")]
         file: PathBuf,
     },
@@ -59,14 +57,10 @@ struct DcatArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u8, Failure> {
     match args.action {
-        ExportAction::Bundle {
-            publisher,
-            before_erasure,
-            file,
-        } => {
+        ExportAction::Bundle { publisher, file } => {
             let request = ExportRequest {
                 publisher,
-                before_erasure,
+                for_backup: false,
             };
             bundle::run(session, request, file).await
         }

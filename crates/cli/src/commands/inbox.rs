@@ -82,15 +82,11 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
             .title
             .as_ref()
             .map(|title| title.as_untrusted().to_owned());
-        let mut below: Vec<String> = title
+        let below: Vec<String> = title
             .into_iter()
             .chain([detail(item, screen)])
             .filter(|part| !part.is_empty())
             .collect();
-        // Put the warning first, since the line is truncated to the terminal width.
-        if item.what == InboxKind::FilesUnconfirmed {
-            below.reverse();
-        }
         table.row_with_details(row(item, screen), &below.join(" · "), &[]);
     }
     let mut out = table.render();
@@ -195,9 +191,8 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
                 .reason
                 .as_ref()
                 .map(|reason| labels::withdrawal(language, reason));
-            let unconfirmed = (item.what == InboxKind::FilesUnconfirmed)
-                .then(|| language.say("inbox-files-unconfirmed"));
-            [unconfirmed, state, before, reason]
+
+            [state, before, reason]
                 .into_iter()
                 .flatten()
                 .collect::<Vec<_>>()

@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 use kreisnetz_admin::application;
 use kreisnetz_admin::founding::{self, Founder};
 use kreisnetz_admin::init::{self, InitRequest, RootKeys};
+use kreisnetz_api::Admission;
+use kreisnetz_api::PublisherRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{ApiResponse, Application, InitData, Source, terminal};
@@ -15,6 +17,7 @@ use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_present::wording::labels;
 
+use crate::connect::open_store;
 use crate::invocation::Invocation;
 use crate::render::command_names::translate_joined;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
@@ -46,6 +49,8 @@ pub(super) struct InitArgs {
     address: Vec<String>,
     #[arg(long, value_name = "env|none|URL")]
     proxy: Option<String>,
+    #[arg(long, conflicts_with = "found")]
+    new_identity: bool,
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
@@ -164,6 +169,9 @@ fn request(
         None => (session.flag_or_prompt(args.county.clone(), "--county", "init-county"))
             .map_err(with_example)?,
     };
+    if home.is_reader() && !args.new_identity {
+        require_no_member(session, &county)?;
+    }
     let name = if parse_ags(&county).is_some_and(|ags| ags.is_municipality()) {
         Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name")?)
     } else {
@@ -206,6 +214,27 @@ fn request(
         dry_run: session.global.dry_run,
     };
     Ok((request, host))
+}
+
+/// Fails if a reader's catalogs show `county` as a member. Its IT then probably wants `recover`.
+fn require_no_member(session: &Session<'_>, county: &str) -> Result<(), Failure> {
+    let Some(ags) = parse_ags(county).or_else(|| Some(find_strict(county).ok()?.ags())) else {
+        return Ok(());
+    };
+    let request = PublisherRequest {
+        county: ags.to_string(),
+    };
+    // Whatever keeps the store from answering stops `init` later.
+    let found = open_store(session.loaded).and_then(|store| store.query(&request));
+    match found.map(|response| response.data.publisher) {
+        Ok(known) if matches!(known.admission, Admission::Founding | Admission::Admitted) => {
+            Err(Failure::new(ErrorCode::AlreadyInitialised)
+                .detail("member")
+                .hint("member")
+                .with("name", known.name.as_untrusted()))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Renders the new identity and the next steps.

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_admin::recover::{self, Operator, RecoverRequest};
 use kreisnetz_admin::sheet::{SHEET_BYTES_MAX, Sheet};
+use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
 use kreisnetz_api::{ApiResponse, CatalogSource, LeafChange, RecoverData};
@@ -25,7 +26,7 @@ use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 
 /// Maximum number of items shown per list in the preview. An attacker with a stolen key may have
-/// added up to 20,000 entries.
+/// added thousands of entries.
 const LISTED_MAX: usize = 200;
 
 #[derive(clap::Parser, Debug)]
@@ -44,7 +45,7 @@ pub(super) struct RecoverArgs {
     #[arg(long)]
     offline: bool,
     #[arg(long)]
-    retire: bool,
+    stolen: bool,
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Result<u8, Failure> {
@@ -111,7 +112,8 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
         drop: args.drop,
         keep: args.keep,
         offline: args.offline,
-        retire: args.retire,
+        stolen: args.stolen,
+        leave: false,
         dry_run: global.dry_run,
         language: screen.language,
     };
@@ -127,6 +129,16 @@ impl Operator for Session<'_> {
         SecretScreen::new(self).read_key(number)
     }
 
+    fn was_key_stolen(&mut self) -> Result<bool, Failure> {
+        if !self.is_interactive() || self.global.yes {
+            return Ok(false);
+        }
+        match Session::confirm(self, "recover-stolen") {
+            Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
+            answer => answer.map(|()| true),
+        }
+    }
+
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
         if self.global.yes {
             // The other warnings can wait until the result is printed.
@@ -139,8 +151,8 @@ impl Operator for Session<'_> {
             return Ok(());
         }
         let summary = render_prompt(preview, self.screen);
-        let prompt_key = if preview.data.retire {
-            "retire-go-on"
+        let prompt_key = if preview.data.leave {
+            "leave-go-on"
         } else {
             "recover-go-on"
         };
@@ -168,12 +180,6 @@ fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
     } else {
         String::new()
     };
-    if data.retire {
-        let command = args!["command" => data.next.join(" · ")];
-        return before
-            + &marked_line(screen, Mark::Success, "retire-done", &Args::default())
-            + &next_hint(screen, "retire-next", &command);
-    }
     before
         + &marked_line(
             screen,
@@ -189,7 +195,7 @@ fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
         )
 }
 
-fn render_preview(data: &RecoverData, screen: &Screen) -> String {
+pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
     let language = screen.language;
     let source = match data.source {
         CatalogSource::Home => "recover-source-home",
@@ -206,7 +212,11 @@ fn render_preview(data: &RecoverData, screen: &Screen) -> String {
     let digits = args!["digits" => &data.network_check_digits];
     let mut text = message_line(
         screen,
-        "recover-title",
+        if data.leave {
+            "leave-title"
+        } else {
+            "recover-title"
+        },
         &args!["name" => data.name.as_untrusted()],
     );
     text += &facts(
@@ -293,7 +303,7 @@ fn render_preview(data: &RecoverData, screen: &Screen) -> String {
             |publishers| lapsing(publishers, screen),
         );
     }
-    if !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
+    if !data.leave && !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
         text += &message_line(screen, "recover-check", &Args::default());
     }
     text

@@ -470,7 +470,7 @@ fn mark(check: &Check, screen: &Screen) -> String {
     screen.mark(match (check.level, &check.hint) {
         (Level::Error, _) => Mark::Error,
         (Level::Warning, _) => Mark::Warning,
-        (Level::Ok, Some(_)) => Mark::Note,
+        (Level::Notice, _) | (Level::Ok, Some(_)) => Mark::Note,
         (Level::Ok, None) => Mark::Success,
     })
 }

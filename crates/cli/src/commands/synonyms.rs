@@ -138,7 +138,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("whoami|id|me|self|identity|profile|account|key|keys|fingerprint|werbinich|ich|profil $", Run("show self")),
     ("NODE join|login|connect|init|create|beitreten", Hint("join")),
     ("join|login|signin|signup|register|adduser|auth|enroll|setup|onboard|keygen|beitreten|anmelden|registrieren|mitmachen|einloggen", Hint("join")),
-    ("logout|leave|disconnect|reset|abmelden|austreten|verlassen|trennen", Hint("leave")),
+    ("logout|disconnect|reset|abmelden|verlassen|trennen", Hint("leave")),
     ("invitation|einladung $", Run("invite")),
     ("accept|approve|admit|endorse|requests|annehmen|aufnehmen|genehmigen|anfragen|antraege", Hint("approve")),
     ("vouch|buergen LIST $", Run("vouch")),

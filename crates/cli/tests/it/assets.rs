@@ -321,21 +321,12 @@ fn download_fails_when_storage_is_exhausted() {
     adopt(&town.nodes[1], &[]).fails(40, "disk_full");
     assert!(!has_adopted(&town.nodes[1]));
 
-    for (key, value, slug) in [
-        ("assets.free_min", "128KiB", ""),
-        ("assets.quota_per_publisher", "1MiB", "quota"),
-        ("assets.quota_per_publisher", "2GiB", ""),
-    ] {
-        town.nodes[1].stop();
-        town.nodes[1].run(&["config", "set", key, value]).ok();
-        fs::remove_dir_all(town.nodes[1].home.join("blobs")).unwrap();
-        town.nodes[1].start();
-        town.nodes[1].wait_ready();
-        if !slug.is_empty() {
-            adopt(&town.nodes[1], &[]).fails(40, slug);
-            assert!(!has_adopted(&town.nodes[1]));
-        }
-    }
+    town.nodes[1].stop();
+    town.nodes[1]
+        .run(&["config", "set", "assets.free_min", "128KiB"])
+        .ok();
+    town.nodes[1].start();
+    town.nodes[1].wait_ready();
     let folder = tempfile::tempdir().unwrap();
     adopt(&town.nodes[1], &["--to", folder.path().to_str().unwrap()]).ok();
     assert_checksums(folder.path());
@@ -611,7 +602,7 @@ fn unavailable_content_returns_404_or_409() {
 }
 
 #[test]
-fn blocking_a_publisher_deletes_its_downloaded_files() {
+fn adopter_keeps_the_files_of_a_blocked_publisher_to_itself() {
     let mut town = town(3, "none");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -647,17 +638,14 @@ fn blocking_a_publisher_deletes_its_downloaded_files() {
             "daten/eins.txt",
             "-o",
             to.to_str().unwrap(),
-            "--json",
         ])
-        .fails(21, "blocked");
+        .ok();
     wait_for("the refusal to peers", || {
         adopt(other, &["--dry-run"]).code == 30
     });
 
-    wait_for("the deletion", || {
-        let mut files = fs::read_dir(adopter.home.join("blobs/files")).unwrap();
-        files.next().is_none()
-    });
+    let mut files = fs::read_dir(adopter.home.join("blobs/files")).unwrap();
+    assert!(files.next().is_some());
 }
 
 #[test]

@@ -2,12 +2,12 @@
 
 use std::fs;
 
-use kreisnetz_blobs::{BlobStore, Limits, RetentionReason};
+use kreisnetz_blobs::{BlobStore, Limits};
 use serde_json::Value;
 
+use crate::retention::has_file;
 use crate::town::{CommandOutput, Node, Town, wait_for};
 
-const FORGED: &str = "uelzen/loot";
 const HONEST: &str = "uelzen/honest";
 
 /// Publishes an asset with a single file that contains `version`.
@@ -37,136 +37,156 @@ fn save(node: &Node, reference: &str) -> CommandOutput {
     ])
 }
 
-fn adopt(node: &Node, reference: &str, more: &[&str]) -> CommandOutput {
-    node.run(&[&["adopt", reference, "--yes", "--json"], more].concat())
-}
-
 fn items(node: &Node, command: &str) -> Vec<Value> {
     let answer = node.run(&[command, "--json"]).ok().json();
     answer["data"]["items"].as_array().unwrap().clone()
 }
 
-/// Returns the entry and version of each inbox warning about unconfirmed files.
-fn unconfirmed_reports(node: &Node) -> Vec<[Value; 2]> {
+/// Returns the kind and the entry of each message in the inbox.
+fn messages(node: &Node) -> Vec<String> {
+    let text = |value: &Value| value.as_str().unwrap().to_owned();
     let items = items(node, "inbox").into_iter();
     items
-        .filter(|item| item["what"] == "files_unconfirmed")
-        .map(|item| [item["ref"].clone(), item["version_before"].clone()])
+        .map(|item| text(&item["what"]) + " " + &text(&item["ref"]))
         .collect()
 }
 
-#[test]
-fn files_published_with_stolen_key_are_quarantined() {
-    let [owner, adopter, reader, copier] = [0, 1, 2, 3];
-    let mut town = Town::founded(4);
-    for index in [owner, reader, copier] {
-        let words = ["config", "set", "assets.steward", "false"];
-        town.nodes[index].run(&words).ok();
-    }
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(Node::wait_ready);
-    town.nodes[adopter].publish();
-    publish_asset(&town.nodes[owner], "honest", "1.0.0");
-    for index in [adopter, reader] {
-        wait_version(&town.nodes[index], HONEST, "1.0.0");
-    }
-    adopt(&town.nodes[adopter], HONEST, &[]).ok();
-    save(&town.nodes[reader], HONEST).ok();
-
-    // The thief publishes a version that gets adopted. The thief then replaces it with a version
-    // that is downloaded but not adopted.
-    town.nodes[owner].stop();
-    let mut thief = town.clone_node(owner);
-    thief.start();
-    thief.wait_ready();
-    publish_asset(&thief, "loot", "6.6.6");
-    wait_version(&town.nodes[adopter], FORGED, "6.6.6");
+fn adopt(node: &Node, reference: &str) {
     wait_for("the adoption", || {
-        adopt(&town.nodes[adopter], FORGED, &[]).code == 0
+        node.run(&["adopt", reference, "--yes"]).code == 0
     });
-    publish_asset(&thief, "loot", "6.6.7");
-    wait_version(&town.nodes[reader], FORGED, "6.6.7");
-    wait_for("the download", || {
-        save(&town.nodes[reader], FORGED).code == 0
-    });
-    thief.stop();
-
-    // Honest nodes never request a replaced version, so the test has to provoke such a request. A
-    // county that the adopter has blocked publishes the same files and goes offline. The reader
-    // then requests the files from their steward, which is the adopter.
-    let copy = format!("{}/copy", town.nodes[copier].slug);
-    let block = ["trust", town.nodes[copier].slug, "--block", "--yes"];
-    town.nodes[copier].publish();
-    wait_for("the block", || town.nodes[adopter].run(&block).code == 0);
-    publish_asset(&town.nodes[copier], "copy", "6.6.6");
-    wait_version(&town.nodes[reader], &copy, "6.6.6");
-    town.nodes[copier].stop();
-    let try_adopt = |town: &Town| adopt(&town.nodes[reader], &copy, &["--dry-run"]).code;
-    // The files of a replaced version are served only if its use is public.
-    wait_for("the private version to be withheld", || {
-        try_adopt(&town) == 30
-    });
-    adopt(&town.nodes[adopter], FORGED, &["--publish-version"]).ok();
-    wait_for("the adopter to serve the files", || try_adopt(&town) == 0);
-    assert!(unconfirmed_reports(&town.nodes[adopter]).is_empty());
-
-    town.nodes[reader].stop();
-    town.nodes[owner].recover(&["--drop", "loot"]).ok();
-    town.nodes[owner].start();
-    wait_for("the adopter's message", || {
-        !unconfirmed_reports(&town.nodes[adopter]).is_empty()
-    });
-    town.nodes[reader].start();
-    town.nodes[reader].wait_ready();
-    wait_for("the reader's message", || {
-        !unconfirmed_reports(&town.nodes[reader]).is_empty()
-    });
-    assert_eq!(
-        unconfirmed_reports(&town.nodes[reader]),
-        [[FORGED, "6.6.7"]]
-    );
-    save(&town.nodes[reader], FORGED).fails(21, "files_unconfirmed");
-    town.nodes[reader].wait_peers(2);
-    wait_for("the refusal to peers", || try_adopt(&town) == 30);
-
-    town.nodes[adopter].stop();
-    assert_eq!(
-        unconfirmed_reports(&town.nodes[adopter]),
-        [[FORGED, "6.6.6"]]
-    );
-    town.nodes[adopter].start();
-    let adopter = &town.nodes[adopter];
-    adopter.wait_ready();
-    let flags: Vec<_> = items(adopter, "adoptions")
-        .iter()
-        .map(|item| item["files_unconfirmed"] == true)
-        .collect();
-    assert_eq!(flags, [false, true]);
-    save(adopter, HONEST).ok();
-    let again = adopt(adopter, FORGED, &[]).ok().json();
-    assert_eq!(again["warnings"][0]["slug"], "files_unconfirmed");
-    assert_eq!(again["data"]["total_bytes"], 0);
-    let is_failing = || {
-        adopter
-            .failing_checks()
-            .contains(&"files_unconfirmed".into())
-    };
-    assert!(is_failing());
-    adopt(
-        adopter,
-        FORGED,
-        &["--stage", "ended", "--ended-reason", "replaced"],
-    )
-    .ok();
-    wait_for("the end of the warning", || !is_failing());
 }
 
-/// Returns the digests of the manifests that the node retains for `reason`.
-pub(crate) fn retained_for(node: &Node, reason: RetentionReason) -> Vec<String> {
+#[test]
+fn recovery_recalls_the_files_of_a_thief() {
+    let mut town = Town::started(2);
+    for slug in ["honest", "untouched"] {
+        publish_asset(&town.nodes[0], slug, "1.0.0");
+    }
+    town.nodes[0].stop();
+    let mut thief = town.clone_node(0);
+    let [owner, adopter] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    thief.start();
+    thief.wait_ready();
+    for slug in ["honest", "loot"] {
+        publish_asset(&thief, slug, "6.6.6");
+        wait_version(adopter, &format!("uelzen/{slug}"), "6.6.6");
+    }
+    for reference in [HONEST, "uelzen/loot", "uelzen/untouched"] {
+        adopt(adopter, reference);
+    }
+    thief.stop();
+
+    owner.recover(&["--stolen"]).ok();
+    owner.start();
+    wait_version(adopter, HONEST, "1.0.0");
+    let mut recalls = messages(adopter);
+    recalls.retain(|message| message.starts_with("recall"));
+    recalls.sort();
+    assert_eq!(recalls, ["recall uelzen/honest", "recall uelzen/loot"]);
+}
+
+#[test]
+fn everything_that_a_thief_erased_is_recovered() {
+    let mut town = Town::started(2);
+    publish_asset(&town.nodes[0], "honest", "1.0.0");
+    town.nodes[0].publish_service("lotse", "Lotse");
+    wait_for("the copy", || has_file(&town.nodes[1], "1.0.0"));
+    town.nodes[0].stop();
+    let mut thief = town.clone_node(0);
+    thief.start();
+    thief.wait_ready();
+    // Overwriting comes first, so that the erased version is not the real one.
+    publish_asset(&thief, "honest", "6.6.6");
+    for slug in ["honest", "lotse"] {
+        thief.withdraw(slug, "personal-data");
+    }
+    wait_for("the erasure", || {
+        !has_file(&town.nodes[1], "1.0.0") && town.nodes[1].title("uelzen/lotse").is_none()
+    });
+    thief.stop();
+    // The files must not depend on the drafts.
+    fs::remove_dir_all(town.nodes[0].home.join("drafts/honest")).unwrap();
+    town.nodes[0].start();
+    wait_for("the merge", || {
+        town.nodes[0].title("uelzen/lotse").is_none()
+    });
+    town.nodes.iter_mut().for_each(|node| _ = node.stop());
+    town.advance_days(10);
+    town.nodes.iter_mut().for_each(Node::start);
+
+    let folder = town.folder().to_owned();
+    let [owner, other] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    owner.wait_responsive();
+    owner.run(&["sync"]).ok();
+    let backup = owner
+        .run(&["backup", "create", folder.to_str().unwrap(), "--json"])
+        .ok()
+        .json();
+    owner.stop();
+    let other_before = {
+        other.stop();
+        other.snapshot()
+    };
+    for source in [
+        &[][..],
+        &["--from", backup["data"]["file"].as_str().unwrap()],
+    ] {
+        other.start();
+        other.wait_ready();
+        owner.recover(&[source, &["--stolen"]].concat()).ok();
+        assert_eq!(
+            fs::read(owner.home.join("drafts/honest/data.txt")).unwrap(),
+            b"1.0.0"
+        );
+        owner.listen();
+        owner.start();
+        other.wait_title("uelzen/lotse", "Lotse");
+        wait_for("the files", || has_file(other, "1.0.0"));
+        owner.stop();
+        other.stop();
+        fs::remove_dir_all(&owner.home).unwrap();
+        other.restore(&other_before);
+    }
+}
+
+#[test]
+fn adopter_is_warned_of_an_old_key_and_keeps_its_copy() {
+    let mut town = Town::started(2);
+    publish_asset(&town.nodes[0], "honest", "1.0.0");
+    adopt(&town.nodes[1], HONEST);
+    town.nodes.iter_mut().for_each(|node| _ = node.stop());
+    town.advance_days(200);
+    town.nodes.iter_mut().for_each(Node::start);
+    let [finder, adopter] = &town.nodes[..] else {
+        unreachable!()
+    };
+    finder.wait_ready();
+    publish_asset(finder, "honest", "6.6.6");
+    wait_version(adopter, HONEST, "6.6.6");
+    assert_eq!(messages(adopter)[0], "publisher_returned uelzen/honest");
+
+    adopter.run(&["trust", "uelzen", "--block", "--yes"]).ok();
+    wait_for("the block", || {
+        messages(adopter)[0] == "blocked uelzen/honest"
+    });
+    let to = adopter.home.with_extension("out");
+    adopter
+        .run(&["download", HONEST, "-o", to.to_str().unwrap()])
+        .ok();
+    assert_eq!(fs::read(to.join("data.txt")).unwrap(), b"1.0.0");
+}
+
+/// Returns the ids of the file sets that the node keeps for a purpose, such as `Own` or `Retired`.
+pub(crate) fn retained_for(node: &Node, purpose: &str) -> Vec<String> {
     let store = BlobStore::open(&node.home.join("blobs"), Limits::default()).unwrap();
-    let kept = store.retained().into_iter();
-    kept.filter(|(_, kept)| kept.reasons.contains(&reason))
-        .map(|(digest, _)| digest.to_string())
+    let kept = store.kept().into_iter();
+    kept.filter(|(_, kept)| format!("{:?}", kept.retention.purpose).starts_with(purpose))
+        .map(|(id, _)| id.to_string())
         .collect()
 }
 
@@ -182,7 +202,7 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     publish_asset(owner, "honest", "1.0.0");
     let mut own = Vec::new();
     wait_for("the own files", || {
-        own = retained_for(owner, RetentionReason::Own);
+        own = retained_for(owner, "Own");
         !own.is_empty()
     });
     owner.stop();
@@ -199,9 +219,9 @@ fn keeps_original_files_when_key_theft_is_suspected() {
 
     owner.start();
     wait_for("the thief's files", || {
-        !retained_for(owner, RetentionReason::Stewarded).is_empty()
+        !retained_for(owner, "Stewarded").is_empty()
     });
-    assert_eq!(retained_for(owner, RetentionReason::Own), own);
+    assert_eq!(retained_for(owner, "Own"), own);
     wait_for("the files of the lost entry", || {
         let saved = fs::read_dir(owner.home.join("conflicts"))
             .into_iter()
@@ -214,10 +234,8 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     owner
         .run(&["acknowledge", "--json"])
         .fails(2, "missing_input");
-    let stewarded = retained_for(owner, RetentionReason::Stewarded);
+    let stewarded = retained_for(owner, "Stewarded");
     let done = owner.run(&["acknowledge", "--yes", "--json"]).ok().json();
     assert_ne!(done["data"]["foreign_heads"]["count"], 0);
-    wait_for("the release", || {
-        retained_for(owner, RetentionReason::Own) == stewarded
-    });
+    wait_for("the release", || retained_for(owner, "Own") == stewarded);
 }

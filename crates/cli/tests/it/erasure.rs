@@ -1,4 +1,4 @@
-//! A name published by mistake disappears from all output immediately, and from all disks later.
+//! A name published by mistake disappears from all output immediately, and then from all disks.
 
 mod traces;
 
@@ -7,7 +7,7 @@ use std::fs;
 use kreisnetz_entries::manifest::Manifest;
 use traces::{contains, count_served, find_on_disk};
 
-use crate::assets::write_asset;
+use crate::compromised_keys::publish_asset;
 use crate::interop::curl;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, service, wait_for, wait_until};
@@ -187,7 +187,7 @@ impl MarkedAsset {
         assert_eq!(found, [""; 0], "at {}", node.slug);
         // A throttled background task withholds the files.
         wait_for(&format!("{} to withhold the files", node.slug), || {
-            count_served(node, &self.manifest) == 0
+            count_served(node, self.reference, &self.manifest) == 0
         });
         assert_eq!(node.search(self.name), [""; 0], "at {}", node.slug);
     }
@@ -211,13 +211,17 @@ fn wait_error(node: &Node, reference: &str, slug: &str) {
     });
 }
 
-fn wait_retired(node: &Node) {
-    wait_for("the start of the grace period", || {
-        let mut records = fs::read_dir(node.home.join("blobs/kept"))
-            .unwrap()
-            .flatten();
-        records.all(|record| fs::read(record.path()).is_ok_and(|bytes| contains(&bytes, "retired")))
-    });
+fn end_adoption(node: &Node, reference: &str) {
+    node.run(&[
+        "adopt",
+        reference,
+        "--stage",
+        "ended",
+        "--ended-reason",
+        "legal",
+        "--yes",
+    ])
+    .ok();
 }
 
 #[test]
@@ -254,7 +258,10 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     }
     // Stall the steward's index.
     fs::write(&failpoint, "index-commit wait").unwrap();
-    assert_eq!(count_served(publisher, &marked.manifest), 2);
+    assert_eq!(
+        count_served(publisher, marked.reference, &marked.manifest),
+        2
+    );
 
     let withdrawn = publisher
         .run(&["withdraw", "kuubu", "--reason", "personal-data", "--yes"])
@@ -277,7 +284,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     for (node, port) in town.nodes.iter().zip(&ports) {
         node.wait_title(marked.reference, "Portal");
         assert_eq!(marked.leaking_responses(node, *port), [""; 0]);
-        assert_eq!(count_served(node, &marked.manifest), 0);
+        assert_eq!(count_served(node, marked.reference, &marked.manifest), 0);
     }
     fs::remove_file(failpoint).unwrap();
 
@@ -286,20 +293,17 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     marked.wait_deleted(&town.nodes[3]);
     town.nodes.pop();
 
-    for node in &mut town.nodes {
-        wait_retired(node);
-        node.stop();
-        let files = node.home.join("blobs/files");
-        let kept = find_on_disk(node, marked.name).into_iter();
-        assert_eq!(
-            kept.filter(|path| path.starts_with(&files)).count(),
-            2,
-            "kept for recover"
-        );
-    }
-    assert_eq!(marked.leaking_commands(&town.nodes[1]), [""; 0], "stopped");
+    marked.wait_deleted(&town.nodes[2]);
 
-    town.advance_days(31);
+    // Only its administrator deletes what a county has adopted.
+    let adopter = &town.nodes[1];
+    assert!(adopter.failing_checks().contains(&"files_to_delete".into()));
+    assert!(!find_on_disk(adopter, marked.name).is_empty());
+    end_adoption(adopter, marked.reference);
+    marked.wait_deleted(adopter);
+    town.nodes.iter_mut().for_each(|node| _ = node.stop());
+    assert_eq!(marked.leaking_commands(&town.nodes[1]), [""; 0], "stopped");
+    town.advance_days(1);
     town.nodes.iter_mut().for_each(Node::start);
     for node in &town.nodes {
         marked.wait_deleted(node);
@@ -316,20 +320,15 @@ fn blocked_entry_is_promptly_erased_from_disk() {
     town.nodes[0]
         .run(&["trust", "coesfeld", "--block", "--yes"])
         .ok();
-    locally.wait_deleted(&town.nodes[0]);
-    locally.assert_hidden(&town.nodes[0], ports[0]);
+    wait_error(&town.nodes[0], locally.reference, "blocked");
+    wait_for("the files to be withheld", || {
+        count_served(&town.nodes[0], locally.reference, &locally.manifest) == 0
+    });
+    assert_eq!(town.nodes[0].search(locally.name), [""; 0]);
     let inbox = town.nodes[0].run(&["inbox"]).ok().stdout;
     assert!(inbox.contains("blocked\tcoesfeld/kuubu"), "{inbox}");
-    let end = [
-        "adopt",
-        locally.reference,
-        "--stage",
-        "ended",
-        "--ended-reason",
-        "legal",
-        "--yes",
-    ];
-    town.nodes[0].run(&end).ok();
+    end_adoption(&town.nodes[0], locally.reference);
+    locally.assert_hidden(&town.nodes[0], ports[0]);
 
     let file = town.folder().join("proposal.cbor");
     let file = file.to_str().unwrap();
@@ -356,9 +355,7 @@ fn blocked_entry_is_promptly_erased_from_disk() {
     );
     town.nodes[1].start();
     town.nodes[1].wait_ready();
-    for node in &town.nodes {
-        by_charter.wait_deleted(node);
-    }
+    by_charter.wait_deleted(&town.nodes[2]);
     for (node, port) in town.nodes.iter().zip(&ports).take(2) {
         wait_error(node, by_charter.reference, "blocked");
         by_charter.assert_hidden(node, *port);
@@ -375,13 +372,29 @@ fn blocked_entry_is_promptly_erased_from_disk() {
     town.nodes[0]
         .run(&["backup", "verify", backup["data"]["file"].as_str().unwrap()])
         .ok();
+    // The publisher and the adopter keep their files until they decide otherwise.
+    assert!(crate::retention::has_file(
+        &town.nodes[0],
+        "Quirlbeck hat Version 2.1.0 geprüft."
+    ));
+    assert!(crate::retention::has_file(
+        &town.nodes[1],
+        "Quirlbeck hat Version 2.0.0 geprüft."
+    ));
+    end_adoption(&town.nodes[1], by_charter.reference);
+    by_charter.wait_deleted(&town.nodes[1]);
+    town.nodes[0].withdraw("kuubu", "legal");
+    town.nodes[0].stop();
+    town.advance_days(1);
+    town.nodes[0].start();
+    by_charter.wait_deleted(&town.nodes[0]);
     // The catalog can still be verified and updated.
     town.nodes[0].publish_service("rufbus", "Rufbus");
     town.nodes[1].wait_title("uelzen/rufbus", "Rufbus");
 }
 
 #[test]
-fn erases_entries_published_under_a_previous_identity() {
+fn new_identity_takes_over_files_and_erases_only_its_own() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");
@@ -409,6 +422,10 @@ fn erases_entries_published_under_a_previous_identity() {
     let old_entry = format!("{old_id}/kuubu@2.1.0");
     wait_for("the old catalog", || new.title(&old_entry).is_some());
     new.run(&["publish", "--from", "celle", "--yes"]).ok();
+    assert!(crate::retention::has_file(
+        new,
+        "Quirlbeck hat Version 2.1.0 geprüft."
+    ));
     vouch(&town, &new_id);
     for node in &town.nodes {
         wait_for("the change of identity", || {
@@ -423,60 +440,69 @@ fn erases_entries_published_under_a_previous_identity() {
     new.withdraw("kuubu", "personal-data");
     for node in &town.nodes {
         wait_error(node, marked.reference, "withdrawn");
-        wait_for("the old entry to be hidden", || {
-            node.title(&old_entry).is_none()
-        });
     }
-    assert_eq!(marked.leaking_commands(adopter), [""; 0]);
-    let saved = town.folder().join("saved");
-    let adopted = adopter.run(&[
-        "adopt",
-        marked.reference,
-        "--to",
-        saved.to_str().unwrap(),
-        "--yes",
-    ]);
-    assert!(!saved.exists(), "{adopted:?}");
-    assert!(adopted.stderr.contains("[withdrawn, exit"), "{adopted:?}");
-
-    for node in &mut town.nodes {
-        wait_retired(node);
-        node.stop();
-    }
-    town.advance_days(31);
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(|node| marked.wait_deleted(node));
+    assert!(adopter.title(&old_entry).is_some());
+    assert!(crate::retention::has_file(
+        adopter,
+        "Quirlbeck hat Version 2.0.0 geprüft."
+    ));
 }
 
 #[test]
-fn erased_files_can_be_recovered_from_a_bundle() {
-    let mut town = Town::started(2);
-    write_asset(&town.nodes[0], 4, 100);
-    town.nodes.iter().for_each(|node| drop(node.publish()));
-    let files =
-        |node: &Node| fs::read_dir(node.home.join("blobs/files")).map_or(0, Iterator::count);
-    wait_for("the steward's copy", || files(&town.nodes[1]) == 4);
-    town.nodes[0].withdraw("kuubu", "legal");
-    wait_retired(&town.nodes[1]);
+fn naming_a_list_revives_no_files() {
+    let mut town = Town::founded(3);
+    town.nodes[1].timing.fetch_timeout = std::time::Duration::ZERO;
+    // The attacker signs the list while it is offline, and then keeps none of the files.
+    publish_asset(&town.nodes[2], "copy", "1.0.0");
+    for files in ["blobs/files", "drafts/copy"] {
+        fs::remove_dir_all(town.nodes[2].home.join(files)).unwrap();
+    }
+    fs::remove_file(town.nodes[2].home.join("drafts/copy.toml")).unwrap();
+    town.nodes[..2].iter_mut().for_each(Node::start);
+    let [publisher, adopter, attacker] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    publisher.wait_ready();
+    publish_asset(publisher, "kuubu", "1.0.0");
+    wait_for("the adoption", || {
+        adopter.run(&["adopt", "uelzen/kuubu", "--yes"]).code == 0
+    });
+    let manifest = Manifest::decode(&curl(adopter, "/v1/entries/uelzen/kuubu/manifest")).unwrap();
+    publisher.withdraw("kuubu", "personal-data");
+    wait_for("the files to be withheld", || {
+        count_served(adopter, "uelzen/kuubu", &manifest) == 0
+    });
 
-    let bundle = town.folder().join("before.bundle");
-    let bundle = bundle.to_str().unwrap();
-    let export = ["export", "bundle", "--publisher", "uelzen", "-o", bundle];
-    town.nodes[1]
-        .run(&[&export[..], &["--before-erasure", "2020-01-01"]].concat())
-        .ok();
-    let owner = &mut town.nodes[0];
-    owner.stop();
-    fs::remove_dir_all(owner.home.join("blobs")).unwrap();
-    owner.recover(&["--from", bundle]).ok();
-    owner.start();
-    wait_for("the files at their publisher", || files(owner) == 4);
+    attacker.start();
+    attacker.wait_ready();
+    attacker.publish();
+    wait_for("the list at its steward", || {
+        adopter.title("coesfeld/copy").is_some()
+            && count_served(adopter, "coesfeld/copy", &manifest) > 0
+    });
+    // A holder of the list alone does not keep the download waiting either.
+    let to = adopter.home.with_extension("out");
+    adopter
+        .run(&[
+            "download",
+            "coesfeld/copy",
+            "-o",
+            to.to_str().unwrap(),
+            "--json",
+        ])
+        .fails(30, "no_holder");
+    assert_eq!(
+        count_served(adopter, "coesfeld/copy", &manifest),
+        1,
+        "only the list"
+    );
+    assert_eq!(count_served(adopter, "uelzen/kuubu", &manifest), 0);
 }
 
 #[test]
-fn read_only_socket_refuses_export_before_erasure() {
+fn read_only_socket_refuses_export_for_backup() {
     let town = Town::started(1);
-    let path = "/v1/export?publisher=uelzen&before_erasure=2020-01-01";
+    let path = "/v1/export?publisher=uelzen&for_backup=true";
     let body: serde_json::Value = serde_json::from_slice(&curl(&town.nodes[0], path)).unwrap();
     assert_eq!(body["error"]["slug"], "permission_denied");
 }

@@ -211,16 +211,16 @@ fn reloads_web_settings() {
 #[test]
 fn downloads_files_hosted_by_other_nodes() {
     let mut town = town(3);
-    let [uelzen, reader, low_quota] = &mut town.nodes[..] else {
+    let [uelzen, reader, full] = &mut town.nodes[..] else {
         unreachable!()
     };
-    low_quota.stop();
-    set(low_quota, "assets.quota_per_publisher", "1KiB");
-    low_quota.start();
+    full.stop();
+    set(full, "assets.free_min", "1000TiB");
+    full.start();
     write_asset(uelzen, 4, 200_000);
     uelzen.publish();
-    low_quota.wait_ready();
-    wait_known(&[reader, low_quota]);
+    full.wait_ready();
+    wait_known(&[reader, full]);
     let entry = curl(reader, "/entries/uelzen/kuubu?lang=en", &[]);
     let list = curl(reader, entry.link("/files"), &[]);
     let link = list.link("gro%C3%9F.bin");
@@ -245,13 +245,13 @@ fn downloads_files_hosted_by_other_nodes() {
         "nichts/files/a.txt",
         "nichts/files",
     ] {
-        let page = curl(low_quota, &format!("/entries/uelzen/{missing}"), &[]);
+        let page = curl(full, &format!("/entries/uelzen/{missing}"), &[]);
         assert!(
             page.status == 404 && page.text().contains("<h1"),
             "{missing}"
         );
     }
-    let refused = curl(low_quota, link, &[]);
+    let refused = curl(full, link, &[]);
     assert!(
         refused.status == 507
             && refused
@@ -267,7 +267,7 @@ fn downloads_files_hosted_by_other_nodes() {
         file.body[99_990..]
     );
     reader.stop();
-    let away = curl(low_quota, link, &[]);
+    let away = curl(full, link, &[]);
     assert!(
         away.status == 503 && away.text().contains("out of reach"),
         "{}",

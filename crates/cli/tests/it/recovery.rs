@@ -2,11 +2,16 @@
 
 use std::fs;
 
+use kreisnetz_identity::KeyRole;
+use kreisnetz_net::invitation::Invitation;
+use kreisnetz_net::peer_address::Contact;
 use serde_json::{Value, json};
 
 use crate::assets::write_asset;
 use crate::backups::has_all_files;
+use crate::compromised_keys::publish_asset;
 use crate::health::{enable_metrics, wait_check_level};
+use crate::town::free_port;
 use crate::town::{Node, Town, service, wait_for};
 
 fn wait_epoch(node: &Node, epoch: &Value) {
@@ -171,43 +176,182 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     assert_eq!(uelzen.status()["keys"]["foreign_heads"]["count"], 0);
 }
 
+/// Returns an invitation that names only `node`.
+fn invitation(node: &Node) -> String {
+    let charter = kreisnetz_home::charter_file::read(&node.home.join("charter.cbor")).unwrap();
+    let key = kreisnetz_home::read_key(&node.home.join("keys/transport.key"), KeyRole::Transport)
+        .unwrap();
+    let address = format!(
+        "/ip4/127.0.0.1/tcp/{}/p2p/{}",
+        node.port,
+        kreisnetz_home::peer_id(&key)
+    );
+    Invitation::new(&charter, [vec![Contact::parse(&address).unwrap()]])
+        .unwrap()
+        .to_string()
+}
+
 #[test]
-fn erased_catalog_can_be_recovered_from_an_export() {
-    let mut town = Town::founded(2);
-    let bundle = town.folder().join("uelzen.bundle").display().to_string();
-    let [uelzen, holder] = &mut town.nodes[..] else {
+fn lost_machine_is_replaced_with_an_invitation_and_the_sheet() {
+    let mut town = Town::started(2);
+    town.nodes
+        .iter()
+        .for_each(|node| drop(node.publish_service("lotse", "Lotse")));
+    let [uelzen, other] = &mut town.nodes[..] else {
         unreachable!()
     };
-    for node in [&mut *uelzen, holder] {
-        node.start();
-        node.wait_ready();
-    }
-    uelzen.publish_service("lotse", "Lotse");
-    uelzen.publish_service("raeume", "Räume");
-    holder.wait_title("uelzen/raeume", "Räume");
-    // Blocking deletes the catalog. It is pulled again once the block is lifted.
-    holder.run(&["trust", "uelzen", "--block", "--yes"]).ok();
-    wait_for("the deletion", || holder.log().contains("store_rewritten"));
-    holder.run(&["trust", "uelzen", "--forget", "--yes"]).ok();
-    holder.wait_title("uelzen/raeume", "Räume");
-
-    let export = ["export", "bundle", "--publisher", "uelzen", "-o", &bundle];
-    let export = [&export[..], &["--before-erasure", "2020-01-01", "--json"]].concat();
-    holder.run(&export).fails(4, "not_found");
-
-    // A thief controls Uelzen's machine from here on.
-    for slug in ["lotse", "raeume"] {
-        uelzen.withdraw(slug, "personal-data");
-        let reference = format!("uelzen/{slug}");
-        wait_for("the erasure", || holder.title(&reference).is_none());
-    }
+    other.wait_title("uelzen/lotse", "Lotse");
     uelzen.stop();
     fs::remove_dir_all(&uelzen.home).unwrap();
-    holder.run(&export).ok();
-    uelzen.recover(&["--from", &bundle]).ok();
-    uelzen.listen();
-    uelzen.start();
-    holder.wait_title("uelzen/raeume", "Räume");
+    // No address of the charter works any more.
+    other.stop();
+    other.port = free_port();
+    other.listen();
+    other.start();
+    other.wait_ready();
+
+    uelzen.run(&["connect", &invitation(other)]).ok();
+    let init = [
+        "init",
+        "--county",
+        "03360",
+        "--contact",
+        "it@uelzen.example",
+        "--no-input",
+        "--json",
+    ];
+    let refused = uelzen.run(&init).json();
+    assert!(
+        refused["error"].to_string().contains("kreisnetz recover"),
+        "{refused}"
+    );
+    let recovered = uelzen.recover(&[]).ok().json();
+    uelzen.publish_service("rufbus", "Rufbus");
+    wait_epoch(other, &recovered["data"]["epoch"]);
+    other.wait_title("uelzen/lotse", "Lotse");
+    other.wait_title("uelzen/rufbus", "Rufbus");
+}
+
+#[test]
+fn catalog_that_nobody_delivers_is_named() {
+    let mut town = Town::founded(3);
+    town.nodes[..2].iter_mut().for_each(Node::start);
+    let reader = town.visitor("reader");
+    let [uelzen, holder, third] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    for (node, title) in [(&*uelzen, "Lotse"), (&*holder, "Wegweiser")] {
+        node.wait_ready();
+        node.publish_service("lotse", title);
+    }
+    holder.wait_title("uelzen/lotse", "Lotse");
+    let id = uelzen.status()["publisher"]["id"]
+        .as_str()
+        .unwrap()
+        .parse()
+        .unwrap();
+    uelzen.stop();
+    holder.stop();
+    let mut store = kreisnetz_home::store::open(&kreisnetz_home::Home::new(&holder.home)).unwrap();
+    store
+        .block_entries(&[(id, "lotse".parse().unwrap())].into())
+        .unwrap();
+    drop(store);
+    holder.start();
+    third.start();
+
+    let connected = reader
+        .run(&["connect", &invitation(holder), "--json"])
+        .ok()
+        .json();
+    assert_eq!(connected["warnings"][0]["where"], "uelzen", "{connected}");
+    assert!(reader.title("luechow-dannenberg/lotse").is_some());
+    wait_for("the notice", || third.failing_checks() == ["undelivered"]);
+    assert!(
+        third
+            .run(&["status"])
+            .ok()
+            .stdout
+            .contains("fetched: uelzen")
+    );
+}
+
+#[test]
+fn honest_invitation_frees_a_reader_from_a_forged_network() {
+    let mut town = Town::started(1);
+    let (reader, mut forger) = (town.visitor("reader"), town.clone_node(0));
+    let honest = &mut town.nodes[0];
+    honest.publish_service("lotse", "Lotse");
+    // Both charters continue the same first version.
+    for (node, name) in [(&*honest, "echt"), (&forger, "falsch")] {
+        let file = node.home.with_extension(name).display().to_string();
+        node.run(&["charter", "propose", "--name", name, "-o", &file])
+            .ok();
+        node.run(&[
+            "charter",
+            "sign",
+            &file,
+            "--sheet",
+            &honest.sheet(),
+            "--yes",
+        ])
+        .ok();
+        node.run(&["charter", "take", &file, "--yes"]).ok();
+    }
+    honest.stop();
+    forger.start();
+    reader.run(&["connect", &invitation(&forger)]).ok();
+    forger.stop();
+    honest.start();
+
+    let asked = reader.run(&["connect", &invitation(honest)]);
+    assert!(
+        asked.code == 2
+            && ["\"echt\"", "\"falsch\""]
+                .iter()
+                .all(|it| asked.stderr.contains(it)),
+        "{asked:?}"
+    );
+    reader.run(&["connect", &invitation(honest), "--yes"]).ok();
+    assert_eq!(reader.status()["network"]["name"], "echt");
+    assert!(reader.title("uelzen/lotse").is_some());
+}
+
+#[test]
+fn leaving_keeps_the_work_and_destroys_the_keys() {
+    let mut town = Town::started(1);
+    town.nodes[0].publish();
+    town.join("03351", "celle");
+    let [trustee, celle] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    let id = celle.status()["publisher"]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    wait_for("the vouch", || {
+        trustee.run(&["vouch", &id, "--yes"]).code == 0
+    });
+    celle.publish();
+    wait_for("the catalog", || trustee.title("celle/county").is_some());
+    celle.stop();
+    trustee.stop();
+    let leave = |node: &Node| node.run(&["leave", "--sheet", &node.sheet(), "--yes", "--json"]);
+    leave(trustee).fails(2, "usage");
+    publish_asset(celle, "kuubu", "1.0.0");
+    assert_ne!(leave(celle).code, 0, "nobody holds the files");
+    assert!(celle.home.join("keys/signing.key").exists());
+
+    trustee.start();
+    trustee.wait_ready();
+    leave(celle).ok();
+    assert_eq!(fs::read_dir(celle.home.join("keys")).unwrap().count(), 0);
+    let has_left = || trustee.run(&["show", "celle"]).stdout.contains("Left on");
+    assert!(has_left() && crate::retention::has_file(trustee, "1.0.0"));
+
+    celle.recover(&[]).ok();
+    celle.start();
+    wait_for("the return", || !has_left());
 }
 
 #[test]

@@ -2,13 +2,11 @@
 
 use std::fs;
 
-use kreisnetz_blobs::RetentionReason::{Adopted, Retired, Stewarded};
-
 use crate::compromised_keys::{publish_asset, retained_for};
 use crate::town::{Node, Town, wait_for};
 
 /// Whether the node stores the file that `publish_asset` writes for `version`.
-fn has_file(node: &Node, version: &str) -> bool {
+pub(crate) fn has_file(node: &Node, version: &str) -> bool {
     let files = fs::read_dir(node.home.join("blobs/files")).unwrap();
     files
         .flatten()
@@ -16,7 +14,7 @@ fn has_file(node: &Node, version: &str) -> bool {
 }
 
 #[test]
-fn keeps_adopted_files_until_erased() {
+fn keeps_adopted_files_until_the_adoption_ends() {
     let mut town = Town::started(2);
     let [publisher, adopter] = &mut town.nodes[..] else {
         unreachable!()
@@ -25,10 +23,10 @@ fn keeps_adopted_files_until_erased() {
     wait_for("the first version", || has_file(adopter, "1.0.0"));
     adopter.run(&["adopt", "uelzen/kuubu", "--yes"]).ok();
     wait_for("the adoption", || {
-        !retained_for(adopter, Adopted).is_empty()
+        !retained_for(adopter, "Adopted").is_empty()
     });
     adopter.stop();
-    let adopted = retained_for(adopter, Adopted);
+    let adopted = retained_for(adopter, "Adopted");
 
     // Without this file the adopted version is unpinned, so the next version replaces it.
     fs::remove_file(adopter.home.join(kreisnetz_home::VERSIONS_FILE)).unwrap();
@@ -36,21 +34,29 @@ fn keeps_adopted_files_until_erased() {
     adopter.start();
     // Housekeeping updates the retention reasons before it fetches.
     wait_for("the second version", || has_file(adopter, "2.0.0"));
-    assert_eq!(retained_for(adopter, Adopted), adopted);
-    assert!(retained_for(adopter, Retired).is_empty());
+    assert_eq!(retained_for(adopter, "Adopted"), adopted);
+    assert!(retained_for(adopter, "Retired").is_empty());
 
     publisher.withdraw("kuubu", "personal-data");
-    wait_for("the grace period", || {
-        retained_for(adopter, Retired).len() == 2
-    });
+    wait_for("the deletion of the copy", || !has_file(adopter, "2.0.0"));
     adopter.stop();
-    assert!(has_file(adopter, "1.0.0"));
     town.advance_days(31);
     let adopter = &mut town.nodes[1];
     adopter.start();
-    wait_for("the deletion", || {
-        !has_file(adopter, "1.0.0") && !has_file(adopter, "2.0.0")
-    });
+    adopter.run(&["sync"]).ok();
+    assert!(has_file(adopter, "1.0.0"));
+    adopter
+        .run(&[
+            "adopt",
+            "uelzen/kuubu",
+            "--stage",
+            "ended",
+            "--ended-reason",
+            "legal",
+            "--yes",
+        ])
+        .ok();
+    wait_for("the deletion", || !has_file(adopter, "1.0.0"));
 }
 
 #[test]
@@ -71,12 +77,12 @@ fn keeps_spare_copy_when_entry_returns() {
 
     publisher.withdraw("kuubu", "mistake");
     wait_for("the grace period", || {
-        !retained_for(holder, Retired).is_empty()
+        !retained_for(holder, "Retired").is_empty()
     });
     publisher.run(&["publish", "kuubu", "--yes"]).ok();
     wait_for("the reinstatement", || {
-        retained_for(holder, Retired).is_empty()
+        retained_for(holder, "Retired").is_empty()
     });
-    assert_eq!(retained_for(holder, Stewarded).len(), 1);
+    assert_eq!(retained_for(holder, "Spare").len(), 1);
     assert!(has_file(holder, "1.0.0"));
 }

@@ -41,14 +41,7 @@ fn settings_take_effect() {
 
     write_asset(uelzen, 4, 2_000_000);
     uelzen.publish();
-    wait_for("the asset", || !node.search("kuubu").is_empty());
-    let refused = node.run(&["adopt", "uelzen/kuubu", "--yes", "--json"]);
-    assert!(
-        refused
-            .fails(40, "quota")
-            .to_string()
-            .contains("assets.total")
-    );
+    wait_for("the notice", || node.failing_checks() == ["copies_full"]);
 }
 
 #[test]

@@ -82,10 +82,26 @@ fn one_county_absorbs_another() {
             &format!("{draft}\n{}\n", row.split('`').next().unwrap()),
         );
     }
+    let file = old.home.with_extension("cbor");
+    let file = file.to_str().unwrap();
+    old.run(&[
+        "charter",
+        "propose",
+        "--remove-trustee",
+        "uelzen",
+        "-o",
+        file,
+    ])
+    .ok();
+    for node in [&*successor, &*adopter] {
+        node.run(&["charter", "sign", file, "--sheet", &node.sheet(), "--yes"])
+            .ok();
+    }
+    old.run(&["charter", "take", file, "--yes"]).ok();
     let recipe = Recipe::load(MANUAL, "One county absorbs another").replace("SHEET", &old.sheet());
     let old = RefCell::new(old);
     recipe.run(|county, words| {
-        if words[0] == "recover" {
+        if words[0] == "leave" {
             old.borrow_mut().stop();
         }
         if county == "uelzen" {

@@ -68,7 +68,6 @@ fn read_only_node_applies_membership_and_blocking_rules() {
         &["adopt", &reference, "--stage", "interest", "--yes"],
         &["vouch", "uelzen", "--yes"],
         &["backup", "create"],
-        &["recover"],
     ] {
         let refused = reader.run(arguments);
         assert_eq!(refused.code, 10, "{arguments:?}: {refused:?}");

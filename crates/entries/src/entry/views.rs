@@ -136,6 +136,8 @@ impl<'a> CountyView<'a> {
         area_km2: text;
         /// Returns the day on which the publisher last confirmed its entries.
         confirmed_on: date;
+        /// Returns the day on which the publisher left the network.
+        left: date;
     }
 
     /// Returns the AGS, or `None` for a partner organisation.

@@ -79,6 +79,12 @@ pub(super) const COUNTY: Schema = Schema {
             "successors, official keys",
         ),
         Field::optional(
+            "left",
+            Shape::PastDate,
+            "ausgetreten am; setzt kreisnetz leave",
+            "left on; set by kreisnetz leave",
+        ),
+        Field::optional(
             "confirmed_on",
             Shape::PastDate,
             "Einträge bestätigt am; setzt kreisnetz publish --confirm",

@@ -66,9 +66,7 @@ settings! {
 
     /// Storage of asset files.
     assets: Assets {
-        /// Storage quota per publisher.
-        quota_per_publisher: Size = "2GiB", Text(SIZE), Restart;
-        /// Total storage quota.
+        /// Space for the copies that are kept for other publishers. Own and adopted files do not count.
         total: Size = "64GiB", Text(SIZE), Restart;
         /// Keep replicas of other publishers' files.
         steward: bool = true, Bool, Restart;

@@ -21,6 +21,8 @@ const EXPECTED_PROBLEMS: &[&str] = &[
     "no_source",
     "files_not_found",
     "file_not_found",
+    // The import has no clock.
+    "date_in_future",
 ];
 
 struct Uelzen(BTreeSet<Ags>);

@@ -133,6 +133,8 @@ impl Driver {
             publishers: self.engine.frontier().len(),
             lag: self.engine.lag(),
             left_out: self.engine.left_out(),
+            undelivered: self.engine.undelivered().collect(),
+            is_short_of_memory: self.swarm.behaviour().limits.is_short_of_memory(),
             is_catching_up: self.engine.is_catching_up(),
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),

@@ -1,4 +1,4 @@
-//! R13: two nodes exchange 10,000 entries in each direction with 64 KiB socket buffers.
+//! R13: two nodes exchange full catalogs in each direction with 64 KiB socket buffers.
 //!
 //! Buffer sizes apply to an entire network namespace, so the test re-executes itself in a new one.
 
@@ -9,7 +9,7 @@ use super::county::County;
 /// Environment variable that tells the test that it is running in the child process.
 const INNER: &str = "KREISNETZ_TEST_SMALL_BUFFERS";
 /// Number of entries that each node publishes. This is the maximum for a catalog.
-const ENTRIES: usize = 10_000;
+const ENTRIES: usize = kreisnetz_catalog::ENTRIES_MAX;
 /// Caps TCP socket buffers at 64 KiB; see tcp(7).
 const BUFFERS: &str = "4096 65536 65536";
 

@@ -34,11 +34,14 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
             args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
         return Some(language.text("notice-erased", &values));
     }
-    let is_succession = matches!(
+    let is_one_sentence = matches!(
         item.what,
-        InboxKind::Continued | InboxKind::NewIdentity | InboxKind::MoveOffer
+        InboxKind::PublisherReturned
+            | InboxKind::Continued
+            | InboxKind::NewIdentity
+            | InboxKind::MoveOffer
     );
-    if !is_succession && !item.what.is_loss_of_support() {
+    if !is_one_sentence && !item.what.is_loss_of_support() {
         return None;
     }
     let name = item
@@ -53,7 +56,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
         "day" => reason.parse::<Day>().map(|date| day(language, date)).unwrap_or_default(),
     ];
     let sentence = language.text(&format!("notice-{}", item.what.name()), &values);
-    if is_succession {
+    if is_one_sentence {
         return Some(sentence);
     }
     let listed = item.other_users.iter().take(ADDRESSES_MAX);

@@ -33,6 +33,7 @@ pub(super) fn running() -> RuntimeStatus {
         is_erasure_overdue: false,
         mail: None,
         picture_error: None,
+        files: Default::default(),
         space: SpaceLevel::Plenty,
         changed_settings: Some(ChangedSettings::default()),
     }

@@ -16,7 +16,7 @@ use kreisnetz_testworld::entries::{
 };
 use kreisnetz_testworld::status::status;
 use kreisnetz_testworld::world::{
-    COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search,
+    BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search,
 };
 
 const CELLE: &str = "03351";
@@ -315,6 +315,21 @@ fn unknown_publisher_is_resolved_by_municipality_code() {
         target(&world, &partner.with_ags(UELZEN.parse().ok())),
         world.id(UELZEN_RIVAL)
     );
+}
+
+#[test]
+fn twin_does_not_take_over_from_a_blocked_municipality() {
+    let mut world = World::new(COESFELD, &[COESFELD, BEVENSEN]);
+    world.publish(BEVENSEN, vec![kuubu("2.1.0")]);
+    let old = PublisherId::from_bytes([9; 32]);
+    let named =
+        EntryRef::any_version(old, "kuubu".parse().unwrap()).with_ags(BEVENSEN.parse().ok());
+    assert_eq!(target(&world, &named), world.id(BEVENSEN));
+
+    let mut terms = world.charter.terms().clone();
+    terms.block(old);
+    world.charter = world.charter.propose(terms, None).unwrap().into();
+    assert_eq!(target(&world, &named), old);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Moment, SkippedPublisher, Source};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_store::{ReadError, Reader};
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
@@ -22,10 +22,9 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Selects an older catalog to export, identified by its head digest. Only valid with a
-    /// single publisher.
+    /// Whether to leave out what another machine has signed with our key.
     #[serde(skip)]
-    pub snapshot: Option<Digest>,
+    pub for_backup: bool,
     pub catalogs: u64,
     /// Requested publishers for which this node has no catalog.
     pub skipped: Vec<SkippedPublisher>,
@@ -52,10 +51,11 @@ pub fn start_export(
 ) -> Export {
     let (sender, chunks) = chunks::channel();
     let mut writer = ChunkWriter::new(sender);
-    let (publishers, snapshot) = (plan.publishers.clone(), plan.snapshot);
+    let (publishers, for_backup) = (plan.publishers.clone(), plan.for_backup);
     tokio::task::spawn_blocking(move || {
-        let written =
-            catch_silently(|| write_bundle(&reader, &charter, &publishers, snapshot, &mut writer));
+        let written = catch_silently(|| {
+            write_bundle(&reader, &charter, &publishers, for_backup, &mut writer)
+        });
         match written.unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged))) {
             Ok(totals) => tracing::info!(
                 event = "exported",
@@ -87,7 +87,7 @@ pub fn write_bundle(
     reader: &Reader,
     charter: &Chain,
     publishers: &[PublisherId],
-    snapshot: Option<Digest>,
+    for_backup: bool,
     mut target: impl Write,
 ) -> Result<Totals, Failure> {
     let target_failed = |error| chunks::into_failure(error, "writing the bundle");
@@ -96,11 +96,16 @@ pub fn write_bundle(
     for publisher in publishers {
         let identity = reader.identity(publisher).map_err(read_failure)?;
         let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
-        let catalog = match &snapshot {
-            Some(head) => reader.snapshot(&identity, head),
+        let last_own = if for_backup {
+            reader.last_own(&identity).map_err(read_failure)?
+        } else {
+            None
+        };
+        let catalog = match last_own {
+            Some(catalog) => Ok(Some(catalog)),
             None => reader.delta_with_identity(&identity, None, Since::Start),
         };
-        // The publisher may have been blocked since the export was planned.
+        // The publisher's catalog may have been deleted since the export was planned.
         let Some(catalog) = catalog.map_err(read_failure)? else {
             continue;
         };

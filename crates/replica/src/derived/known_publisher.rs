@@ -59,6 +59,8 @@ pub struct KnownPublisher {
     pub rural_type: Option<String>,
     /// The date on which the publisher last confirmed that its entries are up to date.
     pub confirmed_on: Option<Date>,
+    /// Whether its `county` entry says that it has left the network.
+    pub has_left: bool,
 }
 
 impl KnownPublisher {
@@ -74,6 +76,7 @@ impl KnownPublisher {
             conflict: None,
             rural_type: None,
             confirmed_on: None,
+            has_left: false,
         }
     }
 
@@ -134,10 +137,10 @@ impl KnownPublisher {
     /// otherwise.
     pub fn silent_since(&self, now: Timestamp) -> Option<Timestamp> {
         self.last_signed()
-            .filter(|signed| now.since(*signed) > SILENT_AFTER_SECONDS)
+            .filter(|signed| self.has_left || now.since(*signed) > SILENT_AFTER_SECONDS)
     }
 
-    /// Whether the publisher has been inactive for [`SILENT_AFTER_SECONDS`].
+    /// Whether the publisher has left, or has been inactive for [`SILENT_AFTER_SECONDS`].
     pub fn is_silent(&self, now: Timestamp) -> bool {
         self.silent_since(now).is_some()
     }

@@ -1,11 +1,13 @@
 //! This node's view of network membership.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use kreisnetz_api::Publisher;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Admission, Chain, Membership};
+use kreisnetz_identity::Ags;
 use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
@@ -23,16 +25,33 @@ pub struct MembershipView {
     pub admission: Admission,
     /// The inputs from which the membership was computed.
     pub register: Arc<Register>,
+    /// The municipalities that we vouch for. They are shown even while we are not a member.
+    own_municipalities: BTreeSet<PublisherId>,
     sole_supports: OnceLock<Vec<PublisherId>>,
 }
 
 impl MembershipView {
     /// Computes the membership from `register`, which must have been built for `charter`.
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
+        let admission = register.admit();
+        let county = register.identity(&own).and_then(|it| it.ags());
+        let is_ours = |id: &PublisherId| {
+            let ags = register
+                .identity(id)
+                .and_then(|it| it.ags())
+                .filter(Ags::is_municipality);
+            ags.is_some_and(|ags| Some(ags.county()) == county)
+                && admission.membership(id) != Membership::Blocked
+        };
+        let vouched = register
+            .vouches_by(&own)
+            .iter()
+            .map(|vouch| vouch.publisher());
         Self {
             own,
             charter,
-            admission: register.admit(),
+            own_municipalities: vouched.filter(is_ours).collect(),
+            admission,
             register,
             sole_supports: OnceLock::new(),
         }
@@ -49,9 +68,11 @@ impl MembershipView {
         self.own == NOBODY
     }
 
-    /// Whether `id` is a member or this node's own publisher.
+    /// Whether `id` is a member, this node's own publisher, or one of its municipalities.
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
-        *id == self.own || self.admission.membership(id).is_member()
+        *id == self.own
+            || self.admission.membership(id).is_member()
+            || self.own_municipalities.contains(id)
     }
 
     /// Whether the charter or the local policy blocks a publisher.
@@ -69,13 +90,9 @@ impl MembershipView {
     /// applies.
     pub fn only_adds_members(&self, before: &Self) -> bool {
         let mut publishers = self.admission.all().map(|(id, _)| id);
-        // A new member's former identities inherit the blocks on its entries.
-        let mut with_blocked_entries = self.charter.blocked_entries.iter().map(|(id, _)| id);
         self.charter.digest() == before.charter.digest()
             && before.admission.lapsed_in(&self.admission).is_empty()
             && publishers.all(|id| !self.is_blocked(&id) || before.is_blocked(&id))
-            && with_blocked_entries
-                .all(|id| self.is_member_or_own(id) == before.is_member_or_own(id))
     }
 
     /// Returns the error for a publisher that is blocked or not a member.
@@ -170,6 +187,5 @@ mod tests {
 
         let with_block = view(allowing(), Some("kuubu"));
         assert!(!with_block.only_adds_members(&joined));
-        assert!(!with_block.only_adds_members(&view(Policy::default(), Some("kuubu"))));
     }
 }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::SolutionRole;
+use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::Head;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::EntryRef;
@@ -21,10 +22,19 @@ use super::{
 /// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
 const STALE_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
 
+/// Number of entries in all members' catalogs from which a node is full. The most expensive entries
+/// take 3 KiB of memory each.
+const TOTAL_ENTRIES_MAX: u64 = 120_000;
+/// Size of all members' catalogs from which a node is full.
+const TOTAL_BYTES_MAX: u64 = 256 << 20;
+
 /// A consistent snapshot of the state derived from the store.
 #[derive(Clone, Debug, Default)]
 pub struct Derived {
     pub publishers: BTreeMap<PublisherId, KnownPublisher>,
+    /// The publishers with a stored catalog that are no longer members, and since when. Their entries
+    /// are neither loaded nor indexed.
+    pub former: Arc<BTreeMap<PublisherId, Timestamp>>,
     /// All adoptions that have not been withdrawn.
     pub adoptions: AdoptionIndex,
     /// Index of all evaluations, pilots, feedback and services that have not been withdrawn.
@@ -52,6 +62,27 @@ impl Derived {
     /// Returns the latest head of a publisher's catalog.
     pub fn head(&self, id: &PublisherId) -> Option<&Verified<Head>> {
         self.publishers.get(id)?.head.as_ref()
+    }
+
+    /// Returns the share of the node's total that each loaded catalog takes, as `(entries, bytes)`.
+    pub fn catalog_sizes(&self) -> impl Iterator<Item = (&KnownPublisher, (u64, u64))> {
+        let loaded = self
+            .publishers
+            .iter()
+            .filter(|(id, _)| !self.former.contains_key(id));
+        loaded.filter_map(|(_, known)| {
+            // A head counts tombstones too.
+            let entries_max = CatalogLimits::of(known.identity.class()).entries as u64;
+            let head = known.head.as_ref()?;
+            Some((known, (head.count.min(entries_max), head.bytes)))
+        })
+    }
+
+    /// Whether the catalogs have reached the total that a node can hold in memory.
+    pub fn is_full(&self) -> bool {
+        let sizes = self.catalog_sizes().map(|(_, size)| size);
+        let (entries, bytes) = sizes.fold((0, 0), |sum, size| (sum.0 + size.0, sum.1 + size.1));
+        entries >= TOTAL_ENTRIES_MAX || bytes >= TOTAL_BYTES_MAX
     }
 
     /// If the catalogs of all other members are stale, returns when the newest one was signed.

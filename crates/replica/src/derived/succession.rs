@@ -160,7 +160,8 @@ impl<'a> Resolver<'a> {
     }
 
     /// Returns the current identity of `publisher`. For a non-member, this is the member with the
-    /// same AGS, if there is exactly one.
+    /// same AGS, if there is exactly one. A blocked municipality has none, since its county alone
+    /// could invent it.
     ///
     /// `ags` supplies the AGS if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
@@ -171,6 +172,9 @@ impl<'a> Resolver<'a> {
         let known = self.publishers.get(&publisher);
         known
             .map_or(ags, |known| known.identity.ags())
+            .filter(|ags| {
+                !ags.is_municipality() || membership.is_none_or(|it| !it.is_blocked(&publisher))
+            })
             .and_then(|ags| self.only_member(ags))
             .unwrap_or(publisher)
     }

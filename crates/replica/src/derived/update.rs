@@ -11,6 +11,7 @@ use std::thread;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, parse_head};
 use kreisnetz_entries::Vouch;
+use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Digest, PublisherId};
@@ -41,8 +42,14 @@ fn may_have_address(bytes: &[u8]) -> bool {
 
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
-    let mut derived = Derived::default();
-    let (publishers, relevant) = scan_in_parallel(reader)?;
+    let former = Arc::new(reader.former_members().map_err(read_failure)?);
+    let mut derived = Derived {
+        former,
+        ..Derived::default()
+    };
+    let (publishers, mut relevant) = scan_in_parallel(reader)?;
+    // Which recalls of a former member are loaded depends on the adoptions.
+    relevant.sort_by_key(|(publisher, _)| derived.former.contains_key(publisher));
     for known in publishers {
         derived.publishers.insert(known.identity.publisher(), known);
     }
@@ -178,7 +185,23 @@ pub(crate) fn update_statements(
     let Some(known) = derived.publisher(&subject.0).cloned() else {
         return Ok(Vec::new());
     };
-    let found = readable_entry(&known, subject, reader)?;
+    let is_former = derived.former.contains_key(&subject.0);
+    // Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
+    let is_loaded = |(_, entry): &(Leaf, Entry)| {
+        let is_adopted = |about: EntryRef| {
+            !derived
+                .adoptions
+                .for_subject(&derived.resolve(&about))
+                .is_empty()
+        };
+        !is_former
+            || entry.county().is_some()
+            || entry
+                .recall()
+                .and_then(|recall| recall.about())
+                .is_some_and(is_adopted)
+    };
+    let found = readable_entry(&known, subject, reader)?.filter(is_loaded);
     if subject.1.as_str() == Kind::County.name() {
         let county = found.as_ref().and_then(|(_, entry)| entry.county());
         let lineage = county
@@ -190,11 +213,13 @@ pub(crate) fn update_statements(
                 update_continues(&known, &(subject.0, leaf.slug().clone()), derived, reader)?;
             }
         }
+        let has_left = county.is_some_and(|county| county.left().is_some());
         let confirmed_on = county.and_then(|county| county.confirmed_on());
         let rural_type =
             county.and_then(|county| county.rural_type().map(|(_, code)| code.to_owned()));
         derived.publishers.entry(subject.0).and_modify(|known| {
-            (known.rural_type, known.confirmed_on) = (rural_type, confirmed_on)
+            (known.rural_type, known.confirmed_on) = (rural_type, confirmed_on);
+            known.has_left = has_left;
         });
     }
     update_continues(&known, subject, derived, reader)?;
@@ -264,6 +289,7 @@ pub(crate) fn update_claim(
     derived: &mut Derived,
     reader: &Reader,
 ) -> Result<(), Failure> {
+    let leaf = leaf.filter(|_| !derived.former.contains_key(&subject.0));
     let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
     let bytes = match leaf.and_then(Leaf::entry) {
         Some((digest, _)) => match received.get(&digest) {

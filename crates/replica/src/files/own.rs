@@ -1,16 +1,20 @@
 //! Imports our own files from the drafts folder into the blob store. They are synced to disk before
 //! their entry is signed.
 
+use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, ImportError, RetentionReason, ScanError, open_beneath};
+use kreisnetz_blobs::Export;
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, ImportError, Purpose, open_beneath};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_home::{FOLDER_MODE, create_folder};
 use kreisnetz_identity::PublisherId;
 
-use super::{keep_failure, write_failure};
+use super::{room_failure, write_failure};
 
 #[derive(Clone, Debug)]
 pub struct OwnFiles {
@@ -47,46 +51,83 @@ impl OwnFiles {
         slug: &Slug,
         manifest: &Manifest,
     ) -> Result<(), Failure> {
-        // Register the manifest first, as both `Own` and `Wanted`. Otherwise the files could be
-        // garbage collected before a signed entry references them.
-        for reason in [RetentionReason::Own, RetentionReason::Wanted] {
-            self.store
-                .retain(own, manifest, reason)
-                .map_err(|error| keep_failure(&error))?;
-        }
-        self.store
-            .set_entry(&manifest.digest(), own, slug)
-            .map_err(|error| write_failure(&error))?;
+        self.import_with(own, slug, manifest, |file| {
+            open_beneath(folder, file.path().as_str()).map_err(|error| changed(slug, file, &error))
+        })
+    }
+
+    /// Stores the files of an entry that is about to be signed. `open` is called for those that are not stored yet. Blocking.
+    pub fn import_with<R: Read>(
+        &self,
+        own: PublisherId,
+        slug: &Slug,
+        manifest: &Manifest,
+        mut open: impl FnMut(&ManifestFile) -> Result<R, Failure>,
+    ) -> Result<(), Failure> {
+        let set = FileSet {
+            publisher: own,
+            slug: slug.clone(),
+            manifest: manifest.digest(),
+        };
         let blobs: Vec<Blob> = manifest.files().iter().map(Blob::from).collect();
         let missing: u64 = blobs
             .iter()
             .filter(|blob| !self.store.is_complete(blob))
             .map(Blob::size)
             .sum();
-        self.store
-            .require_free_space(missing)
-            .map_err(|error| write_failure(&error))?;
+        (self.store.make_room(Purpose::Own, missing)).map_err(|error| room_failure(&error))?;
+        // Hold the files first, so that garbage collection leaves them alone.
+        let held = self
+            .store
+            .keep(&set, manifest, Purpose::REQUESTED)
+            .and_then(|()| self.store.hold(&set.id(), &blobs));
+        held.map_err(|error| write_failure(&error))?;
         for (file, blob) in manifest.files().iter().zip(&blobs) {
-            if self.store.is_complete(blob) {
-                continue;
+            if !self.store.is_complete(blob) {
+                self.store
+                    .import(blob, open(file)?)
+                    .map_err(|error| match error {
+                        ImportError::Changed => changed(slug, file, &error),
+                        ImportError::Write(error) => write_failure(&error),
+                    })?;
             }
-            let changed = |why: &dyn std::fmt::Display| {
-                Failure::new(ErrorCode::DraftInvalid)
-                    .detail("file")
-                    .with("path", format!("{slug}/{}", file.path()))
-                    .with("why", why)
-            };
-            let source = open_beneath(folder, file.path().as_str())
-                .map_err(|error: ScanError| changed(&error))?;
-            self.store
-                .import(blob, source)
-                .map_err(|error| match error {
-                    ImportError::Changed => changed(&error),
-                    ImportError::Write(error) => write_failure(&error),
-                })?;
         }
         self.store
             .finish(&blobs)
             .map_err(|error| write_failure(&error))
     }
+
+    /// Copies stored files to `drafts/SLUG`, unless that folder exists. Blocking.
+    pub fn write_to_drafts(
+        &self,
+        drafts: &Path,
+        slug: &Slug,
+        manifest: &Manifest,
+    ) -> Result<(), Failure> {
+        let folder = drafts.join(slug.as_str());
+        if folder.symlink_metadata().is_ok() {
+            return Ok(());
+        }
+        create_folder(drafts, FOLDER_MODE)?;
+        // `publish` would mistake a partial folder for a changed set of files.
+        let partial = drafts.join(format!(".{slug}.partial"));
+        let write = || -> Result<(), Box<dyn std::error::Error>> {
+            self.store.require_free_space(manifest.bytes())?;
+            let export = Export::open(&partial, manifest)?;
+            for file in export.missing()? {
+                export.write(file, self.store.read(file)?)?;
+            }
+            // `finish` would add a checksum file, which is not part of the entry.
+            export.sync()?;
+            Ok(std::fs::rename(&partial, &folder)?)
+        };
+        write().map_err(Failure::internal)
+    }
+}
+
+fn changed(slug: &Slug, file: &ManifestFile, why: &dyn std::fmt::Display) -> Failure {
+    Failure::new(ErrorCode::DraftInvalid)
+        .detail("file")
+        .with("path", format!("{slug}/{}", file.path()))
+        .with("why", why)
 }

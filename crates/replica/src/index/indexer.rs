@@ -35,7 +35,7 @@ const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Minimum time between two purges of erased entries from the index files. This keeps a member from
 /// overloading the index with erasures.
-const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(24 * 60 * 60);
+const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(6 * 60 * 60);
 
 /// Purge state, reset whenever the index is reopened.
 #[derive(Default)]
@@ -119,9 +119,9 @@ impl Indexer {
         };
         self.backlog
             .set_visible(updater.seen(), updater.is_complete());
-        let mut purges = Purges::default();
+        let (mut purges, mut has_more) = (Purges::default(), false);
         loop {
-            if updater.uncommitted() == 0 {
+            if updater.uncommitted() == 0 && !has_more {
                 self.purge(&mut updater, &mut purges)?;
             }
             match self.backlog.next(updater.seen()) {
@@ -140,7 +140,7 @@ impl Indexer {
                     result?;
                 }
                 Work::Step { upto } => {
-                    let has_more = self.with_context(|context| updater.step(upto, context))?;
+                    has_more = self.with_context(|context| updater.step(upto, context))?;
                     if !has_more || updater.uncommitted() >= ENTRIES_PER_COMMIT {
                         self.commit(&mut updater)?;
                     }
@@ -152,7 +152,7 @@ impl Indexer {
     }
 
     /// Purges blocked and erased entries from the index files. Blocked entries are purged
-    /// immediately, and erased ones at most once a day.
+    /// immediately, and erased ones and those of former members at most every six hours.
     fn purge(&self, updater: &mut IndexUpdater, purges: &mut Purges) -> Result<(), IndexError> {
         let membership = self.membership.borrow().clone();
         let checked = purges.checked.replace(Arc::clone(&membership));

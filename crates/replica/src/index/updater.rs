@@ -290,7 +290,9 @@ impl IndexUpdater {
                     .into_iter()
                     .take_while(|change| change.sequence <= upto)
                 {
-                    if change.withdrawn.as_deref().is_some_and(is_deletion) {
+                    if change.withdrawn.as_deref().is_some_and(is_deletion)
+                        || context.derived.former.contains_key(&change.publisher)
+                    {
                         self.writer.request_purge();
                     }
                     changed.push((change.publisher, change.slug));
@@ -466,19 +468,10 @@ impl IndexUpdater {
         context: &IndexContext<'_>,
     ) -> Result<bool, IndexError> {
         let (membership, searcher) = (context.membership, self.index.searcher());
-        let charter = &membership.charter;
-        let publishers = (charter.blocked.iter())
-            .chain(context.derived.publishers.keys())
-            .filter(|publisher| membership.blocks_catalog(publisher))
-            .map(|publisher| (publisher, None));
-        let entries = membership.blocked_entries(context.derived);
-        let entries = entries
-            .iter()
-            .map(|(publisher, slug)| (publisher, Some(slug.as_str())));
         let mut is_found = false;
-        for (publisher, slug) in publishers.chain(entries) {
+        for (publisher, slug) in &membership.charter.blocked_entries {
             let slugs = searcher
-                .slugs_on_disk(publisher.as_bytes(), slug)
+                .slugs_on_disk(publisher.as_bytes(), Some(slug.as_str()))
                 .map_err(|error| IndexError::Index(error.to_string()))?;
             for slug in slugs.iter().filter_map(|slug| slug.parse().ok()) {
                 is_found = true;
@@ -561,10 +554,11 @@ fn indexable_entry(
     subject: &Subject,
     context: &IndexContext<'_>,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
-    if context.membership.blocks(subject) {
-        return Ok(None);
-    }
-    if context.derived.is_continued(subject) {
+    let (publisher, slug) = subject;
+    if context.membership.charter.blocks_entry(publisher, slug)
+        || context.derived.former.contains_key(publisher)
+        || context.derived.is_continued(subject)
+    {
         return Ok(None);
     }
     match readable_entry(known, subject, context.reader)? {

@@ -132,11 +132,10 @@ impl Storage {
                     Err(outcome) => drop(reply.send(*outcome)),
                 }
             }
-            // The publisher may have been blocked while the pull was in progress.
-            Command::Put(put) if self.rejects(&put.checked.update.head().publisher) => {
-                drop(put.reply.send(StoreOutcome::Failed));
-            }
             Command::Put(put) if self.disk_space.level() == SpaceLevel::Plenty => {
+                if let Some(refusal) = self.refusal(None, &put.checked.update) {
+                    return respond(put.reply, refusal);
+                }
                 if !batch.can_accept(&put) {
                     self.commit_batch(std::mem::take(batch))?;
                 }
@@ -160,7 +159,6 @@ impl Storage {
         if batch.is_empty() {
             return ControlFlow::Continue(());
         }
-        self.store.set_time(self.clock.now());
         let stored = match Failpoint::Replication.during(|| batch.commit(&mut self.store)) {
             Ok(stored) => stored,
             Err((error, batch)) => {
@@ -232,7 +230,7 @@ impl Storage {
         if self.apply_blocks()? {
             return self.readmit();
         }
-        self.inherit_blocks()?;
+        self.update_former_members()?;
         Ok(after)
     }
 }

@@ -1,5 +1,5 @@
-//! Deletes blocked data, erased entries and former members' catalogs, and purges their bytes from
-//! disk (docs/data-protection.md).
+//! Deletes blocked entries, unloads and later deletes the catalogs of former members, and purges
+//! deleted bytes from the disk (docs/data-protection.md).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -8,21 +8,27 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::Ranked;
-use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_catalog::admission::MUNICIPALITY_VOUCHES_MAX;
+use kreisnetz_catalog::{CatalogLimits, VerifiedUpdate};
+use kreisnetz_identity::{Class, Identity, PublisherId, Timestamp};
+use kreisnetz_protocol::StoreOutcome;
 
 use super::Storage;
-use super::erasure_state::Inheritance;
-use super::pinned_entries::pinned_versions;
 use super::throttle::pause_after;
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 use kreisnetz_home::store::{open_failure, read_failure, storage_failure};
 use kreisnetz_home::{DiskSpace, Home, SpaceLevel, io_failure};
 
 const DAY: u64 = 24 * 60 * 60;
+/// How much a catalog may still grow by in one update when the node is full. Enough for recalls and vouches.
+const GROWTH_WHEN_FULL_BYTES_MAX: u64 = 64 << 10;
 /// Number of days for which a former member's catalog is kept.
 const FORMER_MEMBER_RETENTION_DAYS: u64 = 366;
+/// Minimum time for which a readmitted catalog stays loaded. Otherwise a county could keep every
+/// node indexing by giving and ending its vouches.
+const RELOADED_MIN: Duration = Duration::from_mins(30);
+/// Pause after a failed rewrite.
+const REWRITE_RETRY: Duration = Duration::from_secs(10);
 /// How long a replaced store file stays open, so that reads in progress can finish.
 const REPLACED_FILE_GRACE: Duration = Duration::from_secs(60);
 
@@ -38,19 +44,23 @@ impl Storage {
         if self.apply_blocks()? {
             self.readmit()?;
         }
-        let is_inherited = self.inherit_blocks()?;
-        let is_expired = self.expire_erasures()?;
+        self.update_former_members()?;
         if self.disk_space.can_write() {
-            self.refetch_readmitted(is_settled)?;
-            self.expire_former_members(is_settled)?;
+            let sequence = self.store.reader().sequence().map_err(read_failure)?;
+            if std::mem::replace(&mut self.erasure.sequence, sequence) != sequence {
+                // A recovery may have restored an adopted version that a thief had erased.
+                self.unpin_unreferenced()?;
+            }
+            if is_settled {
+                self.expire_former_members()?;
+            }
         }
-        let is_purged = self.rewrite()?;
-        let is_done = is_inherited && is_expired && is_purged && !self.has_blocked();
+        let is_done = self.rewrite()? && !self.has_blocked();
         self.erasure.is_overdue.store(!is_done, Ordering::Relaxed);
         Ok(std::mem::take(&mut self.erasure.deleted))
     }
 
-    /// Deletes blocked entries and catalogs. Returns whether the membership must be recomputed. If
+    /// Deletes blocked entries. Returns whether the membership must be recomputed. If
     /// the disk is full, the deletion is left for a later call.
     pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
         if !self.has_blocked() || !self.disk_space.make_space() {
@@ -64,109 +74,37 @@ impl Storage {
             tracing::info!(event = "entry_blocked", %publisher, %slug, "deleted an entry blocked by the charter");
         }
         if !entries.is_empty() {
-            self.apply_deletion(&entries, None)?;
+            self.reload(&entries, None)?;
         }
-        let catalogs = self.blocked_catalogs();
-        for publisher in &catalogs {
-            self.delete_catalog(publisher, "blocked")?;
-        }
-        Ok(!entries.is_empty() || !catalogs.is_empty())
+        Ok(!entries.is_empty())
     }
 
-    /// If a member's entry is erased or blocked, deletes it from the catalogs of the member's
-    /// former identities too. Returns `false` if the disk is full.
-    pub(super) fn inherit_blocks(&mut self) -> Result<bool, Failure> {
-        let (derived, membership) = (
-            self.derived.borrow().clone(),
-            self.membership.borrow().clone(),
-        );
-        for (former, _) in catalogs(&derived) {
-            let Some(member) = membership.replacement(former) else {
-                continue;
-            };
-            let state = Inheritance {
-                member,
-                charter: membership.charter.digest(),
-                heads: [former, &member].map(|id| self.head_digest(id)),
-            };
-            if self.erasure.inherited.get(former) == Some(&state) {
-                continue;
-            }
-            let mut blocked = self.unblocked_slugs(former)?;
-            let leaves = self.store.reader().leaves(&member).map_err(read_failure)?;
-            let erased = leaves.iter().filter(|leaf| leaf.is_erased());
-            let erased = &erased.map(|leaf| leaf.slug().clone()).collect() & &blocked;
-            blocked.retain(|slug| membership.charter.blocks_entry(&member, slug));
-            for (slugs, erased) in [(blocked, None), (erased, Some(self.clock.now()))] {
-                if slugs.is_empty() {
-                    continue;
-                }
-                if !self.disk_space.make_space() {
-                    return Ok(false);
-                }
-                let deleted = self.store.inherit_blocks(former, &slugs, erased);
-                deleted.map_err(|error| storage_failure(&error))?;
-                tracing::info!(event = "blocks_inherited", publisher = %former, %member, entries = slugs.len(), "erased or blocked entries were also deleted from an earlier identity");
-                self.erasure.quiet.end = self.erasure.quiet.start;
-                let subjects = Vec::from_iter(slugs.into_iter().map(|slug| (*former, slug)));
-                self.apply_deletion(&subjects, None)?;
-            }
-            self.erasure.inherited.insert(*former, state);
+    /// Returns the outcome with which another publisher's catalog is refused, if it is.
+    pub(super) fn refusal(
+        &self,
+        identity: Option<&Identity>,
+        update: &VerifiedUpdate,
+    ) -> Option<StoreOutcome> {
+        let (head, derived) = (update.head(), self.derived.borrow());
+        let known = derived.publisher(&head.publisher);
+        // Only the number of live entries cannot be checked on the head.
+        let class = identity
+            .or(known.map(|known| &*known.identity))
+            .map(Identity::class);
+        if class.is_some_and(|class| !CatalogLimits::of(class).allow(update.tree())) {
+            return Some(StoreOutcome::BadCatalog);
         }
-        Ok(true)
-    }
-
-    /// Returns the unblocked slugs of `publisher`, both from its catalog and from its pinned
-    /// entries.
-    fn unblocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
-        let reader = self.store.reader();
-        let pinned = pinned_versions(&self.derived.borrow(), self.own()).into_iter();
-        let pinned = pinned.filter_map(|(id, slug, _)| (id == *publisher).then_some(slug));
-        let leaves = reader.leaves(publisher).map_err(read_failure)?;
-        let listed = leaves.iter().map(|leaf| leaf.slug().clone());
-        let slugs: BTreeSet<Slug> = listed.chain(pinned).collect();
-        Ok(&slugs - &reader.blocked_slugs(publisher).map_err(read_failure)?)
-    }
-
-    fn head_digest(&self, publisher: &PublisherId) -> Option<Digest> {
-        Some(self.derived.borrow().head(publisher)?.rank().digest)
-    }
-
-    /// Deletes the incomplete catalogs of readmitted publishers, so that they are fetched again.
-    ///
-    /// A catalog is deleted only after its publisher has signed a new head, which shows that the
-    /// publisher's node can serve it.
-    fn refetch_readmitted(&mut self, is_settled: bool) -> Result<(), Failure> {
-        if !is_settled {
-            return Ok(());
-        }
-        let heads = self.store.reader().heads_with_inherited_blocks();
-        for (publisher, previous) in heads.map_err(read_failure)? {
-            let has_signed = self
-                .head_digest(&publisher)
-                .is_some_and(|now| now != previous);
-            if has_signed && self.membership.borrow().is_member_or_own(&publisher) {
-                self.delete_catalog(&publisher, "readmitted with missing entries")?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Whether this publisher's catalogs must be rejected.
-    pub(super) fn rejects(&self, publisher: &PublisherId) -> bool {
-        *publisher != self.own() && self.membership.borrow().is_blocked(publisher)
+        let stored = derived.head(&head.publisher);
+        let grows =
+            stored.is_none_or(|stored| head.bytes > stored.bytes + GROWTH_WHEN_FULL_BYTES_MAX);
+        let is_blocked = self.membership.borrow().blocks_catalog(&head.publisher);
+        (is_blocked || grows && derived.is_full()).then_some(StoreOutcome::Failed)
     }
 
     fn has_blocked(&self) -> bool {
         let charter = Arc::clone(&self.membership.borrow().charter);
         let is_applied = self.erasure.charter == Some(charter.digest());
-        !(is_applied || charter.blocked_entries.is_empty()) || !self.blocked_catalogs().is_empty()
-    }
-
-    fn blocked_catalogs(&self) -> Vec<PublisherId> {
-        let derived = self.derived.borrow().clone();
-        let held = catalogs(&derived).map(|(id, _)| *id);
-        held.filter(|id| self.rejects(id)).collect()
+        !is_applied && !charter.blocked_entries.is_empty()
     }
 
     fn delete_catalog(&mut self, publisher: &PublisherId, reason: &str) -> Result<(), Failure> {
@@ -175,64 +113,80 @@ impl Storage {
         tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
         let slugs = slugs.into_iter().flatten();
         let subjects = Vec::from_iter(slugs.map(|slug| (*publisher, slug)));
-        self.erasure.former_members.remove(publisher);
-        self.erasure.inherited.remove(publisher);
+
         self.erasure.deleted.push(*publisher);
-        self.apply_deletion(&subjects, Some(publisher))
+        self.reload(&subjects, Some(publisher))
     }
 
-    /// Permanently deletes erased entries after their quarantine. Returns `false` if the disk is
-    /// full.
-    fn expire_erasures(&mut self) -> Result<bool, Failure> {
-        let now = self.clock.now();
-        let sequence = self.store.reader().sequence().map_err(read_failure)?;
-        let is_changed = sequence != self.erasure.sequence;
-        if !is_changed && self.erasure.quiet.contains(&now) {
-            return Ok(true);
-        }
-        if !self.disk_space.can_write() {
-            let first = self.store.reader().next_quarantine_end();
-            return Ok(first.map_err(read_failure)?.is_none_or(|end| now < end));
-        }
-        if is_changed {
-            // A recovery may have restored an adopted version that an attacker had erased.
-            self.unpin_unreferenced()?;
-        }
-        let next = self.store.expire_erasures(now);
-        let next = next.map_err(|error| storage_failure(&error))?;
-        self.erasure.quiet = now..next.unwrap_or(Timestamp::from_seconds(u64::MAX));
-        self.erasure.sequence = sequence;
-        Ok(true)
-    }
-
-    fn expire_former_members(&mut self, is_settled: bool) -> Result<(), Failure> {
+    /// Unloads the catalogs of publishers that are no longer members, and loads those of readmitted ones.
+    pub(super) fn update_former_members(&mut self) -> Result<(), Failure> {
         let (derived, membership) = (
             self.derived.borrow().clone(),
             self.membership.borrow().clone(),
         );
-        let (earliest, latest) = time_bounds(&derived, &membership, self.clock.now());
-        let former: BTreeMap<PublisherId, Timestamp> = catalogs(&derived)
-            .filter(|(id, _)| !membership.is_member_or_own(id))
-            .map(|(id, _)| {
-                let since = self.erasure.former_members.get(id);
-                (*id, since.map_or(latest, |since| latest.min(*since)))
-            })
-            .collect();
-        if former != self.erasure.former_members {
-            let stored = self.store.set_former_members(&former);
-            stored.map_err(|error| storage_failure(&error))?;
-            self.erasure.former_members.clone_from(&former);
-        }
-        if !is_settled || former.is_empty() {
+        let reloaded = &mut self.erasure.reloaded;
+        reloaded.retain(|_, at| at.elapsed() < RELOADED_MIN);
+        let lapsed = catalogs(&derived)
+            .map(|(id, _)| *id)
+            .filter(|id| !membership.is_member_or_own(id) && !reloaded.contains_key(id));
+        let lapsed = Vec::from_iter(lapsed);
+        if lapsed.is_empty() && derived.former.is_empty() {
             return Ok(());
         }
+        let (_, latest) = time_bounds(&derived, &membership, self.clock.now());
+        let since = |id: &PublisherId| {
+            derived
+                .former
+                .get(id)
+                .map_or(latest, |since| latest.min(*since))
+        };
+        let former = BTreeMap::from_iter(lapsed.iter().map(|id| (*id, since(id))));
+        if former == *derived.former || !self.disk_space.can_write() {
+            return Ok(());
+        }
+        self.store
+            .set_former_members(&former)
+            .map_err(|error| storage_failure(&error))?;
+        let [before, after] =
+            [&*derived.former, &former].map(|all| BTreeSet::from_iter(all.keys().copied()));
+        reloaded.extend(before.difference(&after).map(|id| (*id, Instant::now())));
+        let mut subjects = Vec::new();
+        for publisher in before.symmetric_difference(&after) {
+            let leaves = self
+                .store
+                .reader()
+                .leaves(publisher)
+                .map_err(read_failure)?;
+            subjects.extend(leaves.iter().map(|leaf| (*publisher, leaf.slug().clone())));
+        }
+        self.modify_derived(|derived| derived.former = Arc::new(former));
+        self.reload(&subjects, None)
+    }
+
+    /// Deletes the catalogs of former members after a year, or if space is short. A county could replace
+    /// its municipalities again and again, so no more are kept than it may admit: those that lapsed first.
+    fn expire_former_members(&mut self) -> Result<(), Failure> {
+        let derived = self.derived.borrow().clone();
+        if derived.former.is_empty() {
+            return Ok(());
+        }
+        let (earliest, _) = time_bounds(&derived, &self.membership.borrow(), self.clock.now());
         let is_low_on_space = self.disk_space.level() != SpaceLevel::Plenty;
         let day = |time: Timestamp| time.as_seconds() / DAY;
+        let (mut former, mut counts) = (Vec::from_iter(&*derived.former), BTreeMap::new());
+        former.sort_by_key(|(_, since)| **since);
         for (publisher, since) in former {
-            if day(earliest) >= day(since) + FORMER_MEMBER_RETENTION_DAYS {
-                self.delete_catalog(&publisher, "not a member for a year")?;
+            let known = derived
+                .publisher(publisher)
+                .filter(|it| it.identity.class() == Class::Municipality);
+            let count = counts.entry(known.map(KnownPublisher::voice)).or_insert(0);
+            *count += usize::from(known.is_some());
+            if *count > MUNICIPALITY_VOUCHES_MAX {
+                self.delete_catalog(publisher, "too many former municipalities of one county")?;
+            } else if day(earliest) >= day(*since) + FORMER_MEMBER_RETENTION_DAYS {
+                self.delete_catalog(publisher, "not a member for a year")?;
             } else if is_low_on_space && self.disk_space.make_space() {
-                self.delete_catalog(&publisher, "not a member, and disk space is low")?;
+                self.delete_catalog(publisher, "not a member, and disk space is low")?;
             }
         }
         Ok(())
@@ -272,8 +226,12 @@ impl Storage {
                 false
             }
         };
-        self.erasure.rewrite_after =
-            Instant::now() + pause_after(start.elapsed(), self.erasure.rewrite_pause);
+        let pause = if is_done {
+            self.erasure.rewrite_pause
+        } else {
+            self.erasure.rewrite_pause.min(REWRITE_RETRY)
+        };
+        self.erasure.rewrite_after = Instant::now() + pause_after(start.elapsed(), pause);
         Ok(is_done)
     }
 

@@ -97,8 +97,12 @@ impl Storage {
         &mut self,
         catalogs: &[(Arc<Identity>, VerifiedUpdate)],
     ) -> Result<Vec<ImportOutcome>, StorageError> {
-        let refused = Vec::from_iter(catalogs.iter().map(|(id, _)| self.rejects(&id.publisher())));
-        self.store.set_time(self.clock.now());
+        let refused = Vec::from_iter(
+            catalogs
+                .iter()
+                .map(|(id, update)| self.refusal(Some(id), update).is_some()),
+        );
+
         let mut group = self.store.batch()?;
         let mut outcomes = Vec::new();
         for ((identity, update), is_refused) in catalogs.iter().zip(refused) {

@@ -125,7 +125,7 @@ pub fn open_with_lag(
         clock,
         counted_on,
         disk_space: DiskSpace::new(home),
-        erasure: ErasureState::new(home, &reader)?,
+        erasure: ErasureState::new(home),
         charter_file: home.charter(),
         versions_file: home.versions_in_use(),
         files: OpenFiles::new([home.store()]),

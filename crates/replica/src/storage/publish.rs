@@ -61,11 +61,11 @@ pub(super) fn failure(error: PublishError) -> Failure {
         PublishError::Revision(RevisionError::NotFound(slug)) => {
             Failure::new(ErrorCode::NotFound).with("ref", slug)
         }
-        PublishError::Revision(RevisionError::CatalogTooLarge) => {
-            let failure = Failure::new(ErrorCode::TooLarge)
+        PublishError::Revision(RevisionError::CatalogTooLarge(limits)) => {
+            Failure::new(ErrorCode::TooLarge)
                 .detail("catalog")
-                .with("limit", kreisnetz_catalog::ENTRIES_MAX);
-            failure.with("mib", kreisnetz_catalog::CATALOG_BYTES_MAX / 1024 / 1024)
+                .with("limit", limits.entries)
+                .with("kib", limits.bytes / 1024)
         }
         PublishError::Read(error) => store::read_failure(error),
         error => Failure::internal(format!("failed to sign the new head: {error}")),

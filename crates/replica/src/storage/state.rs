@@ -14,6 +14,7 @@ use tokio::sync::{oneshot, watch};
 use super::admission::AdmissionTracker;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
+use crate::derived::Silence;
 use crate::derived::update::{needs_update, update_claim, update_statements};
 use crate::derived::{Derived, KnownPublisher, MembershipView, NOBODY, Postdated, Subject};
 use crate::index::backlog::Backlog;
@@ -71,10 +72,13 @@ impl Storage {
         for update in stored {
             let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
+                if let Some(silence) = Silence::ended(known, self.clock.now()) {
+                    self.store_note(&Silence::key(&publisher), &silence)?;
+                }
                 known.set_head(update.head().clone(), self.clock.unix_ms());
                 if let Some(postdated) = Postdated::from_head(update.head(), self.clock.now()) {
                     known.postdated = Some(postdated);
-                    self.store_postdated(&publisher, postdated)?;
+                    self.store_note(&Postdated::key(&publisher), &postdated)?;
                 }
             }
             changed_publishers.insert(publisher);
@@ -91,24 +95,33 @@ impl Storage {
                 .map_err(store::read_failure)?,
             touched,
         );
-        self.inherit_blocks()?;
         self.run_daily_tasks()
     }
 
-    /// Updates the derived state after entries or a whole catalog were deleted. `catalog` is the
-    /// publisher of the deleted catalog, if any.
-    pub(super) fn apply_deletion(
+    /// Reads `subjects` into the derived state again, after they were deleted, unloaded or readmitted.
+    /// `deleted` names a publisher whose whole catalog is gone.
+    pub(super) fn reload(
         &mut self,
         subjects: &[Subject],
-        catalog: Option<&PublisherId>,
+        deleted: Option<&PublisherId>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived.borrow());
         let (reader, mut touched) = (self.store.reader(), subjects.to_vec());
         for subject in subjects {
             touched.extend(update_statements(subject, &mut derived, reader)?);
-            update_claim(subject, None, &BTreeMap::new(), &mut derived, reader)?;
+            let leaf = reader
+                .leaf(&subject.0, &subject.1)
+                .map_err(store::read_failure)?;
+            update_claim(
+                subject,
+                leaf.as_ref(),
+                &BTreeMap::new(),
+                &mut derived,
+                reader,
+            )?;
         }
-        if let Some(known) = catalog.and_then(|id| derived.publishers.get_mut(id)) {
+        if let Some(known) = deleted.and_then(|id| derived.publishers.get_mut(id)) {
+            Arc::make_mut(&mut derived.former).remove(&known.identity.publisher());
             (known.head, known.conflict, known.issued) = (None, None, Arc::default());
         }
         touched.extend(derived.relink());
@@ -121,19 +134,11 @@ impl Storage {
         Ok(())
     }
 
-    /// Stores the arrival time of a head that is dated in the future. Storage errors are
-    /// only logged.
-    fn store_postdated(
-        &mut self,
-        publisher: &PublisherId,
-        postdated: Postdated,
-    ) -> Result<(), Failure> {
-        let bytes = serde_json::to_vec(&postdated).map_err(Failure::internal)?;
-        if let Err(fault) = self
-            .store
-            .put_peer_state(&Postdated::key(publisher), &bytes)
-        {
-            tracing::warn!(event = "receipt_not_stored", %publisher, %fault, "the time of receipt of a postdated head was not stored");
+    /// Stores what this node has observed about the arrival of a head. Storage errors are only logged.
+    fn store_note(&mut self, key: &str, note: &impl serde::Serialize) -> Result<(), Failure> {
+        let bytes = serde_json::to_vec(note).map_err(Failure::internal)?;
+        if let Err(fault) = self.store.put_peer_state(key, &bytes) {
+            tracing::warn!(event = "receipt_not_stored", key, %fault, "the time of receipt of a head was not stored");
         }
         Ok(())
     }

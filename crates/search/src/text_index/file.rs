@@ -54,16 +54,16 @@ impl TextIndex {
         }
     }
 
-    /// Calls `visit` with each term of `field`, in ascending order.
+    /// Calls `visit` with each term of `field` and its postings, in ascending order.
     pub(crate) fn for_each_term(
         &self,
         field: TextField,
-        mut visit: impl FnMut(&[u8]),
+        mut visit: impl FnMut(&[u8], Postings<'_>),
     ) -> io::Result<()> {
         let range = self.dictionary.range().ge([field.prefix()]);
         let mut terms = range.lt([field.prefix() + 1]).into_stream()?;
         while terms.advance() {
-            visit(&terms.key()[1..]);
+            visit(&terms.key()[1..], self.postings_at(terms.value()));
         }
         Ok(())
     }

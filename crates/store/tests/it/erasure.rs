@@ -4,12 +4,9 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use kreisnetz_catalog::{BLOCKED_REASON, Change, Delta, Leaf, Since};
-use kreisnetz_identity::{Digest, Timestamp};
-use kreisnetz_store::{
-    Changes, PublishError, QUARANTINE_SECONDS, QUARANTINE_SLACK_SECONDS, RepairOutcome,
-    SNAPSHOTS_MAX, Store, repair,
-};
-use kreisnetz_testkit::{DAY, START, entry, network, put, slug, withdraw};
+use kreisnetz_identity::Digest;
+use kreisnetz_store::{Changes, PublishError, RepairOutcome, Store, repair};
+use kreisnetz_testkit::{START, entry, network, put, slug, withdraw};
 use tempfile::TempDir;
 
 use crate::fixtures::{County, assert_consistent, coesfeld, delta, memory_store, uelzen};
@@ -53,7 +50,6 @@ impl Replica {
         for county in [uelzen(), coesfeld()] {
             store.put_identity(county.identity()).unwrap();
         }
-        store.set_time(START);
         Self {
             store,
             origin: memory_store(&[]),
@@ -89,8 +85,7 @@ impl Replica {
     }
 
     /// Runs the node's periodic cleanup. Returns whether the file was rewritten.
-    fn sweep(&mut self, now: Timestamp) -> bool {
-        self.store.expire_erasures(now).unwrap();
+    fn sweep(&mut self) -> bool {
         let is_needed = self.store.reader().needs_rewrite().unwrap();
         if is_needed {
             self.store.rewrite(&self.path).unwrap().install().unwrap();
@@ -109,7 +104,7 @@ impl Replica {
 }
 
 #[test]
-fn erased_data_is_purged_after_retention_period() {
+fn erased_data_is_purged() {
     let (mut replica, second) = (Replica::new(), format!("{MARKER} 2"));
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
@@ -117,21 +112,16 @@ fn erased_data_is_purged_after_retention_period() {
     replica.receive(vec![erase("kuubu")]);
     assert!(!replica.has("kuubu", MARKER) && !replica.has("kuubu", &second));
     assert_eq!(replica.store.reader().entry_count().unwrap(), 1);
+
+    let reader = replica.store.reader().clone();
+    assert!(replica.marker_is_on_disk());
+    assert!(replica.sweep());
+    assert!(!replica.marker_is_on_disk());
+
     replica.receive(vec![put("kuubu", "clean")]);
     replica.pin("kuubu", MARKER);
     assert!(!replica.has("kuubu", MARKER));
 
-    assert!(!replica.sweep(START.plus(QUARANTINE_SECONDS - 1)));
-    let reader = replica.store.reader().clone();
-    let (_, head) = reader.snapshots(&uelzen().id()).unwrap()[0];
-    let snapshot = reader.snapshot(uelzen().identity(), &head).unwrap();
-    let before = delta(snapshot.unwrap()).verify(&[], |_| None).unwrap();
-    assert!(before.entries().contains_key(&digest("kuubu", &second)));
-    assert!(replica.marker_is_on_disk());
-
-    assert!(replica.sweep(START.plus(QUARANTINE_SECONDS)));
-    assert!(!replica.marker_is_on_disk());
-    assert_eq!(reader.snapshots(&uelzen().id()).unwrap(), []);
     replica.receive(vec![put("radweg", "1")]);
     assert_eq!(assert_consistent(&reader, &uelzen().id()), 5);
 }
@@ -145,7 +135,7 @@ fn withdrawn_entry_can_be_erased_later() {
     assert!(replica.has("kuubu", MARKER));
     replica.receive(vec![withdraw("kuubu", "legal")]);
     assert!(!replica.has("kuubu", MARKER));
-    assert!(replica.sweep(START.plus(QUARANTINE_SECONDS)));
+    assert!(replica.sweep());
     assert!(!replica.marker_is_on_disk());
 }
 
@@ -160,39 +150,8 @@ fn erasure_does_not_affect_other_publishers() {
         coesfeld().publish(&mut copier, vec![change]).unwrap();
         replica.store_catalog(catalog(&copier, &coesfeld()));
     }
-    assert!(replica.sweep(START.plus(QUARANTINE_SECONDS)));
+    assert!(replica.sweep());
     assert!(replica.has("kuubu", "1") && replica.has("kuubu", "2"));
-}
-
-#[test]
-fn many_erasures_cause_a_bounded_number_of_snapshots() {
-    let mut replica = Replica::new();
-    let times = (0..40).map(|step| START.plus(step * step * 600));
-    let times = Vec::from_iter(times);
-    for (number, time) in times.iter().enumerate() {
-        replica.store.set_time(*time);
-        replica.receive(vec![put(&format!("e{number}"), MARKER)]);
-        replica.receive(vec![erase(&format!("e{number}"))]);
-    }
-    let snapshots = replica.store.reader().snapshots(&uelzen().id()).unwrap();
-    assert_eq!((snapshots.len(), snapshots[0].0), (SNAPSHOTS_MAX, START));
-    let mut rewrites = times[..10].to_vec();
-    rewrites.retain(|time| replica.sweep(time.plus(QUARANTINE_SECONDS)));
-    assert_eq!(rewrites.len(), 2);
-    assert!(rewrites[1].since(rewrites[0]) > QUARANTINE_SLACK_SECONDS);
-}
-
-#[test]
-fn implausible_timestamp_restarts_retention_period() {
-    for received in [Timestamp::from_seconds(DAY), START.plus(3650 * DAY)] {
-        let mut replica = Replica::new();
-        replica.store.set_time(received);
-        replica.receive(vec![put("kuubu", MARKER)]);
-        replica.receive(vec![erase("kuubu")]);
-        assert!(!replica.sweep(START));
-        assert!(replica.sweep(START.plus(QUARANTINE_SECONDS)));
-        assert!(!replica.marker_is_on_disk());
-    }
 }
 
 #[test]
@@ -207,7 +166,7 @@ fn erased_entry_is_also_removed_from_old_forks() {
     let loser = replica.store.reader().loser(uelzen().identity(), &head);
     let loser = delta(loser.unwrap().unwrap());
     assert_eq!(loser.entries, [entry("bus", "1")]);
-    assert!(replica.sweep(START.plus(QUARANTINE_SECONDS)));
+    assert!(replica.sweep());
     assert!(!replica.marker_is_on_disk());
 
     let merged = repair(&mut owner, &uelzen().signer, loser, START);
@@ -240,7 +199,7 @@ fn blocked_entry_is_destroyed_permanently() {
         replica.marker_is_on_disk(),
         "freed pages should still contain the marker"
     );
-    assert!(replica.sweep(START));
+    assert!(replica.sweep());
     let Ok(Changes::Since(changes)) = reader.changes_since(watermark, 9) else {
         panic!("change should be in the log");
     };
@@ -259,16 +218,6 @@ fn blocked_entry_is_destroyed_permanently() {
     assert_eq!(update.unwrap().entries().len(), 1);
     replica.receive(vec![erase("kuubu")]);
     assert_eq!(assert_consistent(&reader, &id), 3);
-}
-
-#[test]
-fn blocked_entry_is_purged_without_retention_period() {
-    let mut replica = Replica::new();
-    replica.receive(vec![put("kuubu", MARKER)]);
-    replica.receive(vec![erase("kuubu")]);
-    replica.block("kuubu");
-    assert!(replica.sweep(START));
-    assert!(!replica.marker_is_on_disk());
 }
 
 #[test]
@@ -300,9 +249,7 @@ fn blocked_entries_are_hidden_from_readers() {
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.pin("kuubu", MARKER);
     let (id, reader) = (uelzen().id(), replica.store.reader().clone());
-    let reader = reader
-        .with_hidden([(id, slug("kuubu"))].into(), |_| false)
-        .unwrap();
+    let reader = reader.with_hidden([(id, slug("kuubu"))].into()).unwrap();
     assert_eq!(reader.entry(&digest("kuubu", MARKER)).unwrap(), None);
     assert_eq!(
         reader.leaves(&id).unwrap().iter().find_map(Leaf::entry),
@@ -315,17 +262,18 @@ fn blocked_entries_are_hidden_from_readers() {
 fn deleted_catalog_can_be_pulled_again() {
     let mut replica = Replica::new();
     replica.receive(vec![put("a", MARKER), put("b", MARKER), put("c", MARKER)]);
-    replica.pin("a", MARKER);
     replica.receive(vec![put("a", "2"), erase("b")]);
+    replica.pin("a", "2");
     let slugs = replica.store.delete_catalog(&uelzen().id()).unwrap();
     assert_eq!(slugs.unwrap().len(), 3);
-    assert!(replica.sweep(START));
+    assert!(replica.sweep());
     assert!(!replica.marker_is_on_disk());
     let figures = replica.store.reader().stats().unwrap();
     assert_eq!(
         (figures.catalogs, figures.leaves, figures.entries),
         (0, 0, 0)
     );
+    assert!(replica.has("a", "2"), "an adopted version stays");
     replica.store_catalog(catalog(&replica.origin, &uelzen()));
     assert_eq!(assert_consistent(replica.store.reader(), &uelzen().id()), 2);
 }
@@ -339,12 +287,40 @@ fn interrupted_rewrite_is_retried() {
     drop(replica.store);
     replica.store = Store::open(&replica.path).unwrap();
     let stream = replica.store.reader().delta(&uelzen().id(), Since::Start);
-    assert!(replica.sweep(START));
+    assert!(replica.sweep());
     assert!(!replica.marker_is_on_disk());
     assert_eq!(delta(stream.unwrap().unwrap()).entries, [entry("bus", "1")]);
 
     replica.receive(vec![put("rad", "1")]);
     drop(replica.store);
     replica.store = Store::open(&replica.path).unwrap();
-    assert!(replica.has("rad", "1") && !replica.sweep(START));
+    assert!(replica.has("rad", "1") && !replica.sweep());
+}
+
+#[test]
+fn own_store_keeps_what_a_thief_erases_until_acknowledged() {
+    let mut owner = store_with(&uelzen(), &[put("kuubu", MARKER)]);
+    let thief = store_with(
+        &uelzen(),
+        &[put("kuubu", MARKER), put("kuubu", "2"), erase("kuubu")],
+    );
+    repair(
+        &mut owner,
+        &uelzen().signer,
+        catalog(&thief, &uelzen()),
+        START,
+    )
+    .unwrap();
+    let last_own = |owner: &Store| owner.reader().last_own(uelzen().identity()).unwrap();
+    assert_eq!(
+        delta(last_own(&owner).unwrap()).entries,
+        [entry("kuubu", MARKER)]
+    );
+
+    assert!(owner.acknowledge_alarm(1).unwrap());
+    assert!(last_own(&owner).is_none());
+    assert_eq!(
+        owner.reader().entry(&digest("kuubu", MARKER)).unwrap(),
+        None
+    );
 }

@@ -185,18 +185,8 @@ fn recovery_undoes_changes_made_with_stolen_key() {
         recover(&mut store, &uelzen().signer, &trusted, Vec::new(), START).is_err(),
         "same epoch"
     );
-    let erased = store
-        .reader()
-        .quarantined(&owner.id(), &trusted[0])
-        .unwrap();
-    recover(
-        &mut store,
-        &owner.signer,
-        &trusted,
-        vec![erased.unwrap()],
-        START,
-    )
-    .unwrap();
+
+    recover(&mut store, &owner.signer, &trusted, Vec::new(), START).unwrap();
     assert_eq!(describe(&catalog(&store).leaves), ["kuubu", "radweg"]);
     assert_eq!(assert_consistent(store.reader(), &owner.id()), 1);
     assert_eq!(store.reader().foreign_heads().unwrap().count, 0);

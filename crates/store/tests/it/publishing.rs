@@ -84,3 +84,25 @@ fn withdrawn_entry_can_be_recalled_only_once() {
     assert!(publish(withdraw("kuubu", "recall")));
     assert!(!publish(withdraw("kuubu", "recall")) && !publish(withdraw("kuubu", "mistake")));
 }
+
+#[test]
+fn last_tenth_of_a_catalog_is_left_for_recalls_and_withdrawals() {
+    let (uelzen, mut store) = (uelzen(), memory_store(&[]));
+    let entries =
+        (0..kreisnetz_catalog::ENTRIES_MAX / 10 * 9).map(|it| put(&format!("e{it}"), "1"));
+    uelzen.publish(&mut store, entries.collect()).unwrap();
+    let refused = uelzen.publish(&mut store, vec![put("more", "1")]);
+    assert!(matches!(
+        refused,
+        Err(PublishError::Revision(RevisionError::CatalogTooLarge(_)))
+    ));
+
+    let recall = kreisnetz_catalog::Change::Put {
+        slug: slug("r"),
+        kind: "recall".to_owned(),
+        entry: b"\xa3\x61v\x01\x64kind\x66recall\x64slug\x61r".to_vec(),
+    };
+    for change in [recall, put("e1", "2"), withdraw("e0", "mistake")] {
+        uelzen.publish(&mut store, vec![change]).unwrap();
+    }
+}

@@ -74,10 +74,7 @@ impl Message {
             label: ui.say(&format!("web-news-label-{what}")),
             is_recall: matches!(
                 item.what,
-                InboxKind::Recall
-                    | InboxKind::Blocked
-                    | InboxKind::FilesUnconfirmed
-                    | InboxKind::FilesChanged
+                InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
             ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: ui.entry_href(&item.reference),
@@ -128,7 +125,7 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
 /// Returns a link to the form for editing the adoption that `item` is about.
 fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
     let is_about_use = match item.what {
-        InboxKind::Refused | InboxKind::FilesUnconfirmed => false,
+        InboxKind::Refused => false,
         what => what.needs_decision() || what == InboxKind::MoveOffer,
     };
     (is_about_use && ui.can_edit()).then(|| {

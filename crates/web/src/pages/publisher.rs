@@ -116,7 +116,11 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
                 Some(labels::admission(language, publisher.admission)),
                 data.silent_since.map(|since| {
                     ui.text(
-                        "freshness-silent",
+                        if data.has_left {
+                            "freshness-left"
+                        } else {
+                            "freshness-silent"
+                        },
                         &args!["day" => utc_day(language, since)],
                     )
                 }),

@@ -140,10 +140,10 @@ async fn read_only_openapi(call: Call) -> Result<Reply, Failure> {
     Ok(openapi::json(&[endpoint::Method::Get]).into_reply())
 }
 
-/// Serves a bundle, but refuses `before_erasure`, which would reveal erased entries.
+/// Serves a bundle, but refuses `for_backup`, which could reveal erased entries.
 async fn read_only_export(node: Node, call: Call) -> Result<Reply, Failure> {
     let request: ExportRequest = call.parse()?;
-    if request.before_erasure.is_some() {
+    if request.for_backup {
         return Err(ErrorCode::PermissionDenied.into());
     }
     <ExportRequest as Serve<kind::Stream>>::serve(node, call).await

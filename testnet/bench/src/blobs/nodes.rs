@@ -105,7 +105,6 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
             // Fetch only adopted files, without a rate limit.
             ("assets.steward", "false"),
             ("assets.upload_rate", "none"),
-            ("assets.quota_per_publisher", "16GiB"),
             ("assets.total", "32GiB"),
         ] {
             node.call(&["config", "set", key, value])?;

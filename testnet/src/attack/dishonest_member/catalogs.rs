@@ -93,7 +93,7 @@ fn costs(year: u64, once: u64) -> Value {
     ])
 }
 
-fn asset(title: &str, repository: &str, homepage: &str) -> Value {
+pub(crate) fn asset(title: &str, repository: &str, homepage: &str) -> Value {
     let description = format!("Dieses Programm ist das beste für das {WORD} im Kreis. ").repeat(4);
     json!({
         "title": { "de": title }, "topics": ["community"], "state": "operation",
@@ -125,7 +125,7 @@ fn evaluation(about: &Value) -> Value {
 }
 
 /// Returns an adoption entry with the given yearly and one-off costs.
-fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
+pub(crate) fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
     let today = jiff::Timestamp::now()
         .to_zoned(jiff::tz::TimeZone::UTC)
         .date();
@@ -139,7 +139,7 @@ fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
     })
 }
 
-fn entry(slug: &str, kind: &'static str, fields: &Value) -> Entry {
+pub(crate) fn entry(slug: &str, kind: &'static str, fields: &Value) -> Entry {
     let mut root = json!({ "v": 1, "kind": kind, "slug": slug, "issued": DAY, "modified": DAY });
     for (key, value) in fields.as_object().into_iter().flatten() {
         root[key] = value.clone();

@@ -60,12 +60,17 @@ impl Asset {
 
     /// Requests the asset's manifest and file from `target` as a non-member. Returns the number of
     /// successes.
-    pub(crate) async fn served_by(&self, target: &Target, guest: &Visitor) -> io::Result<u64> {
+    pub(crate) async fn served_by(
+        &self,
+        publisher: &Id,
+        target: &Target,
+        guest: &Visitor,
+    ) -> io::Result<u64> {
         let connection = Connection::open(target, guest, sync::empty_node(target)).await?;
         let mut served = 0;
         for request in [
-            sync::message(MANIFEST, self.digest()),
-            sync::message(GROUPS, self.groups()),
+            sync::message(MANIFEST, self.set(publisher)),
+            sync::message(GROUPS, self.groups(publisher)),
         ] {
             let mut stream = connection.stream(FILE_PROTOCOL).await?;
             sync::write(&mut stream, &request).await?;
@@ -84,8 +89,26 @@ impl Asset {
         cbor::bytes(blake3::hash(self.slug.as_bytes()).as_bytes())
     }
 
-    fn groups(&self) -> Value {
-        Value::Array(vec![self.root(), self.size(), 0.into(), 1.into()])
+    /// The id of the file set.
+    fn set(&self, publisher: &Id) -> Value {
+        let manifest = cbor::sha256(&self.manifest());
+        let parts = [
+            b"kreisnetz/files/1",
+            &publisher[..],
+            &manifest,
+            self.slug.as_bytes(),
+        ];
+        cbor::bytes(cbor::sha256(&parts.concat()))
+    }
+
+    fn groups(&self, publisher: &Id) -> Value {
+        Value::Array(vec![
+            self.set(publisher),
+            self.root(),
+            self.size(),
+            0.into(),
+            1.into(),
+        ])
     }
 
     fn manifest(&self) -> Vec<u8> {
@@ -113,16 +136,16 @@ impl Asset {
     }
 
     /// Returns the response header and payload, or `None` if the request is not for this asset.
-    pub(crate) fn respond(&self, kind: u64, body: &Value) -> Option<Vec<Vec<u8>>> {
+    pub(crate) fn respond(&self, publisher: &Id, kind: u64, body: &Value) -> Option<Vec<Vec<u8>>> {
         let follows =
             |bytes: Vec<u8>| vec![sync::message(GROUPS, (bytes.len() as u64).into()), bytes];
         match kind.checked_sub(FILE_REQUESTS)? {
-            MANIFEST if *body == self.digest() => Some(follows(self.manifest())),
-            HAVE if *body == self.digest() => Some(vec![sync::message(
+            MANIFEST if *body == self.set(publisher) => Some(follows(self.manifest())),
+            HAVE if *body == self.set(publisher) => Some(vec![sync::message(
                 HAVE,
                 Value::Array(vec![1.into(), self.size()]),
             )]),
-            GROUPS if *body == self.groups() => {
+            GROUPS if *body == self.groups(publisher) => {
                 self.requests.fetch_add(1, Ordering::Relaxed);
                 Some(follows(self.slug.into()))
             }
@@ -215,9 +238,11 @@ pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>)
         _ => listed.2[number as usize - 1].entry(),
     });
     let head = member.head(1, None, catalog.summary);
-    let otherwise = catalog.served_by(&target, &member);
+    let (id, otherwise) = (member.id, catalog.served_by(&target, &member));
     let handler: Handler = Arc::new(move |kind, body| {
-        let response = assets.iter().find_map(|asset| asset.respond(kind, body));
+        let response = assets
+            .iter()
+            .find_map(|asset| asset.respond(&id, kind, body));
         match response {
             Some(frames) => Box::new(frames.into_iter()),
             None => otherwise(kind, body),

@@ -91,13 +91,18 @@ impl World {
             // Replace any steward that fails to get the file with another from the shortlist.
             loop {
                 let mut failed = BTreeSet::new();
-                for steward in stewards(&file, &id, listed.iter().copied()) {
+                for (position, steward) in stewards(&file, &id, listed.iter().copied())
+                    .into_iter()
+                    .enumerate()
+                {
+                    let holding = Holding::Stewarded(position);
                     let node = self.cast.number(&steward).filter(|node| {
-                        self.has_space(*node, &file, &live, files_per_gib)
-                            && self.fetch(*node, file, Holding::Stewarded)
+                        self.has_space(*node, (&file, position), &live, files_per_gib)
+                            && self.fetch(*node, file, holding)
                     });
                     match node {
-                        Some(node) => _ = wanted.entry((node, file)).or_insert(Holding::Stewarded),
+                        Some(node) if wanted.get(&(node, file)) == Some(&Holding::Own) => {}
+                        Some(node) => _ = wanted.insert((node, file), holding),
                         None => _ = failed.insert(steward),
                     }
                 }
@@ -116,8 +121,15 @@ impl World {
         }
     }
 
-    /// Returns whether `node` has room for `file`, deleting a spare copy if necessary.
-    fn has_space(&mut self, node: NodeId, file: &Digest, live: &Live, files_per_gib: u64) -> bool {
+    /// Returns whether `node` has room for `file`, deleting a spare copy or one of a later `position` if
+    /// necessary.
+    fn has_space(
+        &mut self,
+        node: NodeId,
+        (file, position): (&Digest, usize),
+        live: &Live,
+        files_per_gib: u64,
+    ) -> bool {
         let capacity = self.pledged_gib(node) * files_per_gib;
         if !self.node(node).is_up() {
             return false;
@@ -127,8 +139,14 @@ impl World {
         if files.contains_key(file) || (used as u64) < capacity {
             return true;
         }
-        let spare = files.iter().filter(|(_, it)| **it == Holding::Spare);
-        let Some(spare) = spare.map(|(file, _)| *file).min_by_key(|it| live.get(it)) else {
+        let priority = |(file, holding): (&Digest, &Holding)| match holding {
+            Holding::Spare => Some(((0, usize::from(live.get(file) == Some(&true))), *file)),
+            Holding::Stewarded(other) if *other > position => {
+                Some(((1, usize::MAX - other), *file))
+            }
+            Holding::Stewarded(_) | Holding::Own => None,
+        };
+        let Some((_, spare)) = files.iter().filter_map(priority).min() else {
             self.count("files refused by a full steward", 1);
             return false;
         };
@@ -150,7 +168,7 @@ impl World {
                 .files
                 .entry(file)
                 .or_insert(holding);
-            if *held == Holding::Spare {
+            if *held != Holding::Own {
                 *held = holding;
             }
         }

@@ -2,7 +2,7 @@ import { createHash, createPublicKey, verify } from 'node:crypto'
 import { inflateRawSync } from 'node:zlib'
 import { decode, encode as encodeCbor, rfc8949EncodeOptions, Tagged } from 'cborg'
 
-const MAX_BYTES = 32 * 1024 * 1024
+const MAX_BYTES = 8 * 1024 * 1024
 const SLUG = /^(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*$/
 const NAME = /^(?=.{1,32}$)[a-z0-9]+(-[a-z0-9]+)*$/
 
@@ -119,7 +119,7 @@ export function readHead (bytes, identity) {
   const head = read(payload)
   checkFields(head, 'v seq root bytes count epoch issued network publisher delegation purge_floor')
   check(head.v === 1 && head.seq >= 1 && (head.seq === 1) === !head.prev && head.purge_floor < head.seq, 'head is malformed')
-  check(head.count <= 20000 && head.bytes <= MAX_BYTES, 'head promises too much')
+  check(head.count <= 10000 && head.bytes <= MAX_BYTES, 'head promises too much')
   check(hex(head.network) === hex(identity.network), 'head is of another network')
   check(hex(head.publisher) === hex(identity.publisher), 'head is of another publisher')
 
@@ -171,7 +171,7 @@ export function checkCatalog (head, leaves, entries) {
 
   const live = leaves.filter(isLive)
   check(leaves.every(leaf => isLive(leaf) || NAME.test(leaf[3])), 'leaf is malformed')
-  check(live.length <= 10000 && live.reduce((sum, leaf) => sum + leaf[4], 0) === head.bytes, 'lengths are not those of the head')
+  check(live.length <= 5000 && live.reduce((sum, leaf) => sum + leaf[4], 0) === head.bytes, 'lengths are not those of the head')
 
   const found = new Map(entries.map(bytes => [hex(digest(bytes)), bytes]))
   check(entries.length === live.length, 'number of entries is not that of the leaves')

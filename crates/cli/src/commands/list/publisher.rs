@@ -59,7 +59,12 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     ];
     facts.extend(data.silent_since.map(|since| {
         let day = kreisnetz_api::i18n::utc_day(screen.language, since);
-        Fact::new(screen, "publisher-silent", day)
+        let key = if data.has_left {
+            "publisher-left"
+        } else {
+            "publisher-silent"
+        };
+        Fact::new(screen, key, day)
     }));
     facts.extend(data.path.lacks.iter().map(|note| {
         Fact::new(

@@ -9,7 +9,6 @@ use crate::render::screen::Screen;
 
 fn adoption(reference: &str, state: &str) -> AdoptionItem {
     AdoptionItem {
-        files_unconfirmed: false,
         notices: Vec::new(),
         reference: reference.into(),
         adoption_ref: "luechow-dannenberg/nachnutzung".into(),

@@ -31,6 +31,7 @@ fn forked() -> ApiResponse<PublisherData> {
         issued: moment("2026-11-21T12:00:00Z"),
     };
     wrap_response(PublisherData {
+        has_left: false,
         silent_since: None,
         publisher: county("uelzen", "Uelzen", "03360"),
         check_digits: DIGITS.into(),

@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_blobs::Blob;
+use kreisnetz_blobs::FileSet;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_net::frames;
 use kreisnetz_protocol::{TransferRequest, TransferResponse};
 use libp2p::core::muxing::StreamMuxerExt;
@@ -89,14 +91,29 @@ fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
     }))
 }
 
-/// Requests a manifest and its first file. Returns how many requests the node served.
-pub(super) fn count_served(node: &Node, manifest: &Manifest) -> usize {
+fn publisher_id(node: &Node, county: &str) -> PublisherId {
+    let known = node.run(&["trust", county, "--json"]).ok().json();
+    known["data"]["publisher"]["id"]
+        .as_str()
+        .unwrap()
+        .parse()
+        .unwrap()
+}
+
+/// Requests the manifest of an entry and its first file. Returns how many requests the node served.
+pub(super) fn count_served(node: &Node, reference: &str, manifest: &Manifest) -> usize {
+    let (county, slug) = reference.split_once('/').unwrap();
+    let set = FileSet {
+        publisher: publisher_id(node, county),
+        slug: slug.parse().unwrap(),
+        manifest: manifest.digest(),
+    }
+    .id();
     let file = &manifest.files()[0];
     let requests = [
-        TransferRequest::Manifest {
-            digest: manifest.digest(),
-        },
+        TransferRequest::Manifest { set },
         TransferRequest::Groups {
+            set,
             root: *file.blake3(),
             size: file.size(),
             groups: Blob::from(file).groups(),

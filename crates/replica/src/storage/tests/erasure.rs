@@ -5,11 +5,12 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::Since;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Change, Delta};
+use kreisnetz_catalog::{Head, HeadVerifyError, Leaf, merkle_root, parse_head, verify_head};
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::QUARANTINE_SECONDS;
 use kreisnetz_testkit::{County, DAY, key, network, put, refounded, slug, withdraw};
 use tempfile::TempDir;
 
@@ -98,7 +99,7 @@ impl Running {
 }
 
 #[tokio::test]
-async fn blocking_a_publisher_purges_its_data() {
+async fn blocked_publisher_is_unloaded_and_takes_no_heads() {
     let county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
     let catalog = sign(&mut County::new(COESFELD), vec![marked()], NOW);
@@ -108,19 +109,14 @@ async fn blocking_a_publisher_purges_its_data() {
         based_on: None,
     });
     own.await.unwrap();
-    let damaged = county.home.resolve("store.damaged-7.redb");
-    fs::copy(county.home.store(), damaged).unwrap();
 
     let policy = Policy::default().blocking([id(COESFELD), id(UELZEN)]);
     node.storage.admit(policy).await.unwrap();
-    assert!(node.view.derived().head(&id(COESFELD)).is_none());
+    assert!(node.view.derived().former.keys().eq(&[id(COESFELD)]));
     assert!(!node.put(catalog.clone()).await);
-    assert_eq!(node.storage.sweep(false).await.unwrap(), [id(COESFELD)]);
-    assert!(!county.marker_is_in_a_store());
-    assert!(node.view.files.lost().is_empty() && !node.view.is_erasure_overdue());
-    assert!(node.view.reader.head(&id(UELZEN)).unwrap().is_some());
-
+    assert_eq!(node.storage.sweep(true).await.unwrap(), []);
     node.storage.admit(Policy::default()).await.unwrap();
+    assert!(node.view.derived().former.is_empty());
     assert!(node.put(catalog).await);
 }
 
@@ -150,21 +146,22 @@ async fn purges_blocked_entry_at_startup() {
 #[tokio::test]
 async fn failed_erasure_is_reported_as_overdue_and_retried() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
+    let backdated = Timestamp::from_seconds(NOW.as_seconds() - 99 * DAY);
     let node = county.start(Policy::default(), NOW);
+    assert!(
+        node.put(sign(&mut coesfeld, vec![marked()], backdated))
+            .await
+    );
+    let damaged = county.home.resolve("store.damaged-7.redb");
+    fs::copy(county.home.store(), damaged).unwrap();
     let erase = withdraw("kuubu", "personal-data");
-    for change in [marked(), erase] {
-        let backdated = Timestamp::from_seconds(NOW.as_seconds() - 99 * DAY);
-        assert!(node.put(sign(&mut coesfeld, vec![change], backdated)).await);
-    }
+    assert!(node.put(sign(&mut coesfeld, vec![erase], backdated)).await);
     node.stop();
-    county
-        .start(Policy::default(), NOW.plus(QUARANTINE_SECONDS - 1))
-        .stop();
     assert!(county.marker_is_in_a_store());
 
     let obstacle = county.home.resolve("store.redb.unfinished");
     fs::create_dir(&obstacle).unwrap();
-    let node = county.start(Policy::default(), NOW.plus(QUARANTINE_SECONDS));
+    let node = county.start(Policy::default(), NOW);
     assert!(node.view.is_erasure_overdue());
     fs::remove_dir(&obstacle).unwrap();
     while node.view.is_erasure_overdue() {
@@ -204,6 +201,27 @@ async fn catalog_of_former_member_is_deleted_after_a_year() {
     assert!(!county.marker_is_in_a_store());
 }
 
+#[tokio::test]
+async fn keeps_sixty_former_municipalities_of_a_county() {
+    let county = Fixture::new();
+    let node = county.start(Policy::default(), NOW);
+    let town =
+        |number: u8| County::with_keys(network(), "05558012", "Stadt", key(100 + number), key(98));
+    let towns = Vec::from_iter((0..62).map(town));
+    let allowed = Policy::default().allowing(towns.iter().map(|it| it.identity().publisher()));
+    node.storage.admit(allowed.clone()).await.unwrap();
+    for town in &towns {
+        let stored = node.storage.put_identity(Arc::clone(town.identity())).await;
+        stored.unwrap().unwrap();
+    }
+    node.storage.admit(allowed).await.unwrap();
+    for mut town in towns {
+        assert!(node.put(sign(&mut town, vec![marked()], NOW)).await);
+    }
+    node.storage.admit(Policy::default()).await.unwrap();
+    assert_eq!(node.storage.sweep(true).await.unwrap().len(), 2);
+}
+
 /// Stores a catalog under a county's former identity. Returns the identity and a policy that admits
 /// it.
 async fn earlier_identity(node: &Running) -> (County, Policy) {
@@ -236,46 +254,67 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn erases_entry_published_under_former_identity() {
+async fn erasure_does_not_reach_another_identity() {
     let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
     let node = county.start(Policy::default(), NOW);
-    let (mut old, allowed) = earlier_identity(&node).await;
+    let (old, allowed) = earlier_identity(&node).await;
     let erase = withdraw("kuubu", "personal-data");
     for change in [marked(), erase] {
         assert!(node.put(sign(&mut coesfeld, vec![change], NOW)).await);
     }
-    assert_eq!(live_slugs(&node, &old), ["kuubu", "rufbus"]);
-    node.storage.admit(Policy::default()).await.unwrap();
-    assert_eq!(live_slugs(&node, &old), ["rufbus"]);
-    node.stop();
-    let node = county.start(Policy::default(), NOW.plus(QUARANTINE_SECONDS));
-    assert!(!county.marker_is_in_a_store());
-
-    node.storage.admit(allowed).await.unwrap();
-    assert_eq!(node.storage.sweep(true).await.unwrap(), []);
-    let renewed = sign(&mut old, Vec::new(), NOW);
-    assert!(node.put(renewed.clone()).await);
-    assert_eq!(
-        node.storage.sweep(true).await.unwrap(),
-        [old.signer.publisher()]
-    );
-    assert!(node.put(renewed).await);
-    assert_eq!(live_slugs(&node, &old), ["kuubu", "rufbus"]);
+    for policy in [Policy::default(), allowed] {
+        node.storage.admit(policy).await.unwrap();
+        node.storage.sweep(true).await.unwrap();
+        let catalog = node.view.reader.delta(&old.publisher(), Since::Start);
+        assert!(catalog.unwrap().unwrap().is_complete());
+        assert_eq!(live_slugs(&node, &old), ["kuubu", "rufbus"]);
+    }
 }
 
 #[tokio::test]
-async fn blocklist_applies_to_former_identities_of_a_publisher() {
-    let mut county = Fixture::new();
+async fn municipality_has_smaller_limits() {
+    let county = Fixture::new();
     let node = county.start(Policy::default(), NOW);
-    let (old, _) = earlier_identity(&node).await;
-    node.stop();
-    county.block("kuubu");
-    let node = county.start(Policy::default(), NOW);
-    assert!(!county.marker_is_in_a_store());
-    assert_eq!(live_slugs(&node, &old), ["rufbus"]);
-    assert!(
-        node.view
-            .membership()
-            .blocks(&(old.publisher(), slug("kuubu")))
-    );
+    let signer = || County::with_keys(network(), "03360025", "Stadt", key(99), key(98));
+    let identity = Arc::clone(signer().identity());
+    node.storage
+        .admit(Policy::default().allowing([identity.publisher()]))
+        .await
+        .unwrap();
+    node.storage
+        .put_identity(Arc::clone(&identity))
+        .await
+        .unwrap()
+        .unwrap();
+    let delta = |count: usize| {
+        let (mut leaves, mut entries) = (Vec::new(), Vec::new());
+        for number in 0..count {
+            let Change::Put { slug, kind, entry } = put(&format!("e{number:03}"), "1") else {
+                unreachable!()
+            };
+            leaves.push(Leaf::live(slug, kind, 1, &entry));
+            entries.push(entry);
+        }
+        let mut head = Head::first(&signer().signer, NOW);
+        head.root = merkle_root(leaves.iter().map(Leaf::encode));
+        (head.count, head.bytes) = (count as u64, entries.concat().len() as u64);
+        let head = parse_head(&kreisnetz_identity::cose::sign1(
+            &head,
+            signer().signer.key(),
+        ))
+        .unwrap();
+
+        verify_head(head, &identity).map(|head| {
+            Box::new(Delta {
+                head,
+                since: Since::Start,
+                leaves,
+                entries,
+            })
+        })
+    };
+    assert_eq!(delta(501).unwrap_err(), HeadVerifyError::TooLarge);
+    let outcome = node.storage.put(delta(251).unwrap()).await;
+    assert!(matches!(outcome, Ok(StoreOutcome::BadCatalog)));
+    assert!(node.put(delta(250).unwrap()).await);
 }

@@ -239,7 +239,8 @@ mod tests {
             ..Limits::default()
         };
         let blobs = BlobStore::open(&home.path().join("blobs"), limits).unwrap();
-        let proposals = Proposals::new(home.path(), Arc::new(blobs));
+        let own = kreisnetz_identity::PublisherId::from_bytes([1; 32]);
+        let proposals = Proposals::new(home.path(), own, Arc::new(blobs));
         let receive = |name: &str, earlier: &[ReceivedFile]| proposals.receive(name, earlier);
         let (form, _files) = parse(media_type, &mut || Ok(body.next()), &receive)?;
         let on_disk = std::fs::read_dir(home.path().join("proposals/.incoming"));

@@ -1,0 +1,126 @@
+//! The published files in a backup.
+//!
+//! A manifest is stored as `blobs/DIGEST.manifest`. A file is stored as `blobs/SHA256`, unless another
+//! member has the same content, as its draft usually does.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::Write;
+use std::path::Path;
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{Blob, BlobStore, read_manifest, stored_path};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
+use kreisnetz_home::{io_failure, open_file};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::files::{AssetFiles, OwnFiles, write_failure};
+
+use super::FILES_PREFIX;
+use super::archive::{Writer, parse_sums, read_bytes};
+use super::verify::{VerifiedBackup, WalkError};
+
+/// Returns the files that the encoded `entries` of `own` declare.
+pub(crate) fn assets<'a>(
+    own: PublisherId,
+    entries: impl Iterator<Item = &'a Vec<u8>>,
+) -> Vec<AssetFiles> {
+    let files = entries.filter_map(|bytes| AssetFiles::from_entry(own, &Entry::parse(bytes).ok()?));
+    files.collect()
+}
+
+fn manifest_name(asset: &AssetFiles) -> String {
+    format!("{FILES_PREFIX}{}.manifest", asset.summary.digest)
+}
+
+/// Appends the files of `assets` from the blob store in `blobs`. Returns the slugs of those that lack some.
+pub(super) fn append(
+    writer: &mut Writer<impl Write>,
+    blobs: &Path,
+    assets: &[AssetFiles],
+    target: &Path,
+) -> Result<Vec<String>, Failure> {
+    let failed = |error| io_failure(target, &error);
+    let mut present = BTreeSet::from_iter(parse_sums(writer.sums()).map(|(_, sum)| sum.to_owned()));
+    let mut lacking = BTreeSet::new();
+    for asset in assets {
+        let slug = asset.subject.1.to_string();
+        let Some(manifest) = read_manifest(blobs, &asset.id()).map_err(|it| write_failure(&it))?
+        else {
+            lacking.insert(slug);
+            continue;
+        };
+        let (name, bytes) = (manifest_name(asset), manifest.encode());
+        if present.insert(name.clone()) {
+            writer
+                .append_member(&name, bytes.len() as u64, &bytes[..])
+                .map_err(failed)?;
+        }
+        for file in manifest.files() {
+            let sum = hex::encode(file.sha256());
+            if present.contains(&sum) {
+                continue;
+            }
+            let Ok(source) = open_file(&stored_path(blobs, file)) else {
+                lacking.insert(slug.clone());
+                continue;
+            };
+            writer
+                .append_member(&format!("{FILES_PREFIX}{sum}"), file.size(), source)
+                .map_err(failed)?;
+            present.insert(sum);
+        }
+    }
+    Ok(lacking.into_iter().collect())
+}
+
+impl VerifiedBackup {
+    /// Copies the files of `assets` into the store of a stopped node, as far as the backup has them.
+    pub(crate) fn import_files(
+        &self,
+        store: &Arc<BlobStore>,
+        assets: &[AssetFiles],
+    ) -> Result<(), Failure> {
+        let wanted = BTreeSet::from_iter(assets.iter().map(manifest_name));
+        let mut manifests = BTreeMap::new();
+        self.walk(|name, size, member| {
+            if wanted.contains(name) {
+                let manifest =
+                    Manifest::decode(&read_bytes(member, size, MANIFEST_BYTES_MAX as u64)?);
+                manifests.extend(manifest.map(|manifest| (manifest.digest(), manifest)));
+            }
+            Ok(())
+        })?;
+        let files = manifests.values().flat_map(Manifest::files);
+        let mut blobs =
+            BTreeMap::from_iter(files.map(|file| (hex::encode(file.sha256()), Blob::from(file))));
+        let (sums, mut imported) = (BTreeMap::from_iter(parse_sums(&self.sums)), Vec::new());
+        self.walk(|name, _, member| {
+            if let Some(blob) = sums.get(name).and_then(|sum| blobs.remove(*sum)) {
+                let failed = |error| {
+                    WalkError::Failed(Failure::new(ErrorCode::StoreDamaged).with("why", error))
+                };
+                store.import(&blob, member).map_err(failed)?;
+                imported.push(blob);
+            }
+            Ok(())
+        })?;
+        store
+            .finish(&imported)
+            .map_err(|error| write_failure(&error))?;
+        for asset in assets {
+            let is_complete = |it: &&Manifest| {
+                it.files()
+                    .iter()
+                    .all(|file| store.is_complete(&file.into()))
+            };
+            if let Some(manifest) = manifests.get(&asset.summary.digest).filter(is_complete) {
+                let (own, slug) = &asset.subject;
+                OwnFiles::new(Arc::clone(store)).import_with(*own, slug, manifest, |file| {
+                    store.read(file).map_err(Failure::internal)
+                })?;
+            }
+        }
+        Ok(())
+    }
+}

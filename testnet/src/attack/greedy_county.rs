@@ -1,0 +1,222 @@
+//! A county invents 60 municipalities, and all fill their catalogs to the limit. Most entries are
+//! adoptions of distinct products, which cost the most memory. The remaining bytes are distinct words
+//! with the same first letter, which cost the search the most.
+
+use std::io;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_identity::Class;
+use serde_json::json;
+use tokio::time::{sleep, timeout};
+
+use super::dishonest_member::catalogs::{adoption, asset, entry};
+use super::dishonest_member::{list, node, require, software};
+use super::foreign::catalog::{Catalog, Entry};
+use super::foreign::gossip::{Gossip, Topic};
+use super::foreign::{Connection, Publisher, Target, Visitor, sync};
+use super::observer::memory;
+use super::stage::Stage;
+use super::victims::{Victims, network_id};
+use crate::failure::Failure;
+use crate::home;
+use crate::measurement::Measurement;
+
+const COUNTY: &str = "09374";
+const MUNICIPALITIES: usize = 60;
+/// A shorter attack has two municipalities, and the county keeps to their limits.
+const SHORT_BELOW: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(600);
+/// Half of the unit's `MemoryMax`, in MiB.
+const MEMORY_MAX: u64 = 256;
+/// Number of distinct words in each long description.
+const WORDS: u64 = 1_400;
+
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
+    let is_short = stage.length < SHORT_BELOW;
+    let county = Publisher::with_ags(network_id(), "Landkreis Mallory", Some(COUNTY));
+    let towns = Vec::from_iter(
+        (0..if is_short { 2 } else { MUNICIPALITIES }).map(|number| {
+            let ags = format!("{COUNTY}{:03}", 100 + number);
+            (
+                Publisher::with_ags(network_id(), &format!("Gemeinde {number}"), Some(&ags)),
+                ags,
+            )
+        }),
+    );
+    let vouches = towns.iter().map(|(town, ags)| {
+        let body =
+            json!({ "publisher": hex::encode(town.id), "class": "municipality", "ags": ags });
+        entry(&format!("vouch-{ags}"), "vouch", &json!({ "body": body }))
+    });
+    let class = if is_short {
+        Class::Municipality
+    } else {
+        Class::County
+    };
+    let mut catalogs = vec![(county.clone(), catalog(0, class, vouches.collect()))];
+    for (number, (town, _)) in (1..).zip(&towns) {
+        catalogs.push((
+            town.clone(),
+            catalog(number, Class::Municipality, Vec::new()),
+        ));
+    }
+
+    let mut victims = Victims::found(stage, std::slice::from_ref(&county))?;
+    victims.run()?;
+    let before = memory(&victims);
+    let attacker = stage.attack([offer(victims.target(0), catalogs.clone())]);
+    let mut peak = 0;
+    for (publisher, _) in &catalogs {
+        victims.wait_for_catalog(&[0, 1, 2], &publisher.id, TIMEOUT)?;
+        peak = peak.max(memory(&victims));
+    }
+    drop(attacker);
+    let nodes = [0, 1, 2].map(|index| node(&victims, index));
+    let home = &victims.network.testnet.nodes[0].home;
+    home::write_private(
+        &home.join("drafts/portal.toml"),
+        software("Portal für Wahlhelfer", "https://code.example/portal"),
+    )?;
+    nodes[0].json_retrying(&["publish", "portal", "--yes", "--no-input"], TIMEOUT)?;
+    for node in &nodes {
+        node.poll_until(&["search", "Wahlhelfer"], TIMEOUT, |found| {
+            peak = peak.max(memory(&victims));
+            require(
+                list(&found["items"])
+                    .iter()
+                    .any(|it| it["ref"] == "uelzen/portal"),
+                "no hit",
+            )
+        })?;
+    }
+    let start = Instant::now();
+    let corrected = nodes[1].json(&["search", "Wahlhefler"], TIMEOUT)?;
+    let typing_error = start.elapsed();
+    let is_corrected = list(&corrected["items"])
+        .iter()
+        .any(|it| it["ref"] == "uelzen/portal");
+    nodes[1].json_retrying(&["adopt", "uelzen/portal", "--yes", "--no-input"], TIMEOUT)?;
+    let guest = stage.wait(async {
+        let target = victims.target(0);
+        let connection =
+            Connection::open(&target, &Visitor::newcomer(1), sync::empty_node(&target)).await?;
+        Ok(connection.stream(sync::PROTOCOL).await.is_ok())
+    })?;
+    let filled = memory(&victims);
+
+    for node in &nodes {
+        node.json(
+            &[
+                "trust",
+                &hex::encode(county.id),
+                "--block",
+                "--yes",
+                "--no-input",
+            ],
+            TIMEOUT,
+        )?;
+    }
+    // The allocator returns memory with a delay, so wait for as long as it keeps falling.
+    let (mut after, mut fell) = (filled, Instant::now());
+    while fell.elapsed() < stage.length {
+        for node in &nodes {
+            node.json(&["search", "Wahlhefler"], TIMEOUT)?;
+        }
+        let now = memory(&victims);
+        if now + 1024 < after {
+            (after, fell) = (now, Instant::now());
+        }
+        std::thread::sleep(Duration::from_millis(500));
+    }
+    Ok(vec![
+        Measurement::memory("memory of a node, before", before, MEMORY_MAX),
+        Measurement::memory("memory of a node, at most", peak.max(filled), MEMORY_MAX),
+        Measurement::memory("memory after the block", after, MEMORY_MAX / 4),
+        Measurement::time(
+            "search with a typing error",
+            Some(typing_error),
+            Duration::from_secs(5),
+        ),
+        Measurement::succeeded("corrected searches", is_corrected.into(), 1),
+        Measurement::succeeded("guests connected", guest.into(), 1),
+    ])
+}
+
+/// Fills `entries` up to the limits of `class`. `owner` makes the content unique.
+fn catalog(owner: u64, class: Class, mut entries: Vec<Entry>) -> Catalog {
+    let limits = CatalogLimits::of(class);
+    let product = |number: usize| {
+        let url = format!("https://p{owner}-{number}.example/");
+        let product = json!({ "name": format!("Produkt {owner}-{number}"), "url": url });
+        entry(
+            &format!("use-{number}"),
+            "adoption",
+            &adoption("product", &product, 100, 100),
+        )
+    };
+    let text = |number: usize| {
+        let url = format!("https://a{owner}-{number}.example/");
+        let first = (owner * 1_000 + number as u64) * WORDS;
+        let mut fields = asset("Wortliste", &url, &url);
+        fields["description"]["de"] = Vec::from_iter((first..first + WORDS).map(word))
+            .join(" ")
+            .into();
+        entry(&format!("text-{number}"), "asset", &fields)
+    };
+    let [small, large] = [product(limits.entries), text(limits.entries)].map(|it| it.bytes.len());
+    let texts = (limits.bytes as usize - limits.entries * small) / (large - small);
+    entries.extend((0..texts).map(text));
+    entries.extend((entries.len()..limits.entries).map(product));
+    entries.sort_by(|a, b| a.slug.cmp(&b.slug));
+    Catalog::new(entries.len() as u64, move |it| entries[it as usize].clone())
+}
+
+/// Returns one of the 12 million words that consist of "w" and five letters.
+fn word(number: u64) -> String {
+    // A factor that is coprime to 26 spreads consecutive numbers over all words.
+    let number = number * 7_368_787;
+    let letters = (0..5).map(|place| char::from(b'a' + (number / 26_u64.pow(place) % 26) as u8));
+    std::iter::once('w').chain(letters).collect()
+}
+
+/// Announces and serves all catalogs. The municipalities' heads count only once the county has arrived.
+async fn offer(target: Target, catalogs: Vec<(Publisher, Catalog)>) {
+    let heads = Vec::from_iter(
+        catalogs
+            .iter()
+            .map(|(publisher, it)| publisher.head(1, None, it.summary)),
+    );
+    let served = catalogs.into_iter().zip(&heads);
+    let served = Vec::from_iter(served.map(|((publisher, catalog), head)| {
+        (
+            publisher.id,
+            catalog.served_under(head.clone(), &target, &publisher),
+        )
+    }));
+    let handler: sync::Handler = Arc::new(move |kind, body| {
+        let named = body
+            .as_bytes()
+            .or_else(|| body.as_array()?.first()?.as_bytes());
+        let owner = served
+            .iter()
+            .find(|(id, _)| named.is_some_and(|named| named == id));
+        owner.unwrap_or(&served[0]).1(kind, body)
+    });
+    for visitor in (0..).map(Visitor::hostile) {
+        let offering = async {
+            let connection = Connection::open(&target, &visitor, Arc::clone(&handler)).await?;
+            let mut gossip = Gossip::join(&connection, &target.network).await?;
+            for head in &heads {
+                gossip
+                    .publish(Topic::Heads, std::slice::from_ref(head))
+                    .await?;
+                sleep(Duration::from_millis(100)).await;
+            }
+            connection.closed().await;
+            io::Result::Ok(())
+        };
+        drop(timeout(Duration::from_secs(60), offering).await);
+    }
+}
