@@ -49,7 +49,13 @@ impl Snapshot {
         fields: Arc<Fields>,
         previous: Option<&Self>,
     ) -> tantivy::Result<Self> {
-        let previous_words = previous.map(Self::loaded_words).unwrap_or_default();
+        let mut previous_words = previous.map(Self::loaded_words).unwrap_or_default();
+        previous_words.retain(|id, _| {
+            searcher
+                .segment_readers()
+                .iter()
+                .any(|it| it.segment_id() == *id)
+        });
         let texts = searcher.segment_readers().iter().map(TextIndex::open);
         Ok(Self {
             texts: texts.collect::<tantivy::Result<_>>()?,
