@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::{NodeState, PeersRequest, SearchRequest, Source, StatusRequest};
+use kreisnetz_api::{Level, NodeState, PeersRequest, SearchRequest, Source, StatusRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dialler::Unreached;
@@ -11,9 +11,13 @@ use kreisnetz_net::handle::NetworkStatus;
 use libp2p::PeerId;
 
 use kreisnetz_home::config::Config;
+use kreisnetz_home::system::clock::day_of;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
-use kreisnetz_query::StoppedNode;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_query::{ChangedSettings, RuntimeStatus, open_stopped};
+use kreisnetz_query::{QueryView, StoppedNode};
+use kreisnetz_replica::index::{IndexView, index_in_memory};
+use kreisnetz_testworld::entries::put;
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
 
@@ -358,4 +362,48 @@ fn status_is_not_ready_when_files_are_missing() {
         (status.state, warnings(&status)),
         (NodeState::NotReady, vec!["files_lost", "key_missing"])
     );
+}
+
+#[test]
+fn full_store_and_short_memory_name_the_largest_county() {
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
+    let entry = |number| {
+        let slug = format!("e{number}");
+        put(
+            &slug,
+            &serde_json::json!({ "v": 1, "kind": "later", "slug": slug }),
+        )
+    };
+    world.publish(UELZEN, (0..4_000).map(entry).collect());
+    let reports = |catalogs: u8, node: &RuntimeStatus| {
+        let (mut derived, membership) = world.state(Policy::default());
+        let uelzen = derived.publishers[&world.id(UELZEN)].clone();
+        let copies = (1..catalogs).map(|id| (PublisherId::from_bytes([id; 32]), uelzen.clone()));
+        derived.publishers.extend(copies);
+        let (reader, blobs) = (world.store.reader().clone(), world.home().blobs().into());
+        let searcher = index_in_memory(
+            &reader,
+            &Default::default(),
+            &membership,
+            day_of(START),
+            || Ok(()),
+        );
+        let index = IndexView::from_searcher(searcher.unwrap());
+        let view = QueryView::new(
+            reader,
+            index,
+            blobs,
+            derived.into(),
+            membership.into(),
+            START,
+        );
+        let mut checks = status(&world, &view, Some(node)).checks;
+        checks.retain(|check| check.message.contains("are uelzen ("));
+        Vec::from_iter(checks.into_iter().map(|check| (check.id, check.level)))
+    };
+    let mut node = running();
+    assert_eq!(reports(29, &node), []);
+    assert_eq!(reports(30, &node), [("store_full".into(), Level::Warning)]);
+    node.network.is_short_of_memory = true;
+    assert_eq!(reports(1, &node), [("memory_short".into(), Level::Warning)]);
 }
