@@ -109,7 +109,7 @@ impl Startup {
         let book = AddressBook::new(store_view.clone());
         let files = kreisnetz_replica::files::open_store(&home, &config.assets)?;
         let server = FileServer::new(Arc::clone(&files), &self.loaded);
-        let withheld = server.is_serving();
+        let is_serving = server.is_serving();
 
         let (jobs, store_jobs) = mpsc::channel(STORE_JOBS_MAX);
         let mut driver =
@@ -146,7 +146,7 @@ impl Startup {
         let node = Node::new(
             settings::channel(self.configured),
             home,
-            Assets::new(files, net, book, storage, withheld, clock, self.timing),
+            Assets::new(files, net, book, storage, is_serving, clock, self.timing),
             announcer,
             addresses.as_ref().map(OwnAddresses::subscribe),
             Supervisor::new(self.stop),

@@ -211,7 +211,7 @@ fn wait_error(node: &Node, reference: &str, slug: &str) {
     });
 }
 
-fn end_adoption(node: &Node, reference: &str) {
+pub(crate) fn end_adoption(node: &Node, reference: &str) {
     node.run(&[
         "adopt",
         reference,

@@ -3,6 +3,7 @@
 use std::fs;
 
 use crate::compromised_keys::{publish_asset, retained_for};
+use crate::erasure::end_adoption;
 use crate::town::{Node, Town, wait_for};
 
 /// Whether the node stores the file that `publish_asset` writes for `version`.
@@ -45,17 +46,7 @@ fn keeps_adopted_files_until_the_adoption_ends() {
     adopter.start();
     adopter.run(&["sync"]).ok();
     assert!(has_file(adopter, "1.0.0"));
-    adopter
-        .run(&[
-            "adopt",
-            "uelzen/kuubu",
-            "--stage",
-            "ended",
-            "--ended-reason",
-            "legal",
-            "--yes",
-        ])
-        .ok();
+    end_adoption(adopter, "uelzen/kuubu");
     wait_for("the deletion", || !has_file(adopter, "1.0.0"));
 }
 
