@@ -1,4 +1,4 @@
-//! What one publisher may cost the others.
+//! Limits on a publisher's catalog and files, by class.
 
 use kreisnetz_identity::Class;
 

@@ -42,7 +42,7 @@ impl QueryView {
         }
         let name = format!("{}/{}", known.slug(), reference.slug());
         let subject = (known.identity.publisher(), reference.slug().clone());
-        // What a county has adopted remains its own when the publisher is blocked.
+        // An adopted version stays accessible if its publisher is blocked, but not if the entry is.
         if adoption.is_none()
             || digest.is_none()
             || self.membership.charter.blocks_entry(&subject.0, &subject.1)

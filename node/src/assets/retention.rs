@@ -43,7 +43,7 @@ const PAUSE_MIN: Duration = Duration::from_millis(50);
 /// Each member's assets, with the head that they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 
-/// What the catalogs say about the file sets.
+/// The inputs of `Assets::decide`, read from the catalogs once per round.
 struct Facts {
     /// The sets of live entries, each with the purpose for which this node should fetch it.
     live: BTreeMap<Digest, Option<Purpose>>,
@@ -99,7 +99,7 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    /// Returns what `status` reports about the files.
+    /// Returns the data for the checks `copies_full` and `files_to_delete`.
     pub(crate) fn status(&self) -> FilesStatus {
         let (mut status, is_full) = (FilesStatus::default(), !self.refused.borrow().is_empty());
         for kept in self.store.kept().into_values() {

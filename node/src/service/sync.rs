@@ -167,7 +167,7 @@ impl Node {
         }
     }
 
-    /// Deletes obsolete data and tells the network.
+    /// Runs the storage sweep, and reports the deleted catalogs to the network task.
     pub(crate) async fn sweep(&self, is_settled: bool) -> Result<(), Failure> {
         let (storage, net) = (self.storage.clone(), self.net.clone());
         // Storage reports a deletion only once, so this must complete even if the caller is gone.
@@ -278,7 +278,7 @@ impl Node {
                 // Catalogs from a disconnected peer may still be queued for storage.
                 let may_be_alone =
                     !report.is_dialling && (status.peers.is_empty() || idle >= RETRY_INTERVAL);
-                // One catalog that nobody can deliver must not cost the others.
+                // If every peer has failed on the missing catalogs, keep those that have arrived.
                 let is_exhausted =
                     tally.delivering == 0 && tally.failed > 0 && idle >= UNDELIVERED_TIMEOUT;
                 let is_over = is_exhausted

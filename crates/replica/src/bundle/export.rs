@@ -22,7 +22,7 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Whether to leave out what another machine has signed with our key.
+    /// Whether to export `Reader::last_own` in place of the own catalog during an alarm.
     #[serde(skip)]
     pub for_backup: bool,
     pub catalogs: u64,

@@ -134,7 +134,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Stores what this node has observed about the arrival of a head. Storage errors are only logged.
+    /// Stores a `Silence` or `Postdated` record as peer state. Storage errors are only logged.
     fn store_note(&mut self, key: &str, note: &impl serde::Serialize) -> Result<(), Failure> {
         let bytes = serde_json::to_vec(note).map_err(Failure::internal)?;
         if let Err(fault) = self.store.put_peer_state(key, &bytes) {
