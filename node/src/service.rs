@@ -176,18 +176,20 @@ impl Node {
             ..
         } = assets.clone();
         let disk_space = DiskSpace::new(&home);
-        let drafts = home.resolve(&settings.borrow().loaded.config.node.drafts);
+        let contact = settings.borrow().loaded.config.node.contact.clone();
+        let files = OwnFiles::new(Arc::clone(assets.store()));
         let authoring = Authoring::new(
-            drafts,
+            home.clone(),
+            contact,
             store_view.clone(),
+            files,
             storage.clone(),
             clock,
             announcer,
         )
-        .with_files(OwnFiles::new(Arc::clone(assets.store())))
         .with_node(this_node);
-        let own = store_view.membership().own;
-        let proposals = Proposals::new(home.root(), own, Arc::clone(assets.store()));
+        let proposals = Proposals::new(home.root(), Arc::clone(assets.store()));
+        proposals.recover(&authoring);
         let started = Instant::now();
         Self(
             Arc::new(NodeState {

@@ -6,10 +6,8 @@ from shell import ADMIN, expect, sh
 HOST = "kreisnetz.kreis.example"
 FOUNDERS = {"coesfeld": 5001, "celle": 5002, "goslar": 5003}
 
-
 def founder(name):
     return f"/srv/unpacked/usr/bin/kreisnetz --home /srv/{name}/home --yes"
-
 
 def prepare():
     sh(f"""
@@ -27,14 +25,14 @@ def prepare():
             {founder(name)} init --found --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
-            cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}/home/drafts
-            sed -i '1i repository = "https://git.example.org/{name}/kuubu"' /srv/{name}/home/drafts/kuubu.toml
+            cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}
+            sed -i '1i repository = "https://git.example.org/{name}/kuubu"' /srv/{name}/kuubu.toml
         """)
-        peer = sh(rf"grep -om1 '12D3\w*' /srv/{name}/home/drafts/node.toml")
+        peer = sh(rf"{founder(name)} edit node | grep -om1 '12D3\w*'")
         addresses += f" --trustee /srv/{name}/home/identity.cbor --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
     sh(f"{founder('celle')} charter propose {addresses} -o charter.cbor")
     sh(f"{founder('celle')} charter sign charter.cbor --sheet /srv/celle/sheet.txt")
     for name in FOUNDERS:
         sh(f"{founder(name)} charter take charter.cbor; systemd-run --unit {name} --service-type notify {founder(name)} run")
     for name in FOUNDERS:
-        expect("success", f"{founder(name)} publish; echo success")
+        expect("success", f"{founder(name)} publish /srv/{name}/kuubu.toml; echo success")

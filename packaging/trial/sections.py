@@ -15,18 +15,15 @@ HOME = "/var/lib/kreisnetz"
 CURL = "curl --silent --show-error --include"
 BY_HEADING = {}
 
-
 def section(*headings):
     return lambda function: BY_HEADING.update(dict.fromkeys(headings, function))
-
 
 def publishes():
     """Checks that another county receives this node's next publication."""
     title = f"Portal {time.monotonic_ns() % 10000}"
-    sh(f"""sed -i 's/^title = .*/title = "{title}"/' {HOME}/drafts/kuubu.toml""")
-    expect("success", "kreisnetz publish kuubu --yes; echo success")
+    sh(f"""sed -i 's/^title = .*/title = "{title}"/' kuubu.toml""")
+    expect("success", "kreisnetz publish kuubu.toml --yes; echo success")
     expect(title, f"{founder('celle')} show uelzen/kuubu")
-
 
 @contextmanager
 def settings_put_back():
@@ -38,7 +35,6 @@ def settings_put_back():
         settings.write_text(before)
         restart()
 
-
 @contextmanager
 def nginx(locations):
     Path("/etc/nginx/conf.d/public.conf").write_text(f"server {{ listen 8080; {locations} }}")
@@ -47,7 +43,6 @@ def nginx(locations):
         yield "http://127.0.0.1:8080"
     finally:
         sh("systemctl stop nginx; rm /etc/nginx/conf.d/public.conf")
-
 
 @section("Installing")
 def installing(text):
@@ -60,15 +55,13 @@ def installing(text):
     expect("kuubu", "kreisnetz search ehrenamt")
     print(f"  {time.monotonic() - start:.1f} s from apt to the first hit from another county (the aim is 30 s)")
 
-
 @section("Joining the network")
 def joining(text):
     text.run()
     for name in FOUNDERS:
         expect("success", f"{founder(name)} vouch uelzen; echo success")
-    sh(f"cp -r /srv/celle/home/drafts/kuubu* {HOME}/drafts; chown -R kreisnetz: {HOME}/drafts/kuubu*")
+    sh(f"cp -r /srv/celle/kuubu* .")
     publishes()
-
 
 @section("Users, files and settings", "Network")
 def settings(text):
@@ -77,14 +70,12 @@ def settings(text):
         text.run()
         restart()
 
-
 @section("Being reachable")
 def reachable(text):
     with settings_put_back(), nginx(text.nginx) as address:
         text.run()
         restart()
         expect("12D3", f"{CURL} {address}/kreisnetz/1")
-
 
 @section("Monitoring")
 def monitoring(text):
@@ -95,11 +86,9 @@ def monitoring(text):
     for metric in sh(r"grep -o 'kreisnetz_\w*' /usr/share/kreisnetz/alerts.yml").split():
         expect(f"# TYPE {metric} ", f"{CURL} http://127.0.0.1:8481/metrics")
 
-
 @section("Backup")
 def backup(text):
     text.run(FILE="$(sudo find /srv/backup -type f)")
-
 
 @section("The signing key as a credential")
 def credential(text):
@@ -108,13 +97,11 @@ def credential(text):
     text.run()
     publishes()
 
-
 @section("Cloned machines")
 def cloned(text):
     text.run()
     assert pid() == 0
     sh("systemctl enable --now kreisnetz kreisnetz-backup.timer")
-
 
 @section("Upgrade")
 def upgrade(text):
@@ -128,7 +115,6 @@ def upgrade(text):
     assert pid() != before
     publishes()
 
-
 @section("Several counties on one machine")
 def several_counties(text):
     with patch.dict(ANSWERS, {ASKS_COUNTY: "Harburg"}), patch.dict(sheet):
@@ -137,31 +123,27 @@ def several_counties(text):
     text.run()
     centre.run()
 
-
 @section("Everyday work")
 def everyday(text):
-    text.run(until="draft new", SLUG="termine")
-    sh(f"sed '/^files = /,/^]/d' {HOME}/drafts/kuubu.toml >{HOME}/drafts/termine.toml")
-    text.run(DIR="/tmp/adopted", FILE="kuubu")
+    text.commands.remove("sudo kreisnetz new asset")  # It would wait in the editor.
+    sh("sed '/^files = /,/^]/d' kuubu.toml >termine.toml; kreisnetz publish termine.toml --yes")
+    text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="kuubu")
     sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
-
 
 @section("Importing your inventory")
 def inventory(text):
-    sh(f"install -m 644 {REPOSITORY}/crates/authoring/src/drafts/table/tests/libreoffice.xlsx software.xlsx")
+    sh(f"install -m 644 {REPOSITORY}/crates/authoring/src/tests/cases/libreoffice.xlsx software.xlsx")
     sh("kreisnetz adopt https://aktenplan.example.org --title Aktenplan --yes")
     text.run(NAME="aktenplan")
-
 
 @section("Which uses are one product")
 def similar(text):
     text.run(COUNTY="uelzen", WORDS="ehrenamt")
 
-
 @section("Questions")
 def questions(text):
-    text.run(SLUG="kalender", TASK="abfallkalender")
-
+    sh("kreisnetz new request --title Kalender >kalender.toml; kreisnetz publish kalender.toml --yes")
+    text.commands.clear()
 
 @section("nginx", "Apache")
 def web_server(text):
@@ -176,7 +158,6 @@ def web_server(text):
     finally:
         sh("systemctl stop nginx apache2; rm -f /etc/nginx/conf.d/kreisnetz.conf; systemctl start kreisnetz")
 
-
 @section("Editing in the browser")
 def editing(text):
     link = next(word for word in text.run(until="--edit").split() if word.startswith("http://127.0.0.1:"))
@@ -184,14 +165,12 @@ def editing(text):
     sh(f"! curl --silent --fail {link}")
     text.run()
 
-
 @section("A public page")
 def public_page(text):
     with settings_put_back(), nginx(text.nginx) as address:
         text.run()
         for path, status in ("", 200), ("sitemap.xml", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/katalog/{path}")
-
 
 @section("Without a network")
 def bundles(text):
@@ -201,14 +180,12 @@ def bundles(text):
     with nginx(f"{tls} root /var/www/html;"):
         text.run(URL=f"https://{HOST}/kreise.bundle")
 
-
 @section("Data portals and other catalogs")
 def portals(text):
     text.run()
     with nginx(text.nginx) as address:
         for path, status in ("dcat/catalog.ttl", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/{path}")
-
 
 @contextmanager
 def home_put_back():
@@ -221,7 +198,6 @@ def home_put_back():
         sh(f"systemctl stop kreisnetz; rm -rf {HOME} {HOME}.old /run/recovery; mv {HOME}.aside {HOME}")
         restart()
 
-
 @section("The recovery sheet")
 def sheet_in_a_file(text):
     with home_put_back():
@@ -229,7 +205,6 @@ def sheet_in_a_file(text):
         text.run()
         assert sh(f"find {HOME} ! -user kreisnetz") == ""
         expect("Uelzen", "kreisnetz recover --sheet /run/recovery/sheet.html --offline --dry-run", seconds=0)
-
 
 @section("The machine is lost")
 def machine_lost(text):
@@ -246,7 +221,6 @@ def machine_lost(text):
     expect("celle/kuubu", "kreisnetz search ehrenamt")
     publishes()
 
-
 @section("Status reports a foreign head")
 def foreign_head(text):
     sh(f"systemctl stop kreisnetz; cp -a {HOME} {HOME}.snapshot")
@@ -258,23 +232,19 @@ def foreign_head(text):
     assert "Acknowledged" in text.run()
     publishes()
 
-
 @section("The charter")
 def charter(text):
     assert "Celle" in text.run(FILE="/etc/kreisnetz/charter.cbor")
-
 
 @section("If the thief erased entries")
 def erased_entries(text):
     # This needs a theft. The process test `recovery` in crates/cli runs these commands.
     text.commands.clear()
 
-
 @section("A damaged store", "The key is stolen")
 def still_publishes(text):
     text.run()
     publishes()
-
 
 @section("Removing")
 def removing(text):

@@ -6,6 +6,8 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_catalog::{Chain, CharterError};
+use kreisnetz_home::{Home, peer_id, read_key};
+use kreisnetz_identity::KeyRole;
 
 use crate::counties::County;
 use crate::founders::listen_address;
@@ -74,27 +76,27 @@ pub(crate) fn init_arguments(ags: &str, slug: &str, sheet: &Path) -> [String; 10
     .map(str::to_owned)
 }
 
-/// Completes the drafts that `init` has written, and returns the new identity.
+/// Starts a folder for the county's drafts with its `node` entry, and returns the new identity.
 pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError> {
-    let path = home.join("drafts/node.toml");
-    let draft = std::fs::read_to_string(&path).map_err(|source| HomeError::Io {
+    let key = read_key(&Home::new(home).transport_key(), KeyRole::Transport)
+        .map_err(|_| HomeError::Incomplete("a transport key"))?;
+    let (peer_id, path) = (peer_id(&key), home.join(crate::node::DRAFTS));
+    std::fs::create_dir_all(&path).map_err(|source| HomeError::Io {
         path: path.clone(),
         source,
     })?;
-    // Without this URL, the node's files are not exported as data sets.
-    let export = format!("export_url = \"https://daten.{slug}.example/kreisnetz/\"\n\n[[nodes]]");
-    write_private(&path, draft.replacen("[[nodes]]", &export, 1))?;
-    let draft: toml::Table = toml::from_str(&draft).unwrap_or_default();
-    let peer_id = (draft.get("nodes"))
-        .and_then(|nodes| nodes.get(0)?.get("peer_id")?.as_str())
-        .ok_or(HomeError::Incomplete("peer_id"))?;
+    // Without `export_url`, the node's files are not exported as data sets.
+    let draft = format!(
+        "kind = \"node\"\ntitle = \"Knoten {slug}\"\nexport_url = \"https://daten.{slug}.example/kreisnetz/\"\nnodes = [{{ peer_id = \"{peer_id}\" }}]\n"
+    );
+    write_private(&path.join("node.toml"), draft)?;
     let path = home.join("identity.cbor");
     let bytes = std::fs::read(&path).map_err(|source| HomeError::Io { path, source })?;
     let inception = kreisnetz_identity::Identity::verify_in_any_network(&bytes)
         .map_err(|_| HomeError::Incomplete("a valid identity file"))?;
     Ok(Identity {
         publisher: inception.publisher().to_string(),
-        peer_id: peer_id.to_owned(),
+        peer_id,
         inception: inception.into(),
     })
 }

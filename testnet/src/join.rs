@@ -37,7 +37,7 @@ fn set_up(network: &mut Network, index: usize, invitation: &str) -> Result<(), F
     let init = init_arguments(network, member);
     node.json(&init.each_ref().map(String::as_str), STALL_MAX)?;
     start(network, index)?;
-    node.json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
+    node.publish(STALL_MAX)?;
     Ok(())
 }
 

@@ -190,11 +190,9 @@ impl Network {
                 .iter()
                 .filter(|draft| filter(draft))
             {
-                draft.copy_to(&member.home.join("drafts"))?;
+                draft.copy_to(&member.home.join(crate::node::DRAFTS))?;
             }
-            let response = self
-                .node(member)
-                .json_retrying(&["publish", "--yes", "--no-input"], timeout)?;
+            let response = self.node(member).publish(timeout)?;
             response["count"].as_u64().ok_or(Failure::MissingField {
                 command: "publish",
                 field: "count",

@@ -21,6 +21,9 @@ const BACKOFF_DIVISOR: u32 = 20;
 /// Error codes that are worth retrying.
 const TRANSIENT_CODES: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
 
+/// The folder in each home where the testnet keeps that county's TOML files.
+pub(crate) const DRAFTS: &str = "drafts";
+
 /// Handle for running CLI commands on one node.
 #[derive(Clone, Debug)]
 pub(crate) struct Node {
@@ -79,6 +82,20 @@ impl Node {
     /// Sets environment variables for every command.
     pub(crate) fn with_env(self, variables: Vec<(&'static str, String)>) -> Self {
         Self { variables, ..self }
+    }
+
+    /// Returns the path of the county's folder of drafts, or with a `slug` that of one draft.
+    pub(crate) fn drafts(&self, slug: Option<&str>) -> String {
+        let folder = self.home.join(DRAFTS).display().to_string();
+        slug.map_or(folder.clone(), |slug| format!("{folder}/{slug}.toml"))
+    }
+
+    /// Publishes the county's folder of drafts.
+    pub(crate) fn publish(&self, timeout: Duration) -> Result<Value, CallError> {
+        self.json_retrying(
+            &["publish", &self.drafts(None), "--yes", "--no-input"],
+            timeout,
+        )
     }
 
     /// Builds a command for this home, with a sanitized environment.

@@ -1,7 +1,7 @@
 //! Backup and restore of a home, as a single tar file.
 //!
 //! A backup contains the data that no other county has: the node's signed catalog with its
-//! files, identity, settings, charter, policy and drafts. It never contains keys, so `recover` must create new ones
+//! files, identity, settings, charter, policy and proposals. It never contains keys, so `recover` must create new ones
 //! after a restore. Other counties' catalogs are fetched from the network again.
 //!
 //! `SHA256SUMS` is stored after the data files. It detects truncation and lets `sha256sum -c` check

@@ -28,8 +28,6 @@ use kreisnetz_identity::{
 };
 
 use crate::sheet::NewSheet;
-use kreisnetz_authoring::drafts::schema_files;
-use kreisnetz_authoring::initial_drafts as draft;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{
@@ -157,7 +155,7 @@ fn create(
                 None => presenter.show(&sheet)?,
             }
         }
-        write_plain_files(plan, home, request, identity, &peer)?;
+        write_plain_files(plan, home, identity)?;
         write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
         home.write_signer(&signer)?;
         settings::write(home, &settings::render(plan, home, request)?)?;
@@ -173,7 +171,6 @@ fn create(
     } else {
         Journal::commit(home)?;
     }
-    schema_files::refresh(&home.drafts());
     Ok(InitData {
         files: describe_files(home, files),
         sheets: display_paths(&sheet_files),
@@ -220,28 +217,15 @@ fn first_signer(
     Signer::delegate(identity, &roots, signing, FIRST_EPOCH).map_err(Failure::internal)
 }
 
-fn write_plain_files(
-    plan: &Plan,
-    home: &Home,
-    request: &InitRequest,
-    identity: &Identity,
-    peer: &str,
-) -> Result<(), Failure> {
-    let drafts = home.drafts();
-    for folder in [&drafts, &home.blobs(), &home.index()] {
+fn write_plain_files(plan: &Plan, home: &Home, identity: &Identity) -> Result<(), Failure> {
+    for folder in [&home.blobs(), &home.index()] {
         create_folder(folder, FOLDER_MODE)?;
     }
-    let profile = draft::profile(&plan.holder, &request.contact);
-    let texts = [
-        (drafts.join("county.toml"), profile),
-        (drafts.join("node.toml"), draft::node(&plan.holder, peer)),
-    ];
+
     if !plan.has_charter {
         write_new(&home.charter(), PLAIN_MODE, &plan.charter.encode())?;
     }
-    for (path, text) in texts {
-        write_new(&path, PLAIN_MODE, text.as_bytes())?;
-    }
+
     write_new(&home.identity(), PLAIN_MODE, identity.bytes())
 }
 
@@ -249,8 +233,6 @@ fn write_plain_files(
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     let mut files = Vec::from_iter((!home.is_reader()).then(|| (home.config(), "config")));
     files.extend([
-        (home.drafts().join("county.toml"), "draft"),
-        (home.drafts().join("node.toml"), "draft"),
         (home.identity(), "identity"),
         (home.transport_key(), "transport"),
         (home.signing_key(), "signing"),
@@ -391,9 +373,9 @@ fn next_steps(plan: &Plan, home: &Home, publisher: &PublisherId) -> Vec<String> 
         &[start, "kreisnetz publish", "kreisnetz invite"]
     } else if start == "kreisnetz run" {
         // A home without a service needs no running node.
-        &["kreisnetz sync", "kreisnetz draft new", "kreisnetz publish"]
+        &["kreisnetz sync", "kreisnetz publish"]
     } else {
-        &[start, "kreisnetz draft new", "kreisnetz publish"]
+        &[start, "kreisnetz publish"]
     };
     steps.iter().map(ToString::to_string).collect()
 }

@@ -26,7 +26,7 @@ pub enum ProblemLevel {
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Problem {
     pub level: ProblemLevel,
-    /// Display path, relative to the home directory if the file is inside it.
+    /// The file, as the user named it.
     pub file: String,
     /// Line number, starting at 1, if the problem has a position.
     pub line: Option<u32>,
@@ -68,6 +68,14 @@ impl Problem {
         };
         problem.message = problem.text(Language::English);
         problem
+    }
+
+    /// Like [`Self::new`], with the arguments as pairs.
+    pub fn with_args(level: ProblemLevel, file: &str, slug: &str, args: &[(&str, &str)]) -> Self {
+        let args = args
+            .iter()
+            .map(|&(name, value)| (name.to_owned(), value.to_owned()));
+        Self::new(level, file, slug, args.collect())
     }
 
     /// Creates an error for the invalid entry `reference`.

@@ -7,7 +7,7 @@
 //! `usage` or `not_found` if they are invalid. `#[schemars]` attributes only describe these rules in
 //! the OpenAPI document.
 
-use std::path::PathBuf;
+use std::collections::BTreeMap;
 
 use kreisnetz_entries::vocabulary;
 use schemars::JsonSchema;
@@ -19,8 +19,8 @@ use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
     CharterOperation, CharterRequest, CompareData, FetchLine, HandoverData, ImportData, InboxData,
-    MirrorsData, OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData,
-    ReachData, SearchData, ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
+    OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData, ReachData,
+    SearchData, ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -48,8 +48,7 @@ endpoints! {
         AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
         /// Lists the unread messages.
         InboxRequest => ApiResponse<InboxData>, Route::get("/v1/inbox");
-        /// Lists the entries that this county has copied from public software directories.
-        MirrorsRequest => ApiResponse<MirrorsData>, Route::get("/v1/mirrors");
+
         /// Suggests a task for a product, and the known solutions that it may be.
         KnownRequest => ApiResponse<crate::KnownData>, Route::get("/v1/known");
         /// Lists the known peers.
@@ -84,12 +83,17 @@ endpoints! {
         OpenApiRequest => Json, Route::get("/v1/openapi.json");
         /// Returns the encoded list of an asset's files.
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
-        /// Signs and publishes drafts.
+        /// Returns one of this county's entries as a draft.
+        DraftRequest => ApiResponse<DraftText>, Route::post("/v1/draft");
+        /// Validates drafts, a table or a software directory, and publishes the changes.
         PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish"),
-            check: |request| unless_dry_run(request.dry_run, &["draft", "list"]);
-        /// Withdraws one entry, or all entries copied from one software directory.
+            check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
+        /// Reverts the last publication.
+        UndoRequest => ApiResponse<PublishData>, Route::post("/v1/undo"),
+            check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
+        /// Withdraws entries.
         WithdrawRequest => ApiResponse<PublishData>, Route::post("/v1/withdraw"),
-            check: WithdrawRequest::check;
+            check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
         /// Recalls versions of a local entry, or lifts an earlier recall.
         RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall"),
             check: RecallRequest::check;
@@ -429,13 +433,15 @@ pub struct ImportRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
-    /// The contents of all draft files.
     pub drafts: Vec<DraftText>,
-    /// Slugs to publish. If empty, all changed drafts are published.
-    pub slugs: Vec<String>,
-    /// A former county or former identity to take entries from. If set, its entries are republished
-    /// instead of the drafts, and `slugs` selects which ones.
+    pub table: Option<TableInput>,
+    pub mirror: Option<MirrorInput>,
+    /// Whether to confirm that all entries are still accurate.
+    pub confirm: bool,
+    /// A former county or former identity whose entries are republished. Excludes the fields above.
     pub from: Option<String>,
+    /// With `from`, the entries to take. If empty, all are taken.
+    pub slugs: Vec<String>,
     /// Number of peers that must receive the new catalog version before the request returns.
     ///
     /// With 0, the request still waits briefly for one peer if any is connected. If the value is
@@ -447,41 +453,77 @@ pub struct PublishRequest {
     pub dry_run: bool,
 }
 
-/// A draft file and its contents.
-#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
+/// An entry in TOML.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
 pub struct DraftText {
-    /// Path of the draft file. It is relative to the home directory if the file is inside that
-    /// directory.
-    ///
-    /// An asset's files are next to the draft, in a directory named after the slug.
+    /// The name under which problems are reported.
     pub path: String,
-    /// The file name without `.toml`.
-    pub slug: String,
-    /// Content of the file, in TOML.
+    /// Slug of the entry. If absent, the entry is new and its slug is derived from its title.
+    pub slug: Option<String>,
     pub text: String,
-    /// Whether the draft is unmodified since it was last published.
-    ///
-    /// `adopt` or `withdraw` may have changed the published entry since then. In that case, an
-    /// unmodified draft overwrites the entry only if the draft is listed in `slugs`.
-    #[serde(default)]
-    pub published: bool,
-    /// Digest of the entry that was last published from this draft, if known. If the entry has
-    /// changed since then, it is overwritten only if the draft is listed in `slugs`.
-    ///
-    /// An empty string means that the draft was never published. Such a draft cannot replace an
-    /// existing entry.
-    #[serde(default)]
-    pub entry: Option<String>,
+    /// Digests of the entry that the author has seen. Unless the list is empty, the draft is refused
+    /// if it changes any other version.
+    pub based_on: Vec<String>,
+    /// Whether top-level fields that the draft omits keep their published values.
+    pub is_partial: bool,
+    /// Whether to leave the draft out if its entry was withdrawn.
+    pub skip_withdrawn: bool,
+    /// The folder with the entry's files, relative to `proposals` in the home. A listed file that
+    /// it lacks keeps its published content.
+    pub files: Option<String>,
+}
+
+impl crate::Document for DraftText {
+    const SCHEMA: &'static str = "kreisnetz.draft/1";
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct DraftRequest {
+    /// Slug of an own entry, optionally prefixed with the county.
+    pub slug: String,
+}
+
+/// A spreadsheet with one product in each row.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct TableInput {
+    /// The name under which problems are reported.
+    pub path: String,
+    /// The file, relative to `proposals` in the home.
+    pub file: String,
+    /// The user's decisions. A key is a column (`C` or its heading), a row (`17`), a cell (`C17`),
+    /// `sheet`, `headings` or `encoding`.
+    pub choices: BTreeMap<String, String>,
+}
+
+/// All `publiccode.yml` files of a public software directory.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct MirrorInput {
+    /// Name or URL of the directory, 1 to 100 characters.
+    pub source: String,
+    /// The text of each file, by path.
+    pub files: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct UndoRequest {
+    /// See [`PublishRequest::shown`].
+    pub shown: Option<String>,
+    pub dry_run: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["reason"]))]
 pub struct WithdrawRequest {
-    /// Slug of a local entry, optionally prefixed with the county.
-    pub slug: String,
-    /// Withdraws all entries mirrored from this software directory. An alternative to `slug`.
+    /// Slugs of own entries, optionally prefixed with the county. `*` stands for any characters,
+    /// but never matches the profile, the node, a vouch or a recall.
+    pub slugs: Vec<String>,
+    /// Also withdraws all entries mirrored from this software directory.
     pub source: Option<String>,
     /// Reason code.
     #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
@@ -514,16 +556,6 @@ pub struct RecallRequest {
 
 impl RecallRequest {
     fn check(&self) -> Option<Vec<String>> {
-        let slug = self.slug.rsplit('/').next().unwrap_or_default();
-        unless_dry_run(self.dry_run, &["show", &format!("self/{slug}")])
-    }
-}
-
-impl WithdrawRequest {
-    fn check(&self) -> Option<Vec<String>> {
-        if self.source.is_some() {
-            return unless_dry_run(self.dry_run, &["draft", "list"]);
-        }
         let slug = self.slug.rsplit('/').next().unwrap_or_default();
         unless_dry_run(self.dry_run, &["show", &format!("self/{slug}")])
     }
@@ -691,31 +723,6 @@ pub struct VersionRequest {}
 #[serde(default, deny_unknown_fields)]
 pub struct OpenApiRequest {}
 
-/// Arguments of the `draft new` command.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct DraftNewRequest {
-    /// Kind of the entry, such as `asset`.
-    pub kind: String,
-    /// Slug of the new draft.
-    pub slug: String,
-    /// Title of the new entry.
-    pub title: Option<String>,
-    /// Tasks, by id or label.
-    pub tasks: Vec<String>,
-    pub dry_run: bool,
-}
-
-/// Arguments of the `draft lint` command.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct LintRequest {
-    /// Files or folders to check. If empty, all drafts in the home directory are checked.
-    pub paths: Vec<PathBuf>,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct MirrorsRequest {}
-
 /// Request to look up a product in the catalogs.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -726,17 +733,4 @@ pub struct KnownRequest {
     pub vendor: Option<String>,
     /// What the product is used for, in German.
     pub purpose: Option<String>,
-}
-
-/// Arguments of the `draft import` command.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct DraftImportRequest {
-    /// The file name as the user typed it, or `-` for standard input.
-    pub name: String,
-    /// Content of the file.
-    pub bytes: Vec<u8>,
-    /// Whether to import the logo and screenshots too. Their paths are relative to the imported
-    /// file.
-    pub with_images: bool,
-    pub dry_run: bool,
 }

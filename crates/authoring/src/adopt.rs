@@ -1,348 +1,344 @@
 //! `adopt`: declares that this county uses another publisher's entry or an outside product.
 //!
-//! This module only signs the adoption. The [`daemon`](crate::daemon) fetches the files beforehand.
-
-pub(super) mod product;
+//! This module only signs the adoption. The node fetches the files beforehand.
 
 use std::ops::RangeInclusive;
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, Problem, Warning};
+use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, Warning};
 use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
+use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
-use kreisnetz_entries::schema::ValidationContext;
-use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::Digest;
-
-use super::adoption::{AdoptOptions, AdoptionTarget, build_entry, previous_stage};
-use super::changes::{ChangeSet, published_entry};
-use super::plan::Plan;
-use super::publish::require_confirmed;
-use super::{Announce, Authoring, PlanSources, View};
-use crate::adoption::stage_of;
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject};
-use kreisnetz_replica::storage::PublishedHead;
 
-/// Prefix of adoption slugs.
-const PREFIX: &str = "nachnutzung";
-const SLUG_BYTES_MAX: usize = 64;
+use crate::desk::Values;
+use crate::plan::{Plan, VersionInUse};
+use crate::planner::Planner;
+use crate::{Announce, Authoring, PlanSources, View, draft_text, form_values};
+
+mod product;
+
 /// Default language for showing an asset's requirements.
 const LANGUAGE: &str = "de";
 
-#[derive(Clone, Debug, Default)]
-struct PlannedAdoption {
-    reference: String,
-    /// Name of the adopted product, if it has no catalog entry.
-    product: Option<String>,
-    adoption_ref: String,
+/// What a request adopts.
+pub(crate) struct Selection {
+    /// Our published adoption of it.
+    pub(crate) before: Option<Entry>,
+    /// The values that a new adoption starts with.
+    pub(crate) defaults: Values,
+    /// `county/slug` of the entry and its version, unless the request is about a product.
+    pub(crate) entry: Option<(String, AdoptionTarget)>,
+}
+
+/// The version of an entry to adopt.
+pub(crate) struct AdoptionTarget {
+    /// Reference to the adopted entry, with its version if known.
+    about: EntryRef,
+    /// Whether the published adoption reveals which version is in use.
+    is_public: bool,
+    /// Whether the reference points to the exact version in use.
+    is_exact: bool,
+    /// Adopted version, if known.
     version: Option<String>,
-    version_public: bool,
-    /// Data for the private record of versions in use: the adoption's slug, the adopted entry and
-    /// the version name.
-    record: Option<(Slug, EntryRef, Option<String>)>,
+    /// Version that the publisher currently offers.
     offered: Option<String>,
-    digest: String,
-    entry: String,
-    stage: Option<Stage>,
-    file_bytes: u64,
-    undo: Option<String>,
+    files: Option<ManifestSummary>,
     licence: Option<String>,
+    /// Requirements that an adopter must meet.
     needs: Option<String>,
+    /// Whether the publisher has recalled the version.
     recalled: bool,
     discontinued: bool,
+}
 
-    warnings: Vec<Warning>,
+pub(crate) struct PlannedAdoption {
+    slug: Slug,
+    adoption: Entry,
+    entry: Option<(String, AdoptionTarget)>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Publishes an adoption, which states that this county uses an entry or a product. A dry run
-    /// only returns the plan.
-    ///
-    /// The stage defaults to `operation` for a product given by URL or title, and to `interest`
-    /// otherwise.
+    /// Publishes an adoption. A dry run only returns the plan.
     ///
     /// If the adoption already exists, only the fields set in the request are changed. If its stage
     /// is `operation`, its confirmation date is renewed too.
     ///
     /// # Errors
     ///
-    /// - `usage` if a value or stage is invalid or the entry is our own
+    /// - `usage` if the entry is our own
     /// - `missing_input` if a product has no name
     /// - `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
     ///   [`publish`](Self::publish)
     pub async fn adopt(&self, request: AdoptRequest) -> Result<ApiResponse<AdoptData>, Failure> {
-        let options = std::sync::Arc::new(AdoptOptions::from_request(&request)?);
-        let (input, shown, dry_run) = (
-            request.reference.clone(),
-            request.shown.clone(),
-            request.dry_run,
-        );
-        let names_product = request.title.is_some() || request.vendor.is_some();
-        let planned = std::sync::Arc::new(std::sync::Mutex::new(None));
-        let slot = std::sync::Arc::clone(&planned);
-        let make_plan = move |sources: &PlanSources, next: Position| {
-            let result = match product::find(sources, &request)? {
-                Some(target) => product::plan(sources, target, &options, next),
-                None => plan(sources, &input, &options, next),
-            };
-            let (plan, planned) = result.map_err(|failure| {
+        let (dry_run, shown) = (request.dry_run, request.shown.clone());
+        let make_plan = move |sources: &PlanSources, next| {
+            plan(sources, &request, &values(&request), None, next).map_err(|failure| {
                 sources
                     .view()
                     .suggester(&sources.store_view.reader)
-                    .add_suggestions(&input, failure)
-            })?;
-            require_confirmed(shown.as_deref(), || planned.entry.clone())?;
-            *slot
-                .lock()
-                .unwrap_or_else(std::sync::PoisonError::into_inner) = Some(planned);
-            Ok(plan)
+                    .add_suggestions(&request.reference, failure)
+            })
         };
-        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
-        let planned = planned
-            .lock()
-            .unwrap_or_else(std::sync::PoisonError::into_inner)
-            .take();
-        let planned = planned.ok_or_else(|| Failure::internal("adoption plan is missing"))?;
-        // After a crash at this point, the version is unknown or still the previous one.
-        if let Some((slug, about, name)) = planned.record.clone().filter(|_| !dry_run) {
-            self.storage.record_version(slug, about, name).await?;
-        }
-        let ignored =
-            (names_product && planned.product.is_none()).then(|| planned.reference.clone());
-        let response = self.adopt_response(&plan, signed.as_ref(), planned, dry_run);
-        Ok(match ignored {
-            Some(reference) => response.warn("product_ignored", Some(reference)),
-            None => response,
-        })
-    }
-
-    fn adopt_response(
-        &self,
-        plan: &Plan,
-        signed: Option<&PublishedHead>,
-        planned: PlannedAdoption,
-        dry_run: bool,
-    ) -> ApiResponse<AdoptData> {
-        let before = plan.view.derived.head(&plan.view.own());
-        let head = signed.map(|signed| &signed.head).or(before);
-        let is_preview = dry_run && !plan.changes.is_empty();
-        let undo = planned.undo.filter(|_| !plan.changes.is_empty());
-
-        let data = AdoptData {
-            product: planned.product.map(Into::into),
-            version: planned.version.map(Into::into),
-            version_public: planned.version_public,
-            unchanged: plan.changes.is_empty(),
-            offered: planned.offered.map(Into::into),
-            digest: planned.digest,
-            entry: planned.entry,
-            stage: planned.stage.unwrap_or(Stage::Interest),
-            adoption_ref: planned.adoption_ref,
-            epoch: head.map_or(plan.next.epoch, |head| head.epoch),
-            seq: head
-                .filter(|_| !is_preview)
-                .map_or(plan.next.seq, |head| head.seq),
-            head: head
-                .filter(|_| !dry_run)
-                .map(|head| head.digest().to_string()),
+        let (plan, planned, signed) = self.apply(dry_run, shown, make_plan).await?;
+        let adoption_ref = format!("{}/{}", plan.view.own_publisher()?.slug, planned.slug);
+        let published = self.report(plan, signed, dry_run, None).await?;
+        let (reference, target) = planned.entry.unzip();
+        let text = |field: fn(&AdoptionTarget) -> &Option<String>| {
+            Some(field(target.as_ref()?).as_deref()?.into())
+        };
+        let (version, stage) = (
+            text(|it| &it.version),
+            stage_of(&planned.adoption).unwrap_or(Stage::Interest),
+        );
+        // An ended adoption needs no files.
+        let files = target
+            .as_ref()
+            .and_then(|it| it.files.as_ref())
+            .filter(|_| stage != Stage::Ended);
+        let pin = target.as_ref().and_then(|it| it.about.pin());
+        let mut response = self.sources.respond(AdoptData {
+            reference: reference.unwrap_or_else(|| adoption_ref.clone()),
+            product: planned.adoption.product().map(|it| it.name.into()),
+            offered: text(|it| &it.offered)
+                .filter(|it| version.is_some() && version.as_ref() != Some(it)),
+            version_public: target.as_ref().is_some_and(|it| it.is_public),
+            digest: pin.map_or_else(String::new, |(_, digest)| digest.to_string()),
+            total_bytes: files.map_or(0, ManifestSummary::bytes),
+            licence: text(|it| &it.licence),
+            needs: text(|it| &it.needs),
+            publication: published.data,
             files: Vec::new(),
-            total_bytes: planned.file_bytes,
             fetched_bytes: 0,
             resumed_bytes: 0,
             holders: Vec::new(),
             to: None,
-            undo,
-            licence: planned.licence.map(Into::into),
-            needs: planned.needs.map(Into::into),
-            profile_contact: plan.profile_contact.clone().filter(|_| dry_run),
-            reference: planned.reference.clone(),
-        };
-        let mut response = self.sources.respond(data);
-        response.warnings.extend(planned.warnings);
-
-        if planned.discontinued {
-            response = response.warn("discontinued", Some(planned.reference.clone()));
-        }
-        if planned.recalled {
-            response = response.warn("recalled", Some(planned.reference));
-        }
-        response
+            version,
+            stage,
+            adoption_ref,
+        });
+        response.warnings = published.warnings;
+        Ok(response)
     }
 }
 
-/// The entry to adopt, and our existing adoption of it.
-pub(super) struct Selection {
-    /// Reference of the adopted entry, `county/slug`.
-    pub(super) name: String,
-    pub(super) slug: Slug,
-    pub(super) before: Option<Entry>,
-    pub(super) adopted: AdoptionTarget,
-
-    /// Whether the user asked for a specific version.
-    is_pinned: bool,
+/// Returns the flags of `request` as form values. An empty value removes its field.
+fn values(request: &AdoptRequest) -> Values {
+    let has_amount = request.cost_once.is_some() || request.cost_year.is_some();
+    let estimate = if request.estimate {
+        Some("true")
+    } else {
+        has_amount.then_some("")
+    };
+    let flags = [
+        ("product.name", &request.title),
+        ("product.vendor", &request.vendor),
+        ("summary.de", &request.summary),
+        ("description.de", &request.note),
+        ("stage", &request.stage),
+        ("provider", &request.provider),
+        ("operating_model", &request.operating_model),
+        ("procurement", &request.procurement),
+        ("contract_until", &request.contract_until),
+        ("costs.once", &request.cost_once),
+        ("costs.yearly", &request.cost_year),
+        ("costs.estimate", &estimate.map(str::to_owned)),
+        ("costs.covers.de", &request.covers),
+        (
+            "effort_days",
+            &request.effort_days.map(|days| days.to_string()),
+        ),
+    ];
+    let flags = flags
+        .into_iter()
+        .filter_map(|(name, value)| Some((name.to_owned(), value.clone()?)));
+    let tasks = request
+        .tasks
+        .iter()
+        .enumerate()
+        .map(|(row, task)| (format!("tasks[{row}]"), task.clone()));
+    flags.chain(tasks).collect()
 }
 
-pub(super) fn select(
+/// Plans an adoption with `values` as the changed fields. `request` says what is adopted, and `folder`
+/// holds the adoption's own files.
+pub(crate) fn plan(
     sources: &PlanSources,
-    view: &View,
-    input: &str,
-    options: &AdoptOptions,
+    request: &AdoptRequest,
+    values: &Values,
+    folder: Option<PathBuf>,
+    next: Position,
+) -> Result<(Plan, PlannedAdoption), Failure> {
+    let mut planner = Planner::new(sources, next)?;
+    let Selection {
+        before,
+        defaults,
+        entry,
+    } = select(&planner, request, values)?;
+    let mut values = values.clone();
+    for (name, value) in defaults {
+        values.entry(name).or_insert(value);
+    }
+    if let Some((name, _)) = entry
+        .as_ref()
+        .filter(|_| form_values::parts(&values, "product").next().is_some())
+    {
+        planner
+            .set
+            .warnings
+            .push(Warning::new("product_ignored", Some(name.clone())));
+        values.retain(|name, _| !form_values::is_within(name, "product"));
+    }
+    let mut fields = planner.fields(before.as_ref());
+    form_values::patch(Kind::Adoption, &mut fields, &values);
+    if let Some((_, target)) = &entry {
+        let pin = target
+            .about
+            .pin()
+            .filter(|_| target.is_public && target.is_exact);
+        let about = draft_text::about(
+            &sources.store_view.reader,
+            &target.about.clone().with_pin(pin),
+        );
+        fields.insert("about".into(), about.into());
+        fields.remove("version");
+        fields.extend(
+            target
+                .version
+                .clone()
+                .filter(|_| target.is_public)
+                .map(|it| ("version".into(), it.into())),
+        );
+    }
+    // An adoption that is signed again right after a release would show who has updated.
+    if !request.update && !request.reference.contains('@') {
+        fields.insert(
+            "confirmed_on".into(),
+            sources.clock.today().to_string().into(),
+        );
+    }
+    let slug = match &before {
+        Some(before) => before.slug().clone(),
+        None => planner.slug_for(&fields)?,
+    };
+    if before.is_none() && entry.is_none() {
+        product::suggest(&mut planner, &values);
+    }
+    let checked = planner.check_fields(slug.as_str(), &slug, &fields, folder)?;
+    let Some(adoption) = checked.entry.clone() else {
+        return Err(crate::planner::invalid(checked.problems));
+    };
+    planner.set.problems = planner.accept(checked);
+    if let Some((name, target)) = &entry {
+        let (old, new) = (before.as_ref().and_then(stage_of), stage_of(&adoption));
+        let is_ended = new == Some(Stage::Ended);
+        if target.recalled
+            && !is_ended
+            && (old < new || old == Some(Stage::Ended))
+            && !request.despite_recall
+        {
+            return Err(Failure::new(ErrorCode::Recalled).with("ref", name));
+        }
+        let warnings = [
+            ("discontinued", target.discontinued && !is_ended),
+            ("recalled", target.recalled),
+        ];
+        let warnings = warnings.into_iter().filter(|(_, applies)| *applies);
+        planner
+            .set
+            .warnings
+            .extend(warnings.map(|(slug, _)| Warning::new(slug, Some(name.clone()))));
+        // What the adoption states needs no record.
+        planner.set.version = (!target.is_public || !target.is_exact).then(|| VersionInUse {
+            adoption: slug.clone(),
+            about: target.about.clone(),
+            name: target.version.clone().filter(|_| !target.is_public),
+        });
+    }
+    Ok((
+        planner.finish()?,
+        PlannedAdoption {
+            slug,
+            adoption,
+            entry,
+        },
+    ))
+}
+
+/// Finds the product or the entry that `request` is about.
+pub(crate) fn select(
+    planner: &Planner<'_>,
+    request: &AdoptRequest,
+    values: &Values,
 ) -> Result<Selection, Failure> {
-    let reference: Reference = input.parse().map_err(|_| {
+    if let Some(selection) = product::find(planner, request, values)? {
+        return Ok(selection);
+    }
+    let (sources, view, input) = (planner.sources, &planner.view, request.reference.as_str());
+    let malformed = || {
         Failure::new(ErrorCode::Usage)
             .detail("reference")
             .with("ref", input)
-    })?;
-    if reference.publisher().is_none()
-        && published_entry(&sources.store_view.reader, view, reference.slug())?.is_none()
-    {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("reference")
-            .with("ref", input));
+    };
+    let reference: Reference = input.parse().map_err(|_| malformed())?;
+    if reference.publisher().is_none() && sources.published(reference.slug())?.is_none() {
+        return Err(malformed());
     }
-    let (subject, known) = resolve_provider(view, &reference, input, options)?;
+    let (subject, known) = resolve_provider(view, &reference, input, request)?;
     let name = format!("{}/{}", known.slug(), subject.1);
     let reference: Reference = match reference.pin() {
         Some(pin) => format!("{}@{}", subject.1, pin.version()).parse(),
         None => subject.1.as_str().parse(),
     }
     .map_err(Failure::internal)?;
-
-    let existing_slug = view
+    let before = match view
         .derived
         .adoptions
         .by_adopter(view.own())
         .find(|(about, _)| **about == subject)
-        .map(|(_, adoption)| adoption.slug.clone());
-
-    let slug = match &existing_slug {
-        Some(slug) => slug.clone(),
-        None => free_slug(sources, view, &subject.1, known)?,
+    {
+        Some((_, adoption)) => sources.published(&adoption.slug)?,
+        None => None,
     };
-    let before = if existing_slug.is_some() {
-        published_entry(&sources.store_view.reader, view, &slug)?
-    } else {
-        None
-    };
-    let adopted = select_version(
+    let target = select_version(
         sources,
         view,
         known,
         &reference,
         before.as_ref(),
-        options,
+        request,
         &name,
     )?;
     Ok(Selection {
-        name,
-        slug,
+        defaults: before
+            .is_none()
+            .then(|| ("stage".to_owned(), Stage::Interest.value().to_owned()))
+            .into_iter()
+            .collect(),
+        entry: Some((name, target)),
         before,
-        adopted,
-        is_pinned: reference.pin().is_some(),
     })
 }
 
-fn plan(
-    sources: &PlanSources,
-    input: &str,
-    options: &AdoptOptions,
-    next: Position,
-) -> Result<(Plan, PlannedAdoption), Failure> {
-    let view = sources.view();
-    let own = view
-        .derived
-        .publisher(&view.own())
-        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
-    let Selection {
-        name,
-        slug,
-        before,
-        adopted,
-        is_pinned,
-    } = select(sources, &view, input, options)?;
-    let root = build_entry(
-        &slug,
-        &adopted,
-        before.as_ref(),
-        options,
-        sources.clock.today(),
-    );
-    let mut entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
-    // An adoption that is signed again right after a release would show who has updated.
-    if let Some(before) = &before
-        && (options.update || is_pinned)
-        && only_confirms(before, &entry)
-    {
-        entry = before.clone();
-    }
-    validate(&entry, own)?;
-    if adopted.recalled && starts_or_advances(before.as_ref(), &entry) && !options.despite_recall {
-        return Err(Failure::new(ErrorCode::Recalled).with("ref", &name));
-    }
-    let mut change_set = ChangeSet::default();
-    if before.as_ref() != Some(&entry) {
-        change_set.put(&own.slug(), &entry, before.as_ref(), None);
-    }
-    let digest = (adopted.about.pin()).map_or_else(String::new, |(_, digest)| digest.to_string());
-    let confirmed = format!("{} {digest} {:?}", entry.digest(), adopted.version);
-    // What the adoption states needs no record.
-    let record = adopted.signed_reference().pin().is_none().then(|| {
-        let private = adopted.version.clone().filter(|_| !adopted.is_public);
-        (slug.clone(), adopted.about.clone(), private)
-    });
-    let planned = PlannedAdoption {
-        record,
-        version_public: adopted.is_public,
-        product: None,
-        adoption_ref: format!("{}/{slug}", own.slug()),
-        offered: adopted.offered.filter(|offered| {
-            adopted
-                .version
-                .as_ref()
-                .is_some_and(|version| version != offered)
-        }),
-        version: adopted.version,
-        digest,
-        entry: Digest::of(confirmed.as_bytes()).to_string(),
-        stage: stage_of(&entry),
-        // An ended adoption needs no files.
-        file_bytes: adopted
-            .files
-            .filter(|_| stage_of(&entry) != Some(Stage::Ended))
-            .map_or(0, |files| files.bytes()),
-        undo: match &before {
-            None => Some(format!("kreisnetz withdraw {slug} --reason mistake")),
-            Some(before) => previous_stage(before, &entry, sources.clock.today())
-                .filter(|_| !adopted.recalled)
-                .map(|stage| format!("kreisnetz adopt {name} --stage {stage}")),
-        },
-        licence: adopted.licence,
-        needs: adopted.needs,
-        recalled: adopted.recalled,
-        discontinued: adopted.discontinued && stage_of(&entry) != Some(Stage::Ended),
-        reference: name,
-        warnings: Vec::new(),
-    };
-    let plan = Plan::new(sources, view.clone(), next, change_set)?;
-    Ok((plan, planned))
+fn stage(request: &AdoptRequest) -> Option<Stage> {
+    Stage::from_value(STAGE.by_label(request.stage.as_deref()?)?.value)
 }
 
-/// Whether the change from `before` to `after` starts, restarts or advances an adoption.
-pub(super) fn starts_or_advances(before: Option<&Entry>, after: &Entry) -> bool {
-    let (old, new) = (before.and_then(stage_of), stage_of(after));
-    new != Some(Stage::Ended) && (old < new || old == Some(Stage::Ended))
+fn stage_of(entry: &Entry) -> Option<Stage> {
+    Some(entry.adoption()?.stage())
 }
 
 fn resolve_provider<'v>(
     view: &'v View,
     reference: &Reference,
     input: &str,
-    options: &AdoptOptions,
+    request: &AdoptRequest,
 ) -> Result<(Subject, &'v KnownPublisher), Failure> {
     let own_entry_error = || {
         Failure::new(ErrorCode::Usage)
@@ -363,7 +359,7 @@ fn resolve_provider<'v>(
     }
     let subject = (id, slug);
     // An adoption can still be ended after its publisher has lapsed or was blocked.
-    let is_ending = options.stage == Some(Stage::Ended)
+    let is_ending = stage(request) == Some(Stage::Ended)
         && (view.derived.adoptions.by_adopter(view.own())).any(|(about, _)| *about == subject);
     if view.membership.is_member_or_own(&id) || is_ending {
         Ok((subject, known))
@@ -406,7 +402,7 @@ fn select_version(
     known: &KnownPublisher,
     reference: &Reference,
     before: Option<&Entry>,
-    options: &AdoptOptions,
+    request: &AdoptRequest,
     name: &str,
 ) -> Result<AdoptionTarget, Failure> {
     let publisher = known.identity.publisher();
@@ -415,7 +411,7 @@ fn select_version(
         Some(before) => existing_version(sources, view, before)?,
         None => None,
     };
-    let is_public = (options.publish_version).unwrap_or(before.is_some_and(states_version));
+    let is_public = (request.publish_version).unwrap_or(before.is_some_and(states_version));
     let target = |about: EntryRef, version: Option<String>| {
         // Only the files of the adopted version are relevant.
         let entry = load_entry(sources, &about)?
@@ -449,20 +445,13 @@ fn select_version(
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } => {
             let recalled = reason == RECALL;
-            // An existing adoption can still be ended or confirmed. A new adoption of a recalled
-            // entry requires `despite_recall`.
-            let new = (recalled && options.despite_recall).then_some((unpinned, None));
-            if let Some((about, version)) = existing.or(new) {
+            // An existing adoption can still be ended or confirmed.
+            if let Some((about, version)) = existing {
                 let named = reference.pin().map(|pin| pin.version().to_owned());
                 let target = target(about, named.or(version))?;
                 return Ok(AdoptionTarget { recalled, ..target });
             }
-            let slug = if recalled {
-                ErrorCode::Recalled
-            } else {
-                ErrorCode::Withdrawn
-            };
-            return Err(Failure::new(slug)
+            return Err(Failure::new(ErrorCode::Withdrawn)
                 .detail("reason")
                 .with("ref", name)
                 .with("reason", reason));
@@ -488,7 +477,7 @@ fn select_version(
             .with("ref", name)
             .with("version", version)
     })?;
-    let uses_current = pinned.is_some() || options.update;
+    let uses_current = pinned.is_some() || request.update;
     let (about, version) = match existing.filter(|_| !uses_current) {
         // If the successor's entry has the same version and files, the adoption moves to it
         // automatically.
@@ -512,25 +501,12 @@ fn select_version(
         offered: offered.filter(|_| !discontinued).map(str::to_owned),
         licence: (asset.as_ref().and_then(|asset| asset.licence())).map(str::to_owned),
         needs: needs
-            .and_then(|needs| needs.best(options.lang.as_deref().unwrap_or(LANGUAGE)))
+            .and_then(|needs| needs.best(request.lang.as_deref().unwrap_or(LANGUAGE)))
             .map(|(_, text)| text.to_owned()),
         recalled,
         discontinued,
         ..target(about, version)?
     })
-}
-
-/// Whether `before` and `after` differ only in their confirmation date.
-fn only_confirms(before: &Entry, after: &Entry) -> bool {
-    let undated = |entry: &Entry| {
-        let mut root = entry.root().clone();
-        root.remove("modified");
-        if let Some(Tree::Map(body)) = root.get_mut("body") {
-            body.remove("confirmed_on");
-        }
-        root
-    };
-    undated(before) == undated(after)
 }
 
 /// Resolves `pin` to a version name. A sequence number in `seqs` resolves to `offered`, the name of
@@ -566,48 +542,4 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
     Entry::parse(&bytes)
         .map(Some)
         .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
-}
-
-/// Returns an unused slug for a new adoption.
-fn free_slug(
-    sources: &PlanSources,
-    view: &View,
-    subject: &Slug,
-    known: &KnownPublisher,
-) -> Result<Slug, Failure> {
-    for name in [
-        format!("{PREFIX}-{subject}"),
-        format!("{PREFIX}-{}-{subject}", known.stable_slug()),
-    ] {
-        let slug: Slug = truncate_slug(&name).parse().map_err(Failure::internal)?;
-        if published_entry(&sources.store_view.reader, view, &slug)?.is_none() {
-            return Ok(slug);
-        }
-    }
-    Err(Failure::new(ErrorCode::Exists)
-        .detail("entry")
-        .with("ref", truncate_slug(&format!("{PREFIX}-{subject}"))))
-}
-
-fn truncate_slug(name: &str) -> &str {
-    name[..name.len().min(SLUG_BYTES_MAX)].trim_end_matches('-')
-}
-
-/// Validates an adoption entry as other nodes would.
-pub(super) fn validate(entry: &Entry, own: &KnownPublisher) -> Result<(), Failure> {
-    let writer = own.writer();
-    let Conformance::Nonconforming(violations) =
-        entry.conformance_with(ValidationContext::default().with_author(&writer))
-    else {
-        return Ok(());
-    };
-
-    let problems = violations
-        .iter()
-        .map(|violation| Problem::from_violation(entry.slug().as_str(), violation));
-    Err(Failure::new(ErrorCode::DraftInvalid)
-        .detail("adopt")
-        .hint("adopt")
-        .with("errors", violations.len())
-        .with_problems(problems.collect()))
 }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Moment, Operation, Problem, Publisher, TableImportData, Warning};
-use kreisnetz_entries::entry::Entry;
+use kreisnetz_api::{ContactInfo, TableData};
+use kreisnetz_api::{Moment, Operation, Problem, Publisher, Warning};
 use serde::{Deserialize, Serialize};
 
 /// The untrusted values of a form, keyed by input name, such as `costs[0].eur`.
@@ -33,6 +33,9 @@ pub trait Desk {
     ///
     /// Fails with `usage` if `edit.action` or `edit.kind` differs from the proposal's.
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
+    /// Records decisions on how an uploaded table is read. An empty value takes a decision back.
+    fn choose(&self, id: &str, choices: Values) -> Result<(), Failure>;
+
     /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
     /// preview, not as an error.
     fn preview(&self, id: &str) -> Result<Preview, Failure>;
@@ -99,6 +102,8 @@ pub enum Action {
     Vouch,
     /// Imports an uploaded software inventory. The form field `table` names the file.
     Table,
+    /// Reverts the last publication.
+    Undo,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
@@ -108,6 +113,8 @@ pub enum State {
     InProgress,
     Submitted,
     Returned,
+    /// The proposal is being signed.
+    Approved,
 }
 
 /// The summary of a proposal that is shown in lists.
@@ -138,6 +145,8 @@ pub struct Comment {
 pub struct Proposal {
     pub summary: Summary,
     pub is_saved: bool,
+    /// Whether somebody published or discarded the proposal while the saved form was open.
+    pub was_closed: bool,
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
     pub values: Values,
@@ -218,8 +227,10 @@ pub struct Preview {
     pub version_in_use: Option<String>,
     /// Members that would lose their membership.
     pub lapsing: Vec<Publisher>,
-    /// The outcome for each row, if the proposal imports an inventory.
-    pub table: Option<TableImportData>,
+    /// How the table was read, if the proposal imports one.
+    pub table: Option<TableData>,
+    /// The contact in our profile, if it will be shown with one of the changed entries.
+    pub profile_contact: Option<ContactInfo>,
     /// A hash of the changes. `None` if there is nothing valid to publish.
     pub digest: Option<String>,
     /// Whether this user has the right to approve the proposal.
@@ -232,9 +243,7 @@ pub struct EntryChange {
     /// The entry's reference, as `county/slug`.
     pub reference: String,
     pub kind: String,
-    pub before: Option<Entry>,
-    /// The entry to be signed. `None` for a withdrawal.
-    pub after: Option<Entry>,
+
     pub values_before: Values,
     pub values_after: Values,
     /// Added, changed and removed files.

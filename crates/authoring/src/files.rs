@@ -1,208 +1,259 @@
-//! Lists the files of an asset, which are stored in a folder next to its draft.
+//! The gate that every file passes before it is published.
+//!
+//! The browser uploads files into a proposal, and the command line [stages](stage) a copy beside the
+//! proposals. `admit` then cleans these copies, by content, and names what it cannot remove.
 
-use std::ffi::OsString;
-use std::io::Read;
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::io::{self, Read};
+use std::path::Path;
 
-use kreisnetz_blobs::{ScanError, ScannedFile};
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{FileListing, FilesError, contains_secret, is_excluded};
+use file_format::FileFormat;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_blobs::{ScanError, open_beneath};
+use kreisnetz_entries::draft::{Draft, ListedFile, contains_secret, is_excluded, is_secret_name};
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::schema;
+use kreisnetz_home::{
+    FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file, read_file, read_prefix,
+    replace,
+};
 use kreisnetz_interop::publiccode::{BYTES_MAX, has_personal_data};
+
+mod metadata;
+pub mod pictures;
 
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
+/// Maximum size of a file that is loaded to find its metadata.
+const INSPECTED_BYTES_MAX: u64 = 64 << 20;
+/// Maximum number of file names in one message.
+const NAMED_MAX: usize = 20;
 
-/// The uploaded and published files of a proposed asset. Uploads take precedence.
-#[derive(Clone, Debug)]
-pub(crate) struct ProposalFiles {
-    pub(crate) uploads: PathBuf,
-    pub(crate) published: Arc<[ManifestFile]>,
-}
-
-/// Lists and hashes the files of assets in the drafts folder.
-pub struct FileLister {
-    drafts: PathBuf,
-    pub(crate) proposal: Option<ProposalFiles>,
-}
-
-impl FileLister {
-    pub fn new(drafts: PathBuf) -> Self {
-        Self {
-            drafts,
-            proposal: None,
-        }
-    }
-
-    /// Lists the files at `path`, which is relative to the folder of the asset `slug`.
-    pub fn list(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
-        let folder = self.folder(slug);
-        if let Some(proposal) = &self.proposal
-            && !folder.join(path.as_str()).exists()
-        {
-            let published = proposal.published.iter();
-            let files = published.filter(|file| file.path().is_within(path));
-            return Ok(FileListing {
-                files: files.cloned().collect(),
-                skipped: Vec::new(),
-            });
-        }
-        let scanned =
-            kreisnetz_blobs::scan_excluding(&folder, &[path.as_str()], is_excluded, |_| {});
-        let (scanned, left_out) = scanned.map_err(|error| match error {
-            ScanError::NotFound { .. } => FilesError::NotFound,
-            error => FilesError::Unreadable(error.to_string()),
-        })?;
-        let file = |file: ScannedFile| {
-            let unreadable = |reason: &dyn std::fmt::Display| {
-                FilesError::Unreadable(format!("{}: {reason}", file.path()))
-            };
-            let mut prefix = Vec::new();
-            let opened = kreisnetz_blobs::open_beneath(&folder, file.path())
-                .map_err(|error| unreadable(&error))?;
-            opened
-                .take(SECRET_SCAN_BYTES)
-                .read_to_end(&mut prefix)
-                .map_err(|error| unreadable(&error))?;
-            if contains_secret(&prefix) {
-                return Err(FilesError::Secret(file.path().to_owned()));
-            }
-            let path = file.path().parse().map_err(|error| unreadable(&error))?;
-            Ok(ManifestFile::new(
-                path,
-                file.size(),
-                *file.sha256(),
-                *file.blake3(),
+/// Copies the files that `draft` lists to `target`, reading them with the user's rights. They are in
+/// the subfolder of `folder` that is named after the slug, or without one in `folder` itself.
+///
+/// Returns problems that name the files left out.
+pub fn stage(
+    home: &Home,
+    draft: &Draft,
+    folder: &Path,
+    target: &Path,
+) -> Result<Vec<Problem>, Failure> {
+    let own = folder.join(draft.slug().as_str());
+    let has_own = home.as_user(&own, || own.is_dir());
+    let (folder, listed) = (if has_own { &own } else { folder }, draft.files());
+    let mut problems = Vec::new();
+    for file in &listed {
+        let mut report = |level, slug, args: &[(&str, &str)]| {
+            problems.push(located(
+                draft,
+                &file.key,
+                Problem::with_args(level, "", slug, args),
             ))
         };
-        let (mut files, mut left_out) = (Vec::new(), left_out);
-        for scanned in scanned {
-            let is_named = scanned.path() == path.as_str();
-            if is_publiccode(scanned.path()) && self.contains_personal_data(&folder, scanned.path())
-            {
-                if is_named {
-                    return Err(FilesError::Person(scanned.path().to_owned()));
+        let (names, skipped) = match home.as_user(folder, || {
+            kreisnetz_blobs::list(folder, file.path.as_str(), is_excluded)
+        }) {
+            Ok(found) => found,
+            Err(ScanError::NotFound { .. }) => continue,
+            Err(error) => {
+                report(
+                    ProblemLevel::Error,
+                    "file_unreadable",
+                    &[("path", file.path.as_str()), ("detail", &error.to_string())],
+                );
+                continue;
+            }
+        };
+        if !skipped.is_empty() {
+            report(
+                ProblemLevel::Warning,
+                "files_left_out",
+                &[("names", &enumerate(&skipped))],
+            );
+        }
+        for name in names {
+            match home.as_user(folder, || open_beneath(folder, &name)) {
+                Ok(source) => copy(source, &target.join(&name))?,
+                Err(error) => report(
+                    ProblemLevel::Error,
+                    "file_unreadable",
+                    &[("path", &name), ("detail", &error.to_string())],
+                ),
+            }
+        }
+    }
+    let unlisted = if has_own {
+        home.as_user(&own, || unlisted(&own, Path::new(""), &listed))
+    } else {
+        Vec::new()
+    };
+    if !unlisted.is_empty() {
+        let problem = Problem::with_args(
+            ProblemLevel::Warning,
+            "",
+            "files_unnamed",
+            &[("names", &enumerate(&unlisted))],
+        );
+        problems.push(located(draft, &schema::Path::from_key("files"), problem));
+    }
+    Ok(problems)
+}
+
+/// Writes `source` to a new file, creating its folder.
+pub fn copy(mut source: impl Read, target: &Path) -> Result<(), Failure> {
+    create_folder(target.parent().unwrap_or(target), FOLDER_MODE)?;
+    let copied =
+        std::fs::File::create(target).and_then(|mut file| io::copy(&mut source, &mut file));
+    copied.map(drop).map_err(|error| io_failure(target, &error))
+}
+
+/// Returns the sorted paths below `parent` that are not listed, except hidden ones.
+fn unlisted(root: &Path, parent: &Path, listed: &[ListedFile]) -> Vec<String> {
+    let mut found = Vec::new();
+    for entry in std::fs::read_dir(root.join(parent))
+        .into_iter()
+        .flatten()
+        .flatten()
+    {
+        let path = parent.join(entry.file_name());
+        let mut below = listed
+            .iter()
+            .map(|it| Path::new(it.path.as_str()))
+            .filter(|it| it.starts_with(&path))
+            .peekable();
+        if below.peek().is_none() && !entry.file_name().as_encoded_bytes().starts_with(b".") {
+            found.push(path.display().to_string());
+        } else if below.peek().is_some() && below.all(|it| it != path) {
+            found.extend(unlisted(root, &path, listed));
+        }
+    }
+    found.sort();
+    found
+}
+
+fn enumerate(names: &[String]) -> String {
+    let rest = (names.len() > NAMED_MAX).then(|| format!(" … (+{})", names.len() - NAMED_MAX));
+    names[..names.len().min(NAMED_MAX)].join(", ") + &rest.unwrap_or_default()
+}
+
+/// Returns `problem` with the file and the position of `key` in `draft`.
+pub(crate) fn located(draft: &Draft, key: &schema::Path, problem: Problem) -> Problem {
+    let (line, column) = draft.position(key);
+    let problem = Problem {
+        file: draft.file().to_owned(),
+        ..problem.at(line.try_into().ok(), column.try_into().ok())
+    };
+    if key.steps().is_empty() {
+        problem
+    } else {
+        problem.with_key(key.to_string())
+    }
+}
+
+/// Cleans the copies in `folder` of the files that `draft` lists, and hashes those that may be published.
+pub(crate) fn admit(
+    draft: &Draft,
+    folder: &Path,
+    problems: &mut Vec<Problem>,
+) -> Result<Vec<ManifestFile>, Failure> {
+    let (mut admitted, mut listed) = (Vec::new(), draft.files());
+    // A picture may also be in a listed folder, and must be shrunk before that is hashed.
+    listed.sort_by_key(|file| !file.is_picture);
+    for file in listed
+        .iter()
+        .filter(|file| folder.join(file.path.as_str()).exists())
+    {
+        let (names, _) = kreisnetz_blobs::list(folder, file.path.as_str(), |_| false)
+            .map_err(Failure::internal)?;
+        for name in names {
+            let mut report = |level, slug: &str, detail: &str| {
+                problems.push(located(
+                    draft,
+                    &file.key,
+                    Problem::with_args(level, "", slug, &[("path", &name), ("detail", detail)]),
+                ));
+            };
+            match name.parse() {
+                Ok(path) if inspect(&folder.join(&name), file.is_picture, &mut report)? => {
+                    if name.split('/').any(|part| {
+                        part.contains(['?', '"', '<', '>', '|']) || part.ends_with(['.', ' '])
+                    }) {
+                        report(ProblemLevel::Warning, "file_windows", "");
+                    }
+                    let scanned = kreisnetz_blobs::scan(folder, &[&name], |_| {})
+                        .map_err(Failure::internal)?;
+                    admitted.extend(
+                        scanned.first().map(|it| {
+                            ManifestFile::new(path, it.size(), *it.sha256(), *it.blake3())
+                        }),
+                    );
                 }
-                left_out.push(scanned.path().to_owned());
+                Ok(_) => {}
+                Err(error) => report(ProblemLevel::Error, "file_unreadable", &error.to_string()),
+            }
+        }
+    }
+    admitted.sort_by(|a, b| a.path().cmp(b.path()));
+    admitted.dedup();
+    Ok(admitted)
+}
+
+/// Cleans one file in place, and returns whether to list it. Doing so again changes nothing.
+fn inspect(
+    path: &Path,
+    is_picture: bool,
+    report: &mut impl FnMut(ProblemLevel, &str, &str),
+) -> Result<bool, Failure> {
+    let failed = |error| io_failure(path, &error);
+    let name = path
+        .file_name()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .to_lowercase();
+    if is_secret_name(&name)
+        || contains_secret(&read_prefix(path, SECRET_SCAN_BYTES).map_err(failed)?)
+    {
+        report(ProblemLevel::Error, "file_secret", "");
+    }
+    if ["publiccode.yml", "publiccode.yaml"].contains(&&*name)
+        && has_personal_data(&read_prefix(path, BYTES_MAX as u64).map_err(failed)?)
+    {
+        report(ProblemLevel::Warning, "file_person", "");
+        return Ok(false);
+    }
+    let format = FileFormat::from_reader(open_file(path).map_err(failed)?).map_err(failed)?;
+    let is_cleaned = matches!(
+        format,
+        FileFormat::JointPhotographicExpertsGroup
+            | FileFormat::PortableNetworkGraphics
+            | FileFormat::AnimatedPortableNetworkGraphics
+    );
+    if !is_cleaned && !metadata::may_occur(format) {
+        return Ok(true);
+    }
+    let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
+    if is_cleaned {
+        let cleaned = bytes.clone().and_then(pictures::without_metadata);
+        match cleaned.and_then(|it| {
+            if is_picture {
+                pictures::fit(it)
             } else {
-                files.push(file(scanned)?);
+                Some(it)
             }
-        }
-        Ok(FileListing {
-            files,
-            skipped: left_out,
-        })
-    }
-
-    /// Returns the paths in the asset's folder that are missing from `named`.
-    pub fn unlisted(&self, slug: &Slug, named: &[&str]) -> Vec<String> {
-        let folder = self.folder(slug);
-        let named: Vec<&Path> = named.iter().map(Path::new).collect();
-        let (mut unnamed, mut pending) = (Vec::new(), vec![PathBuf::new()]);
-        while let Some(parent) = pending.pop() {
-            for name in visible_names(&folder.join(&parent)) {
-                let path = parent.join(name);
-                if named.contains(&path.as_path()) {
-                    continue;
-                }
-                let full = folder.join(&path);
-                if named.iter().any(|named| named.starts_with(&path)) {
-                    pending.push(path);
-                } else if !full.is_dir() || visible_names(&full).next().is_some() {
-                    unnamed.push(path.display().to_string());
-                }
+        }) {
+            Some(cleaned) if Some(&cleaned) != bytes.as_ref() => {
+                replace(path, SECRET_MODE, &cleaned)?
             }
+            Some(_) => {}
+            None => report(ProblemLevel::Error, "file_picture", ""),
         }
-        unnamed.sort();
-        unnamed
+        return Ok(true);
     }
-
-    fn folder(&self, slug: &Slug) -> PathBuf {
-        match &self.proposal {
-            Some(proposal) => proposal.uploads.clone(),
-            None => self.drafts.join(slug.as_str()),
-        }
+    match bytes.and_then(|bytes| metadata::find(format, &bytes)) {
+        Some(found) if found.is_empty() => {}
+        Some(found) => report(ProblemLevel::Warning, "file_metadata", &enumerate(&found)),
+        None => report(ProblemLevel::Warning, "file_unchecked", ""),
     }
-
-    fn contains_personal_data(&self, folder: &Path, path: &str) -> bool {
-        let mut bytes = Vec::new();
-        let read = kreisnetz_blobs::open_beneath(folder, path)
-            .map(|file| file.take(BYTES_MAX as u64).read_to_end(&mut bytes));
-        matches!(read, Ok(Ok(_))) && has_personal_data(&bytes)
-    }
-}
-
-fn visible_names(folder: &Path) -> impl Iterator<Item = OsString> + use<> {
-    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
-    entries
-        .map(|entry| entry.file_name())
-        .filter(|name| !is_excluded(&name.to_string_lossy()))
-}
-
-fn is_publiccode(path: &str) -> bool {
-    path.rsplit('/').next().is_some_and(|name| {
-        matches!(
-            name.to_lowercase().as_str(),
-            "publiccode.yml" | "publiccode.yaml"
-        )
-    })
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use std::fs;
-
-    use super::*;
-
-    #[test]
-    fn listing_excludes_hidden_and_sensitive_files() {
-        let drafts = tempfile::tempdir().unwrap();
-        let folder = drafts.path().join("kuubu/quellen");
-        fs::create_dir_all(folder.join(".git")).unwrap();
-        for name in ["README.md", "~$README.docx", ".env", ".git/config"] {
-            fs::write(folder.join(name), "x").unwrap();
-        }
-        let lister = FileLister::new(drafts.path().to_owned());
-        let list = |path: &str| lister.list(&"kuubu".parse().unwrap(), &path.parse().unwrap());
-        let found = list("quellen").unwrap();
-        assert_eq!(
-            found
-                .files
-                .iter()
-                .map(|file| file.path().as_str())
-                .collect::<Vec<_>>(),
-            ["quellen/README.md"]
-        );
-        assert_eq!(
-            found.skipped,
-            ["quellen/.env", "quellen/.git", "quellen/~$README.docx"]
-        );
-        assert_eq!(
-            list("quellen/.git/config").unwrap().files.len(),
-            1,
-            "an explicitly named hidden file is included"
-        );
-        fs::write(
-            folder.join("publiccode.yml"),
-            "name: kuubu\nmaintenance: {contacts: [{name: Erika Muster}]}\n",
-        )
-        .unwrap();
-        assert_eq!(
-            list("quellen").unwrap().skipped.last().unwrap(),
-            "quellen/publiccode.yml",
-            "the file contains personal data"
-        );
-        assert_eq!(
-            list("quellen/publiccode.yml").unwrap_err(),
-            FilesError::Person("quellen/publiccode.yml".to_owned())
-        );
-        fs::write(folder.join("zugang.txt"), "-----BEGIN PRIVATE KEY-----").unwrap();
-        assert_eq!(
-            list("quellen").unwrap_err(),
-            FilesError::Secret("quellen/zugang.txt".to_owned())
-        );
-    }
+    Ok(true)
 }

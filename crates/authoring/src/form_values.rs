@@ -27,15 +27,55 @@ pub const fn field(name: &'static str, shape: Shape, presence: Presence) -> Fiel
 
 /// Returns the top-level fields that an author can set, without `kind`.
 pub fn draft_fields(kind: Kind) -> Vec<Field> {
-    let schema = schema::of(kind);
-    let mut fields = schema::envelope(schema);
-    fields.extend(schema.body);
-    fields.retain(|field| field.set_by == SetBy::Author && field.name != "kind");
+    let mut fields = public_fields(kind);
+    fields.retain(|field| field.set_by == SetBy::Author);
     fields
 }
 
-/// Converts form values to a draft, without `kind`. Unparsable values are kept as text, so that
-/// validation reports them.
+/// Like [`draft_fields`], with the fields that commands set.
+pub fn public_fields(kind: Kind) -> Vec<Field> {
+    let schema = schema::of(kind);
+    let mut fields = schema::envelope(schema);
+    fields.extend(schema.body);
+    fields.retain(|field| field.set_by != SetBy::Publish && field.name != "kind");
+    fields
+}
+
+/// Applies `values` to the fields of a draft. An empty value removes what it names, and a list
+/// replaces the whole list.
+pub(crate) fn patch(kind: Kind, fields: &mut Table, values: &Values) {
+    let (removed, given): (Values, Values) = values
+        .clone()
+        .into_iter()
+        .partition(|(_, text)| text.is_empty());
+    for name in removed.keys() {
+        remove(fields, name);
+    }
+    merge(fields, to_draft(kind, &given));
+    fields.insert("kind".into(), kind.name().into());
+}
+
+fn remove(table: &mut Table, name: &str) {
+    let (key, rest) = name.split_once('.').unwrap_or((name, ""));
+    if let Some(Value::Table(inner)) = table.get_mut(key).filter(|_| !rest.is_empty()) {
+        remove(inner, rest);
+        if !inner.is_empty() {
+            return;
+        }
+    }
+    table.remove(key);
+}
+
+fn merge(table: &mut Table, changes: Table) {
+    for (key, value) in changes {
+        match (table.get_mut(&key), value) {
+            (Some(Value::Table(inner)), Value::Table(changes)) => merge(inner, changes),
+            (_, value) => drop(table.insert(key, value)),
+        }
+    }
+}
+
+/// Converts form values to a draft, without `kind`. All values stay text, which validation parses.
 pub fn to_draft(kind: Kind, values: &Values) -> Table {
     let fields = draft_fields(kind).into_iter();
     fields
@@ -51,10 +91,10 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
             .filter_map(|field| Some((field.name.into(), part(field)?)))
             .collect()
     };
-    let keyed = |shape: &Shape| -> Table {
+    let keyed = || -> Table {
         let parts = parts(values, name);
         parts
-            .map(|(key, text)| (key.into(), parse(text, shape)))
+            .map(|(key, text)| (key.into(), Value::from(text)))
             .collect()
     };
     let parts = match shape {
@@ -63,10 +103,7 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
             let items: Vec<Value> = if is_multiline(element) {
                 let lines = values.get(name)?.lines().map(str::trim);
                 let lines = lines.filter(|line| !line.is_empty());
-                lines
-                    .take(max + 1)
-                    .map(|line| parse(line, element))
-                    .collect()
+                lines.take(max + 1).map(Value::from).collect()
             } else {
                 let rows = rows(values, name).into_iter();
                 rows.filter_map(|row| read(values, &format!("{name}[{row}]"), element))
@@ -75,50 +112,17 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
             };
             return (!items.is_empty()).then_some(Value::Array(items));
         }
-        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => keyed(shape),
+        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => keyed(),
         Shape::Table(fields) => table(fields),
-        _ => return Some(parse(values.get(name)?, shape)),
+        _ => return Some(values.get(name)?.as_str().into()),
     };
     (!parts.is_empty()).then_some(Value::Table(parts))
-}
-
-fn parse(text: &str, shape: &Shape) -> Value {
-    let parsed: Option<Value> = match shape {
-        Shape::Uint { .. } => lenient::integer(text)
-            .and_then(|number| i64::try_from(number).ok())
-            .map(Value::from),
-        Shape::Bool => lenient::boolean(text).map(Value::from),
-        Shape::Euro => {
-            lenient::cents(text).map(|cents| format!("{}.{:02}", cents / 100, cents % 100).into())
-        }
-        Shape::Ags | Shape::CountyAgs => {
-            let found = county::find(text).ok();
-            found.map(|county| county.ags().to_string().into())
-        }
-        Shape::Email => Some(text.to_lowercase().into()),
-        Shape::Phone => Some(phone(text).into()),
-        Shape::Url if !text.contains(':') => Some(format!("https://{text}").into()),
-        _ => None,
-    };
-    parsed.unwrap_or_else(|| text.into())
-}
-
-/// Converts a telephone number such as `0581 82-0` to the international format.
-fn phone(text: &str) -> String {
-    let digits = text
-        .replace("(0)", "")
-        .replace([' ', '-', '/', '(', ')'], "");
-    match (digits.strip_prefix("00"), digits.strip_prefix('0')) {
-        (Some(rest), _) => format!("+{rest}"),
-        (None, Some(rest)) => format!("+49{rest}"),
-        (None, None) => digits,
-    }
 }
 
 /// Converts a draft to form values.
 pub fn to_values(kind: Kind, draft: &Table) -> Values {
     let mut values = Values::new();
-    for field in draft_fields(kind) {
+    for field in public_fields(kind) {
         if let Some(value) = draft.get(field.name) {
             write(&mut values, field.name.to_owned(), &field.shape, value);
         }

@@ -5,7 +5,6 @@
 //! copies list the same files, which the node fetches before signing.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest};
@@ -20,10 +19,9 @@ use kreisnetz_replica::derived::Adoption;
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_store::Reader;
 
-use super::changes::ChangeSet;
 use super::plan::Plan;
-use super::publish::require_confirmed;
 use super::{Announce, Authoring, PlanSources, View};
+use crate::plan::ChangeSet;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
@@ -50,25 +48,18 @@ impl<N: Announce> Authoring<N> {
         from: String,
         request: PublishRequest,
     ) -> Result<(ApiResponse<PublishData>, Vec<(Subject, Entry)>), Failure> {
-        let (dry_run, wait) = (request.dry_run, request.wait);
-        let outcome = Arc::new(Mutex::new(Outcome::default()));
-        let (slot, request) = (Arc::clone(&outcome), Arc::new(request));
-        let make_plan = move |sources: &PlanSources, next: Position| {
-            let (plan, outcome) = plan(sources, &from, &request.slugs, next)?;
-            require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
-            *slot.lock().unwrap_or_else(PoisonError::into_inner) = outcome;
-            Ok(plan)
-        };
-        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
+        let (dry_run, wait, shown) = (request.dry_run, request.wait, request.shown.clone());
+        let make_plan =
+            move |sources: &PlanSources, next| plan(sources, &from, &request.slugs, next);
+        let (plan, outcome, signed) = self.apply(dry_run, shown, make_plan).await?;
         let mut response = self.report(plan, signed, dry_run, wait).await?;
-        let outcome = std::mem::take(&mut *outcome.lock().unwrap_or_else(PoisonError::into_inner));
         if !outcome.skipped.is_empty() {
             response = response.warn("not_taken_over", Some(outcome.skipped.join(", ")));
         }
         if outcome.lost_lineage {
             response = response.warn("lineage_lost", None);
         }
-        response.data.undo = None;
+
         Ok((response, outcome.entries))
     }
 }
@@ -128,9 +119,7 @@ fn plan(
             || !succession
                 .predecessors(&old)
                 .eq(succession.predecessors(&view.own())));
-    change_set
-        .descriptions
-        .sort_by(|a, b| a.reference.cmp(&b.reference));
+    change_set.changes.sort_by(|a, b| a.slug().cmp(b.slug()));
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
 }
 
@@ -312,7 +301,7 @@ impl Copier<'_> {
         let new = EntryRef::new(writer.id(), copy.slug().clone(), self.seq, copy.digest());
         let pair = (old.clone(), new.with_ags(writer.ags()));
         self.copied.insert(old.slug().clone(), pair);
-        self.change_set.put(&self.own.slug(), &copy, None, None);
+        self.change_set.put(&copy, None);
         self.outcome
             .entries
             .push(((old.publisher(), old.slug().clone()), copy));

@@ -1,65 +1,62 @@
-//! Writes the county's own catalog: publishes drafts, withdraws entries, and declares adoptions and
-//! vouches.
+//! Writes the county's own catalog. The signed catalog is the only copy of an entry.
 //!
-//! Every command first computes a plan from the stored catalog, then signs only the planned
-//! changes. Entries without a draft are left untouched, so publishing never withdraws anything.
-//! Asset files are copied into the store and synced before the entry that lists them is signed.
+//! Files, flags, forms and tables all become drafts. `Planner` validates them and collects the
+//! changes in a `Plan`, which is previewed and then signed by `Authoring::apply`. Vouches, recalls
+//! and withdrawals add their changes to a plan directly.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
 mod acknowledge;
 mod adopt;
-mod adoption;
 mod announce;
-mod changes;
-mod confirmation;
 pub mod desk;
-mod draft_context;
-pub mod drafts;
-mod files;
+pub mod draft_text;
+pub mod files;
 pub mod form_values;
 mod inherit;
-pub mod initial_drafts;
-mod lost_entries;
-mod missing_drafts;
+pub mod lost_entries;
+pub mod mirror;
 mod node_entry;
 pub mod owner;
 mod plan;
+mod planner;
 mod privacy;
-mod problems;
 pub mod proposals;
+pub mod publiccode;
 mod publish;
 mod recall;
-pub mod same_product;
-pub mod skipped_drafts;
+pub mod table;
 #[cfg(test)]
 #[path = "../../replica/src/test_home.rs"]
 mod test_home;
 #[cfg(test)]
 mod tests;
+pub mod undo;
 mod vouch;
 mod withdraw;
 
-pub use crate::problems::problem;
 pub use acknowledge::acknowledge_stopped;
 pub use announce::{Announce, NoNetwork};
-pub(crate) use draft_context::DraftContext;
-pub use files::FileLister;
-pub use lost_entries::save_lost_entries;
-pub use missing_drafts::write_missing_drafts;
-pub use privacy::public_url;
 pub use recall::theft_recall;
 
 use std::path::PathBuf;
+use std::path::{Component, Path};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, Document, Moment, Publisher, Source};
+use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Change, Rank, Ranked};
 use kreisnetz_entries::LocalNode;
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_home::Home;
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_query::QueryView;
 use kreisnetz_store::Reader;
 use tokio::sync::watch;
 
@@ -77,56 +74,47 @@ pub struct Authoring<N> {
     sources: PlanSources,
     storage: StorageHandle,
     network: N,
-    /// The store for our assets' files. If `None`, files are listed but not stored.
-    files: Option<OwnFiles>,
 }
 
 /// The read-only data needed to plan a publication.
 #[derive(Clone, Debug)]
 pub(crate) struct PlanSources {
-    pub drafts: PathBuf,
+    pub home: Home,
+    pub files: OwnFiles,
+    /// The mailbox for the first profile.
+    contact: String,
     pub store_view: StoreView,
     pub clock: Clock,
     /// This node's current peer ID and addresses, if they are published automatically.
     node: Option<watch::Receiver<LocalNode>>,
-    /// The files of the proposal being processed, if any. They are used instead of those in the
-    /// drafts folder.
-    proposal: Option<files::ProposalFiles>,
 }
 
 impl<N: Announce> Authoring<N> {
-    /// Creates a writer for the county's catalog. `drafts` is the drafts folder.
+    /// Creates a writer for the county's catalog. `contact` is the mailbox for its first profile.
     pub fn new(
-        drafts: PathBuf,
+        home: Home,
+        contact: String,
         store_view: StoreView,
+        files: OwnFiles,
         storage: StorageHandle,
         clock: Clock,
         network: N,
     ) -> Self {
         Self {
             sources: PlanSources {
-                drafts,
+                home,
+                files,
+                contact,
                 store_view,
                 clock,
                 node: None,
-                proposal: None,
             },
             storage,
             network,
-            files: None,
         }
     }
 
-    /// Sets the store for the files of published assets.
-    pub fn with_files(self, files: OwnFiles) -> Self {
-        Self {
-            files: Some(files),
-            ..self
-        }
-    }
-
-    /// Sets where the published peer ID and addresses come from. With `None`, they are taken from
-    /// the `node` draft.
+    /// Sets where the published peer ID and addresses come from.
     pub fn with_node(mut self, node: Option<watch::Receiver<LocalNode>>) -> Self {
         self.sources.node = node;
         self
@@ -189,6 +177,62 @@ impl PlanSources {
         }
     }
 
+    /// Returns the entry that is currently published under `slug` in our catalog.
+    fn published(&self, slug: &Slug) -> Result<Option<Entry>, Failure> {
+        let Some((digest, _)) = self.leaf(slug)?.as_ref().and_then(Leaf::entry) else {
+            return Ok(None);
+        };
+        let bytes = self
+            .store_view
+            .reader
+            .entry(&digest)
+            .map_err(read_failure)?;
+        Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
+    }
+
+    /// Returns our published entries of `kind`.
+    fn all_published(&self, kind: Kind) -> Result<Vec<Entry>, Failure> {
+        let leaves = self
+            .store_view
+            .reader
+            .leaves(&self.own())
+            .map_err(read_failure)?;
+        let leaves = leaves.iter().filter(|leaf| leaf.kind() == kind.name());
+        leaves
+            .filter_map(|leaf| self.published(leaf.slug()).transpose())
+            .collect()
+    }
+
+    fn published_files(&self, entry: Option<&Entry>) -> Vec<ManifestFile> {
+        entry.map_or_else(Vec::new, |entry| self.files.of(self.own(), entry))
+    }
+
+    fn leaf(&self, slug: &Slug) -> Result<Option<Leaf>, Failure> {
+        self.store_view
+            .reader
+            .leaf(&self.own(), slug)
+            .map_err(read_failure)
+    }
+
+    fn own(&self) -> PublisherId {
+        self.store_view.membership().own
+    }
+
+    fn query(&self) -> QueryView {
+        QueryView::from_node(&self.store_view, self.clock.now())
+    }
+
+    /// Resolves a path that is relative to the folder of proposals.
+    fn upload(&self, path: &str) -> Result<PathBuf, Failure> {
+        let is_safe = Path::new(path)
+            .components()
+            .all(|it| matches!(it, Component::Normal(_)));
+        let folder = self.home.resolve(kreisnetz_home::proposals::FOLDER);
+        is_safe
+            .then(|| folder.join(path))
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound).with("file", path))
+    }
+
     fn this_node(&self) -> Option<LocalNode> {
         self.node.as_ref().map(|node| node.borrow().clone())
     }
@@ -214,6 +258,28 @@ impl View {
 
     pub(crate) fn own(&self) -> PublisherId {
         self.membership.own
+    }
+
+    /// Parses `slug` or `county/slug` of one of our entries.
+    fn own_slug(&self, name: &str) -> Result<Slug, Failure> {
+        let prefix = format!("{}/", self.own_publisher()?.slug);
+        let slug = name.strip_prefix(&prefix).unwrap_or(name).parse();
+        slug.map_err(|_| {
+            Failure::new(ErrorCode::Usage)
+                .detail("slug")
+                .with("value", name)
+        })
+    }
+
+    /// Returns the error for an entry that our catalog lacks, with suggestions.
+    fn not_found(&self, reader: &Reader, slug: &str) -> Result<Failure, Failure> {
+        let prefix = format!("{}/", self.own_publisher()?.slug);
+        let reference = format!("{prefix}{slug}");
+        let mut similar = self.suggester(reader).references(&reference);
+        similar.retain(|other| other.starts_with(&prefix));
+        Ok(Failure::new(ErrorCode::NotFound)
+            .with("ref", &reference)
+            .with_suggestions(similar))
     }
 
     fn rank(&self) -> Option<Rank> {

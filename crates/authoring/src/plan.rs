@@ -1,112 +1,129 @@
-//! Computes how publishing the drafts would change the catalog. All drafts are validated before
-//! anything is signed.
+//! The changes of one command, from their validation until they are signed.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ContactInfo, DraftText, Problem, Publisher};
-use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Rank, Revision, RevisionError};
-use kreisnetz_entries::draft::{Draft, order};
-use kreisnetz_entries::entry::Entry;
+use kreisnetz_api::{
+    ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, TableData, Warning,
+};
+use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision, RevisionError};
+use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema::Origin;
-use kreisnetz_entries::vocabulary::nearest;
+use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
-use kreisnetz_store::Reader;
-
-use super::changes::{ChangeSet, published_entry};
-use super::skipped_drafts::SkippedDrafts;
-use super::{DraftContext, PlanSources, View, confirmation};
-use crate::problems;
 use kreisnetz_home::store::read_failure;
+use kreisnetz_identity::{Digest, PublisherId};
 
-/// The validated changes of one command, ready to be signed.
-pub(super) struct Plan {
-    pub(super) view: View,
-    pub(super) based_on: Option<Rank>,
-    pub(super) next: Position,
-    pub(super) changes: Vec<Change>,
-    pub(super) descriptions: Vec<kreisnetz_api::Change>,
-    /// Digest that identifies this plan when the user confirms it. See [`confirmation`].
-    pub(super) digest: String,
-    pub(super) problems: Vec<Problem>,
-    /// File manifests of the drafts.
-    pub(super) manifests: Vec<(Slug, Manifest)>,
+use crate::{PlanSources, View};
+
+/// The change to one entry.
+pub(crate) struct EntryChange {
+    pub(crate) change: Change,
+    pub(crate) kind: String,
+    pub(crate) before: Option<Entry>,
+    /// `None` for a withdrawal.
+    pub(crate) after: Option<Entry>,
+}
+
+impl EntryChange {
+    pub(crate) const fn slug(&self) -> &Slug {
+        self.change.slug()
+    }
+
+    pub(crate) const fn op(&self) -> Operation {
+        match (&self.before, &self.after) {
+            (_, None) => Operation::Withdraw,
+            (None, Some(_)) => Operation::Add,
+            (Some(_), Some(_)) => Operation::Change,
+        }
+    }
+}
+
+/// A version that the county uses. It is recorded locally and not published.
+#[derive(Clone, Debug)]
+pub(crate) struct VersionInUse {
+    pub(crate) adoption: Slug,
+    pub(crate) about: EntryRef,
+    pub(crate) name: Option<String>,
+}
+
+#[derive(Default)]
+pub(crate) struct ChangeSet {
+    pub(crate) changes: Vec<EntryChange>,
+    /// The files of the entries, each with the folder that holds those not stored yet.
+    pub(crate) files: BTreeMap<Slug, (Manifest, Option<PathBuf>)>,
+    pub(crate) version: Option<VersionInUse>,
+    pub(crate) problems: Vec<Problem>,
+    pub(crate) warnings: Vec<Warning>,
+    pub(crate) table: Option<TableData>,
+}
+
+impl ChangeSet {
+    pub(crate) fn put(&mut self, entry: &Entry, before: Option<&Entry>) {
+        let kind = entry.kind_name().to_owned();
+        self.changes.push(EntryChange {
+            change: Change::Put {
+                slug: entry.slug().clone(),
+                kind: kind.clone(),
+                entry: entry.bytes().to_vec(),
+            },
+            kind,
+            before: before.cloned(),
+            after: Some(entry.clone()),
+        });
+    }
+
+    pub(crate) fn withdraw(&mut self, leaf: &Leaf, before: Option<Entry>, reason: &str) {
+        self.changes.push(EntryChange {
+            change: Change::Withdraw {
+                slug: leaf.slug().clone(),
+                reason: reason.to_owned(),
+            },
+            kind: leaf.kind().to_owned(),
+            before,
+            after: None,
+        });
+    }
+
+    pub(crate) fn catalog_changes(&self) -> Vec<Change> {
+        self.changes.iter().map(|it| it.change.clone()).collect()
+    }
+}
+
+/// Validated changes that are ready to be signed.
+pub(crate) struct Plan {
+    pub(crate) view: View,
+    pub(crate) next: Position,
+    pub(crate) set: ChangeSet,
+    /// Binds a confirmation to the changes that the user saw.
+    pub(crate) digest: String,
     /// The publishers that would lose their membership through this plan.
-    pub(super) lapsing: Vec<Publisher>,
-    /// The contact in our profile, if it will be shown with one of the changed entries.
-    pub(super) profile_contact: Option<ContactInfo>,
+    pub(crate) lapsing: Vec<Publisher>,
     /// Merkle root of the resulting catalog.
-    pub(super) root: String,
-    pub(super) count: u64,
+    pub(crate) root: String,
+    pub(crate) count: u64,
 }
 
 impl Plan {
-    /// Plans the publication of the drafts `slugs`. An empty `slugs` means all drafts.
-    pub(super) fn from_drafts(
-        sources: &PlanSources,
-        drafts: &[DraftText],
-        slugs: &[String],
-        next: Position,
-    ) -> Result<Self, Failure> {
-        let view = sources.view();
-        let selected = select_drafts(drafts, slugs)?;
-        let own = view
-            .derived
-            .publisher(&view.own())
-            .cloned()
-            .ok_or(Failure::new(ErrorCode::NotInitialised))?;
-        let name = own.slug();
-        let context = DraftContext::new(
-            view.clone(),
-            sources.store_view.reader.clone(),
-            own,
-            sources.clock.today(),
-            sources.drafts.clone(),
-            next.seq,
-        )
-        .with_node(sources.this_node())
-        .with_proposal(sources.proposal.clone());
-        let skipped = SkippedDrafts::new(&view, &context, &selected, slugs.is_empty());
-        let mut change_set = resolve(
-            &selected,
-            &context,
-            &name,
-            &skipped,
-            &sources.store_view.reader,
-            &view,
-        )?;
-        change_set
-            .descriptions
-            .sort_by(|a, b| a.reference.cmp(&b.reference));
-        let mut plan = Self::new(sources, view, next, change_set)?;
-        let is_node = |draft: &&&DraftText| Some(draft.slug.as_str()) == Kind::Node.fixed_slug();
-        if let Some(node) = selected.iter().find(is_node) {
-            plan.digest = confirmation::with_node_draft(&plan.digest, &node.text);
-        }
-        Ok(plan)
-    }
-
-    /// Creates the plan for applying `change_set` to the stored catalog.
-    pub(super) fn new(
+    /// Creates the plan for applying `set` to the stored catalog.
+    pub(crate) fn new(
         sources: &PlanSources,
         view: View,
         next: Position,
-        change_set: ChangeSet,
+        set: ChangeSet,
     ) -> Result<Self, Failure> {
-        let leaves: Vec<Leaf> = sources
+        let leaves = sources
             .store_view
             .reader
-            .catalog(&view.own())
-            .map_err(read_failure)?
-            .leaves()
-            .to_vec();
+            .leaves(&view.own())
+            .map_err(read_failure)?;
         let head = view.derived.head(&view.own());
         let floor = head.map_or(0, |head| head.purge_floor);
         // Enforce the limits on entry count and size early. They are checked again when signing.
-        let changes = change_set.changes.clone();
-        let revision = Revision::next(head, &LeafTree::new(&leaves), changes, floor);
+        let revision = Revision::next(head, &LeafTree::new(&leaves), set.catalog_changes(), floor);
         let revision = revision.map_err(|error| match error {
             RevisionError::NotFound(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
             RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
@@ -114,75 +131,99 @@ impl Plan {
                 .detail("catalog")
                 .with("why", error),
         })?;
+        let lapsing = lapsing(&view, &set.changes);
         Ok(Self {
-            based_on: view.rank(),
-            digest: confirmation::digest(view.own(), &leaves, &change_set.changes),
-            lapsing: lapsing(&view, &change_set.changes),
-            profile_contact: profile_contact(
-                &sources.store_view.reader,
-                &view,
-                &change_set.changes,
-            ),
-            view,
-            next,
-            changes: change_set.changes,
-            descriptions: change_set.descriptions,
-            problems: change_set.problems,
-            manifests: change_set.manifests,
+            digest: digest(view.own(), &set, &lapsing),
             root: revision.root().to_string(),
             count: revision.count() as u64,
+            lapsing,
+            view,
+            next,
+            set,
+        })
+    }
+
+    /// Describes the changes with every value that becomes public.
+    pub(crate) fn describe(
+        &self,
+        sources: &PlanSources,
+    ) -> Result<Vec<kreisnetz_api::Change>, Failure> {
+        let (county, query) = (self.view.own_publisher()?.slug, sources.query());
+        let changes = self.set.changes.iter().map(|change| {
+            let manifest = self
+                .set
+                .files
+                .get(change.slug())
+                .map(|(manifest, _)| manifest);
+            let files = manifest.map_or(&[][..], Manifest::files).iter();
+            let entry = change.after.as_ref().or(change.before.as_ref());
+            let fields = change.after.as_ref().map(|after| {
+                let before = change.before.as_ref().map(|it| query.diffed_fields(it));
+                let mut fields =
+                    Difference::between(&before.unwrap_or_default(), &query.diffed_fields(after));
+                fields.retain(|it| !["kind", "slug", "issued"].contains(&it.field.as_str()));
+                fields
+            });
+            kreisnetz_api::Change {
+                op: change.op(),
+                reference: format!("{county}/{}", change.slug()),
+                kind: change.kind.clone(),
+                bytes: entry.map_or(0, |it| it.bytes().len() as u64)
+                    + manifest.map_or(0, Manifest::bytes),
+                digest: change.after.as_ref().map(|it| it.digest().to_string()),
+                fields: fields.unwrap_or_default(),
+                files: files
+                    .map(|file| PlannedFile {
+                        path: file.path().to_string(),
+                        size_bytes: file.size(),
+                    })
+                    .collect(),
+                files_held_by: None,
+            }
+        });
+        Ok(changes.collect())
+    }
+
+    /// Returns the contact in our profile, if it will be shown with one of the changed entries.
+    pub(crate) fn profile_contact(&self, sources: &PlanSources) -> Option<ContactInfo> {
+        let inherits_contact = |entry: &Entry| {
+            has_form(entry.kind_name()) && entry.contact().is_none() && entry.mirror().is_none()
+        };
+        let changes = &self.set.changes;
+        changes
+            .iter()
+            .filter_map(|it| it.after.as_ref())
+            .find(|it| inherits_contact(it))?;
+        let slug: Slug = Kind::County.name().parse().ok()?;
+        let profile = match changes.iter().find(|change| *change.slug() == slug) {
+            Some(change) => change.after.clone()?,
+            None => sources.published(&slug).ok()??,
+        };
+        let contact = profile.contact()?;
+        Some(ContactInfo {
+            reference: format!("{}/{slug}", self.view.own_publisher().ok()?.slug),
+            role: contact.role()?.best("de")?.1.into(),
+            email: contact.email()?.into(),
+            phone: contact.phone().map(Into::into),
+            url: contact.url().map(Into::into),
         })
     }
 }
 
-/// Returns the contact that our profile has after `changes`, if a changed entry inherits it.
-fn profile_contact(reader: &Reader, view: &View, changes: &[Change]) -> Option<ContactInfo> {
-    let entry_of = |change: &Change| match change {
-        Change::Put { entry, .. } => Entry::parse(entry).ok(),
-        Change::Withdraw { .. } => None,
-    };
-    let inherits_contact = |entry: Entry| {
-        let is_draft = entry
-            .schema()
-            .is_some_and(|schema| schema.origin == Origin::Draft);
-        (is_draft || entry.kind() == Some(Kind::Adoption))
-            && entry.contact().is_none()
-            && entry.mirror().is_none()
-    };
-    if !changes.iter().filter_map(entry_of).any(inherits_contact) {
-        return None;
-    }
-    let slug: Slug = Kind::County.name().parse().ok()?;
-    let profile = match changes.iter().find(|change| *change.slug() == slug) {
-        Some(change) => entry_of(change)?,
-        None => published_entry(reader, view, &slug).ok()??,
-    };
-    let contact = profile.contact()?;
-    Some(ContactInfo {
-        reference: format!("{}/{slug}", view.own_publisher().ok()?.slug),
-        role: contact.role()?.best("de")?.1.into(),
-        email: contact.email()?.into(),
-        phone: contact.phone().map(Into::into),
-        url: contact.url().map(Into::into),
-    })
+/// Whether people write the entries of `kind`. The others are technical.
+pub(crate) fn has_form(kind: &str) -> bool {
+    kind == Kind::Adoption.name()
+        || kreisnetz_entries::schema::by_name(kind).is_some_and(|it| it.origin == Origin::Draft)
 }
 
 /// Returns our vouches after applying `changes`, in slug order.
-pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
+pub(crate) fn vouches_after(view: &View, changes: &[EntryChange]) -> Vec<Vouch> {
     let own = view.own();
     let current = view.derived.vouches.by_author(&own);
     let mut vouches: BTreeMap<_, _> = current.map(|(slug, vouch)| (slug, *vouch)).collect();
     for change in changes {
         vouches.remove(change.slug());
-        if let Change::Put { slug, entry, kind } = change
-            && kind == Kind::Vouch.name()
-            && let Some(vouch) = Entry::parse(entry)
-                .ok()
-                .as_ref()
-                .and_then(Vouch::from_entry)
-        {
-            vouches.insert(slug, vouch);
-        }
+        vouches.extend(Some(change.slug()).zip(change.after.as_ref().and_then(Vouch::from_entry)));
     }
     vouches.into_values().collect()
 }
@@ -191,7 +232,7 @@ pub(super) fn vouches_after(view: &View, changes: &[Change]) -> Vec<Vouch> {
 ///
 /// Even adding a vouch can end a membership. Only a limited number of our vouches count, so a new
 /// one may displace an existing one.
-fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
+fn lapsing(view: &View, changes: &[EntryChange]) -> Vec<Publisher> {
     let after = vouches_after(view, changes);
     if after == vouches_after(view, &[]) {
         return Vec::new();
@@ -199,120 +240,42 @@ fn lapsing(view: &View, changes: &[Change]) -> Vec<Publisher> {
     view.membership.lapsing_with_vouches(&view.derived, &after)
 }
 
-fn select_drafts<'d>(
-    drafts: &'d [DraftText],
-    slugs: &[String],
-) -> Result<Vec<&'d DraftText>, Failure> {
-    if let Some(missing) = slugs
-        .iter()
-        .find(|slug| !drafts.iter().any(|draft| draft.slug == **slug))
-    {
-        let failure = Failure::new(ErrorCode::NotFound).with("draft", missing);
-        // Users may type a file name or a full reference instead of the slug.
-        let name = missing
-            .rsplit('/')
-            .next()
-            .unwrap_or(missing)
-            .trim_end_matches(".toml");
-        return Err(
-            match nearest(name, drafts.iter().map(|draft| draft.slug.as_str())) {
-                Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
-                None => failure,
-            },
-        );
-    }
-    Ok(drafts
-        .iter()
-        .filter(|draft| slugs.is_empty() || slugs.contains(&draft.slug))
-        .collect())
+/// Returns a digest of the changes and of the entries that they replace.
+///
+/// It leaves out what can change while the user reads the preview: the date, the node's addresses,
+/// and the sequence numbers in references to our own entries.
+fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
+    let content = |entry: &Option<Entry>| {
+        entry
+            .as_ref()
+            .map(|entry| Digest::of(&stable(own, &Tree::Map(entry.root().clone())).encode()))
+    };
+    let changes = set.changes.iter().map(|it| {
+        let reason = match &it.change {
+            Change::Withdraw { reason, .. } => reason.as_str(),
+            Change::Put { .. } => "",
+        };
+        (it.slug(), reason, content(&it.before), content(&it.after))
+    });
+    let version = set.version.as_ref().map(|it| (it.about.pin(), &it.name));
+    let lapsing = Vec::from_iter(lapsing.iter().map(|it| &it.id));
+    Digest::of(format!("{:?}", (Vec::from_iter(changes), version, lapsing)).as_bytes()).to_string()
 }
 
-/// Converts drafts into entries and collects all errors. Invalid drafts are skipped if the whole
-/// drafts folder is being published.
-fn resolve(
-    texts: &[&DraftText],
-    context: &DraftContext,
-    county: &str,
-    skipped: &SkippedDrafts<'_>,
-    reader: &Reader,
-    view: &View,
-) -> Result<ChangeSet, Failure> {
-    let (mut drafts, mut change_set) = (Vec::new(), ChangeSet::default());
-    for text in texts {
-        match Draft::parse(&text.path, &text.text) {
-            Ok(draft) => drafts.push(draft),
-            Err(diagnostics) => change_set
-                .problems
-                .extend(diagnostics.into_iter().filter_map(problems::problem)),
+fn stable(own: PublisherId, tree: &Tree) -> Tree {
+    match tree {
+        Tree::List(items) => Tree::List(items.iter().map(|item| stable(own, item)).collect()),
+        Tree::Map(map) => {
+            let is_own = EntryRef::from_map(map).is_some_and(|to| to.publisher() == own);
+            let kept = map.iter().filter(|(key, _)| match *key {
+                "issued" | "modified" | "addresses" | "proof" => false,
+                "seq" | "digest" => !is_own,
+                _ => true,
+            });
+            Tree::Map(TreeMap::from_iter(
+                kept.map(|(key, value)| (key, stable(own, value))),
+            ))
         }
+        other => other.clone(),
     }
-    let indices = order(
-        &drafts,
-        |name| context.is_own(name),
-        |slug| context.is_published(slug),
-    )
-    .unwrap_or_else(|diagnostics| {
-        change_set
-            .problems
-            .extend(diagnostics.into_iter().filter_map(problems::problem));
-        // Continue in input order, so that each draft's own errors are still reported.
-        (0..drafts.len()).collect()
-    });
-    for index in indices {
-        let draft = &drafts[index];
-        let result = draft.resolve(context);
-        if change_set.has_errors(Some(draft.file())) {
-            change_set.problems.extend(
-                result
-                    .err()
-                    .into_iter()
-                    .flatten()
-                    .filter_map(problems::problem),
-            );
-            continue;
-        }
-        if let Some(skip_problems) = skipped.reason_to_skip(draft, &result) {
-            change_set.problems.extend(skip_problems);
-            continue;
-        }
-        match result {
-            Ok(resolved) => {
-                change_set.problems.extend(
-                    resolved
-                        .warnings()
-                        .iter()
-                        .cloned()
-                        .filter_map(problems::problem),
-                );
-                change_set.manifests.extend(
-                    resolved
-                        .manifest()
-                        .map(|manifest| (draft.slug().clone(), manifest.clone())),
-                );
-                context.add_resolved(resolved.entry().clone());
-                if resolved.is_changed() {
-                    change_set.problems.extend(skipped.warning(draft));
-                    let before = published_entry(reader, view, resolved.entry().slug())?;
-                    change_set.put(
-                        county,
-                        resolved.entry(),
-                        before.as_ref(),
-                        resolved.manifest(),
-                    );
-                }
-            }
-            Err(diagnostics) => change_set
-                .problems
-                .extend(diagnostics.into_iter().filter_map(problems::problem)),
-        }
-    }
-    if change_set.has_errors(None) {
-        change_set
-            .problems
-            .sort_by(|a, b| (&a.file, a.line, a.column).cmp(&(&b.file, b.line, b.column)));
-        if !skipped.may_skip() || change_set.changes.is_empty() {
-            return Err(problems::draft_invalid(change_set.problems));
-        }
-    }
-    Ok(change_set)
 }

@@ -1,5 +1,5 @@
 //! Finds what must not become public in the description of a product use: versions, internal
-//! addresses, tokens and personal data. `adopt` and the table import share these rules.
+//! addresses, tokens and personal data.
 
 use std::ops::Range;
 
@@ -28,7 +28,7 @@ fn is_in(list: &str, word: &str) -> bool {
 /// Returns the first personal name, phone number or e-mail address in `text`.
 pub(crate) fn personal_data(text: &str) -> Option<String> {
     let number = || Some(text[person::find_phone_numbers(text).into_iter().next()?].to_owned());
-    let mailbox = || Some(person::find_emails(text).into_iter().next()?.1);
+    let mailbox = || Some(text[person::find_emails(text).into_iter().next()?.0].to_owned());
     person::name_in_text(text).or_else(number).or_else(mailbox)
 }
 
@@ -131,7 +131,7 @@ pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
 }
 
 /// Shortens `url` so that it contains no version number, access token or e-mail address.
-pub fn public_url(url: &str) -> String {
+pub(crate) fn public_url(url: &str) -> String {
     let (origin, rest) = split_origin(url);
     let (rest, fragment) = rest.split_once('#').unwrap_or((rest, ""));
     let (path, query) = rest.split_once('?').unwrap_or((rest, ""));

@@ -1,10 +1,8 @@
 //! Proposals: changes to our catalog that staff prepare in the browser and an approver signs.
 //!
 //! A proposal stores raw form values. `order` turns them into the plan that the corresponding
-//! command would sign. It starts from the published entry and never reads the administrator's
-//! draft, so unpublished edits are not signed. `drafts` updates that draft afterwards.
+//! command would sign.
 
-mod drafts;
 mod erasure;
 mod merge;
 mod order;
@@ -17,10 +15,12 @@ pub use upload::{ReceivedFile, safe_file_name};
 
 use std::collections::BTreeMap;
 
+use crate::desk::Values;
 use crate::desk::{
     Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
     Summary, User,
 };
+use crate::planner::Planner;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
 use kreisnetz_entries::text::shorten;
@@ -29,7 +29,7 @@ use kreisnetz_home::system::entropy::token;
 use kreisnetz_query::Context;
 use tokio::runtime::Handle;
 
-use self::order::{Planner, Prepared};
+use self::order::Prepared;
 use self::store::{Record, UploadOrigin};
 use self::target::{Target, not_editable};
 use crate::{Announce, Authoring};
@@ -86,11 +86,24 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         if edit.action != record.summary.action || edit.kind != record.summary.kind {
             return Err(not_editable());
         }
-        let has_changed = merge::apply(&mut record, edit);
+        let was_closed = is_new && merge::was_stored(&edit.seen);
+        // The form's fingerprint describes a proposal that no longer exists.
+        let seen = if was_closed {
+            merge::seen(&record, "", false)
+        } else {
+            edit.seen.clone()
+        };
+        let has_changed = merge::apply(
+            &mut record,
+            &Edit {
+                seen,
+                ..edit.clone()
+            },
+        );
         let uploads = self.uploads.iter();
         let uploads = Vec::from_iter(uploads.filter(|file| record.names_file(file.name())));
         let entry = target.as_ref().and_then(|target| target.entry.as_ref());
-        let published = self.proposals.published_files(entry);
+        let published = self.authoring.sources.published_files(entry);
         let mut origins = std::mem::take(&mut record.uploads);
         origins.retain(|name, _| record.names_file(name));
         for file in &uploads {
@@ -101,20 +114,42 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             origins.insert(file.name().to_owned(), origin);
         }
         record.uploads = origins;
+        if !uploads.is_empty() {
+            record.choices.clear();
+        }
         if is_new || has_changed || !uploads.is_empty() {
             let title = target.as_ref().map(|target| target.title(&record));
-            record.revision += 1;
-            let summary = &mut record.summary;
-            if !self.has_edited(summary) {
-                summary.editors.push(self.user.name.clone());
-            }
-            summary.title = title.unwrap_or_else(|| summary.title.clone());
-            (summary.state, summary.changed) = (State::InProgress, self.authoring.sources.now());
+            record.summary.title = title.unwrap_or(record.summary.title);
+            self.touch(&mut record);
         }
         // The record comes first, so that no file is stored without the name of its uploader.
         self.proposals.write(&record)?;
         self.proposals.attach(&record, &uploads)?;
-        self.describe(record, target.as_ref(), true)
+        Ok(Proposal {
+            was_closed,
+            ..self.describe(record, target.as_ref(), true)?
+        })
+    }
+
+    fn choose(&self, id: &str, choices: Values) -> Result<(), Failure> {
+        let _guard = self.proposals.lock(id);
+        let (mut record, target) = self.read(id)?;
+        // Columns and rows mean something else in another sheet, or below other headings.
+        for key in ["sheet", "headings"]
+            .into_iter()
+            .filter(|key| choices.contains_key(*key))
+        {
+            record
+                .choices
+                .retain(|other, _| other == "encoding" || key == "headings" && other == "sheet");
+        }
+        record.choices.extend(choices);
+        record.choices.retain(|_, value| !value.is_empty());
+        self.touch(&mut record);
+        match self.plan(&record, target).0.failure {
+            Some((_, failure)) => Err(failure),
+            None => self.proposals.write(&record),
+        }
     }
 
     fn preview(&self, id: &str) -> Result<Preview, Failure> {
@@ -161,14 +196,16 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             digest: Some(digest.to_owned()),
             ..self.event(LogEvent::Approved, &record)
         })?;
-        // After a crash, the slug keeps a second approval from creating the entry again.
-        record.created = prepared.created.clone();
-        let _signing = self.proposals.lock_signing();
-        let signed = self.proposals.write(&record);
-        if let Err(failure) = signed.and_then(|()| self.planner().sign(prepared)) {
-            record.created = None;
-            self.proposals.log(&self.event(LogEvent::Failed, &record))?;
-            self.proposals.write(&record)?;
+        // After a crash, `Proposals::recover` finds out from this whether the changes were signed.
+        let before = record.clone();
+        (record.summary.state, record.signing) = (State::Approved, prepared.signing());
+        let signed = self
+            .proposals
+            .write(&record)
+            .and_then(|()| self.runtime.block_on(prepared.sign(self.authoring)));
+        if let Err(failure) = signed {
+            self.proposals.log(&self.event(LogEvent::Failed, &before))?;
+            self.proposals.write(&before)?;
             return Err(failure);
         }
         if let Err(failure) = self.proposals.remove(id) {
@@ -216,17 +253,18 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
 }
 
 impl<N: Announce> ProposalDesk<'_, N> {
-    fn planner(&self) -> Planner<'_, N> {
-        Planner {
-            proposals: self.proposals,
-            authoring: self.authoring,
-            context: self.context,
-            runtime: &self.runtime,
+    /// Notes that the user has changed the proposal.
+    fn touch(&self, record: &mut Record) {
+        record.revision += 1;
+        if !self.has_edited(&record.summary) {
+            record.summary.editors.push(self.user.name.clone());
         }
+        (record.summary.state, record.summary.changed) =
+            (State::InProgress, self.authoring.sources.now());
     }
 
     fn new_record(&self, id: &str, action: &Action) -> Result<(Record, Target), Failure> {
-        let target = Target::find(&self.authoring.sources, self.context, action, None)?;
+        let target = self.target(action)?;
         let mut record = Record {
             summary: Summary {
                 id: id.to_owned(),
@@ -240,7 +278,8 @@ impl<N: Announce> ProposalDesk<'_, N> {
             },
             // Random, so that a discarded proposal cannot be recreated with its old digest.
             revision: u64::from_str_radix(&token()?[..12], 16).map_err(Failure::internal)?,
-            created: None,
+            signing: BTreeMap::new(),
+            choices: Values::new(),
             base: target.values.clone().unwrap_or_default(),
             values: (target.values.clone()).unwrap_or_else(|| target.defaults.clone()),
             conflicts: Vec::new(),
@@ -256,17 +295,30 @@ impl<N: Announce> ProposalDesk<'_, N> {
     /// result of looking up that entry.
     fn read(&self, id: &str) -> Result<(Record, Result<Target, Failure>), Failure> {
         let mut record = self.proposals.read(id)?.ok_or_else(not_found)?;
-        let (action, created) = (&record.summary.action, record.created.as_deref());
-        let target = Target::find(&self.authoring.sources, self.context, action, created);
+        let target = self.target(&record.summary.action);
         if let Ok(target) = &target
             && let Some(published) = &target.values
         {
             merge::rebase(&mut record, published);
-            let files = self.proposals.published_files(target.entry.as_ref());
+            let files = self
+                .authoring
+                .sources
+                .published_files(target.entry.as_ref());
             merge::rebase_uploads(&mut record, &files);
             record.base_slug = target.copied_slug();
         }
         Ok((record, target))
+    }
+
+    fn target(&self, action: &Action) -> Result<Target, Failure> {
+        let next = self
+            .runtime
+            .block_on(self.authoring.storage.next_position())?;
+        Target::find(
+            &Planner::new(&self.authoring.sources, next)?,
+            self.context,
+            action,
+        )
     }
 
     fn describe(
@@ -277,7 +329,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
     ) -> Result<Proposal, Failure> {
         let entry = target.and_then(|target| target.entry.as_ref());
         let mut files = self.proposals.uploads(&record.summary.id)?;
-        for file in self.proposals.published_files(entry) {
+        for file in self.authoring.sources.published_files(entry) {
             if !(files.iter()).any(|it| it.is_upload && it.path == file.path().as_str()) {
                 files.push(ProposalFile {
                     path: file.path().to_string(),
@@ -288,8 +340,9 @@ impl<N: Announce> ProposalDesk<'_, N> {
         }
         Ok(Proposal {
             is_saved,
+            was_closed: false,
             slug: entry.map(|entry| entry.slug().to_string()),
-            seen: merge::seen(&record, &token()?),
+            seen: merge::seen(&record, &token()?, is_saved),
             files,
             summary: record.summary,
             values: record.values,
@@ -301,8 +354,13 @@ impl<N: Announce> ProposalDesk<'_, N> {
         &self,
         record: &Record,
         target: Result<Target, Failure>,
-    ) -> (Preview, Option<Prepared<N>>) {
-        let planned = target.and_then(|target| self.planner().preview(record, &target));
+    ) -> (Preview, Option<Prepared>) {
+        let planned = target.and_then(|target| {
+            let next = self
+                .runtime
+                .block_on(self.authoring.storage.next_position())?;
+            order::preview(&self.authoring.sources, record, &target, next)
+        });
         let (mut preview, prepared) = match planned {
             Ok((preview, prepared)) => (preview, Some(prepared)),
             Err(failure) => (order::rejected(failure), None),
@@ -345,6 +403,49 @@ impl<N: Announce> ProposalDesk<'_, N> {
             proposal: record.summary.clone(),
             entries: Vec::new(),
             digest: None,
+        }
+    }
+}
+
+impl Proposals {
+    /// Finishes the approvals that a crash has interrupted: a proposal that was signed is deleted, and
+    /// any other waits for approval again. Must run before the node signs anything.
+    pub fn recover<N: Announce>(&self, authoring: &Authoring<N>) {
+        let sources = &authoring.sources;
+        let finish = |id: &str| {
+            // `status` reports an unreadable proposal.
+            let Some(mut record) = self
+                .read(id)
+                .ok()
+                .flatten()
+                .filter(|it| it.summary.state == State::Approved)
+            else {
+                return Ok(());
+            };
+            let mut is_signed = !record.signing.is_empty();
+            for (slug, content) in std::mem::take(&mut record.signing) {
+                let leaf = sources.leaf(&slug.parse().map_err(Failure::internal)?)?;
+                is_signed &= leaf.as_ref().map(order::content) == Some(content);
+            }
+            if is_signed {
+                return self.remove(id);
+            }
+            record.summary.state = State::Submitted;
+            self.log(&LogRecord {
+                at: sources.now(),
+                user: String::new(),
+                event: LogEvent::Failed,
+                proposal: record.summary.clone(),
+                entries: Vec::new(),
+                digest: None,
+            })?;
+            self.write(&record)
+        };
+        if let Err(failure) = self
+            .ids()
+            .and_then(|ids| ids.iter().try_for_each(|id| finish(id)))
+        {
+            tracing::error!(event = "proposal_not_recovered", %failure, "failed to finish an interrupted approval");
         }
     }
 }

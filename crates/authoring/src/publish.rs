@@ -1,31 +1,29 @@
 //! `publish`: plans the changes and signs one head for all of them.
 
+use crate::plan::Plan;
+use crate::planner::Planner;
+use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, table, undo};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher};
+use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::tree::Tree;
+use kreisnetz_identity::Verified;
+use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
-
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, Change, Operation, PublishData, PublishRequest, Publisher};
-use kreisnetz_catalog::{Head, Position};
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::schema::{self, Origin};
-use kreisnetz_identity::Verified;
-
-use super::plan::Plan;
-use super::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking};
-use kreisnetz_catalog::SILENT_AFTER_SECONDS;
-use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
-
 /// Interval for polling which peers have stored a publication.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Default time to wait for the first peer to store a publication.
 const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
 /// Maximum time to wait for peers to store a publication.
 const WAIT_MAX: Duration = Duration::from_secs(60);
-/// Maximum number of changes for which undo commands are generated.
-const UNDO_MAX: usize = 50;
 
 impl<N: Announce> Authoring<N> {
-    /// Publishes drafts, or only plans the changes in a dry run.
+    /// Publishes drafts, a table or a mirror, or only plans the changes in a dry run.
     ///
     /// If nothing changed, the catalog is signed only if it is due for renewal.
     ///
@@ -33,88 +31,90 @@ impl<N: Announce> Authoring<N> {
     ///
     /// - `timeout` if too few peers stored the signed catalog
     /// - `draft_invalid`, with a list of all problems
-    /// - `not_found` if a requested draft does not exist
-    /// - `expectation_failed`, `too_large`, `moved`, `seq_exhausted` or `disk_full`
+    /// - `import_invalid`, `expectation_failed`, `too_large`, `moved`, `seq_exhausted` or `disk_full`
     pub async fn publish(
         &self,
         request: PublishRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let (dry_run, wait) = (request.dry_run, request.wait);
-        let request = Arc::new(request);
-        let make_plan = move |sources: &PlanSources, next: Position| {
-            let plan = Plan::from_drafts(sources, &request.drafts, &request.slugs, next)?;
-            require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
-            Ok(plan)
-        };
-        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
+        let (dry_run, wait, shown) = (request.dry_run, request.wait, request.shown.clone());
+        let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
+        let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
         self.report(plan, signed, dry_run, wait).await
     }
 
-    /// Computes a plan with `make_plan` and signs it. Retries after a concurrent change.
-    pub(super) async fn plan_and_sign(
+    /// Computes a plan and signs it, unless it differs from the one that was `shown`. Plans again
+    /// after a concurrent change.
+    pub(crate) async fn apply<T: Send + 'static>(
         &self,
         dry_run: bool,
-        make_plan: impl Fn(&PlanSources, Position) -> Result<Plan, Failure> + Clone + Send + 'static,
-    ) -> Result<(Plan, Option<PublishedHead>), Failure> {
-        let mut attempt = 0;
+        shown: Option<String>,
+        make_plan: impl Fn(&PlanSources, Position) -> Result<(Plan, T), Failure> + Send + Sync + 'static,
+    ) -> Result<(Plan, T, Option<PublishedHead>), Failure> {
+        let (make_plan, mut attempt) = (Arc::new(make_plan), 0);
         loop {
             attempt += 1;
             let next = self.storage.next_position().await?;
-            let (sources, make_plan) = (self.sources.clone(), make_plan.clone());
-            let plan = blocking(move || make_plan(&sources, next)).await?;
+            let (sources, make_plan, shown) =
+                (self.sources.clone(), Arc::clone(&make_plan), shown.clone());
+            let (plan, extra) = blocking(move || {
+                let (plan, extra) = make_plan(&sources, next)?;
+                if shown.is_some_and(|shown| shown != plan.digest) {
+                    return Err(Failure::new(ErrorCode::ExpectationFailed)
+                        .detail("shown")
+                        .hint("shown"));
+                }
+                if !dry_run {
+                    for (slug, (manifest, folder)) in &plan.set.files {
+                        let folder = folder.as_deref().unwrap_or(Path::new(""));
+                        sources
+                            .files
+                            .import_from(plan.view.own(), folder, slug, manifest)?;
+                    }
+                    undo::save(&sources.home, &plan.set.changes);
+                }
+                Ok((plan, extra))
+            })
+            .await?;
             if dry_run {
-                return Ok((plan, None));
+                return Ok((plan, extra, None));
             }
-            self.import_files(&plan).await?;
-            let now = self.sources.clock.now();
-            if plan.changes.is_empty() && !plan.view.is_renewal_due(now, SILENT_AFTER_SECONDS) {
-                return Ok((plan, None));
-            }
+            let is_due = plan
+                .view
+                .is_renewal_due(self.sources.clock.now(), SILENT_AFTER_SECONDS);
             let order = PublishCommand {
-                changes: plan.changes.clone(),
-                based_on: plan.based_on,
+                changes: plan.set.catalog_changes(),
+                based_on: plan.view.rank(),
             };
-            match self.sign(order).await {
-                Ok(signed) => return Ok((plan, Some(signed))),
-                Err(failure)
-                    if failure.code() == ErrorCode::ExpectationFailed
-                        && attempt < PLAN_ATTEMPTS_MAX => {}
-                Err(failure) => return Err(failure),
+            let signed = match is_due || !order.changes.is_empty() {
+                true => self.sign(order).await.map(Some),
+                false => Ok(None),
+            };
+            if signed
+                .as_ref()
+                .is_err_and(|it| it.code() == ErrorCode::ExpectationFailed)
+                && attempt < PLAN_ATTEMPTS_MAX
+            {
+                continue;
             }
+            let signed = signed?;
+            // After a crash at this point, the version is unknown or still the previous one.
+            if let Some(version) = plan.set.version.clone() {
+                self.storage
+                    .record_version(version.adoption, version.about, version.name)
+                    .await?;
+            }
+            return Ok((plan, extra, signed));
         }
     }
 
-    /// Copies the plan's files into the store, from which peers can fetch them.
-    async fn import_files(&self, plan: &Plan) -> Result<(), Failure> {
-        let Some(files) = self.files.clone().filter(|_| !plan.manifests.is_empty()) else {
-            return Ok(());
-        };
-        let (own, drafts, manifests) = (
-            plan.view.own(),
-            self.sources.drafts.clone(),
-            plan.manifests.clone(),
-        );
-        let uploads = (self.sources.proposal.as_ref()).map(|proposal| proposal.uploads.clone());
-        blocking(move || {
-            manifests
-                .iter()
-                .try_for_each(|(slug, manifest)| match &uploads {
-                    Some(uploads) => files.import_from(own, uploads, slug, manifest),
-                    None => files.import(own, &drafts, slug, manifest),
-                })
-        })
-        .await
-    }
-
     /// Builds the response for a publication or dry run, waiting for replication if requested.
-    pub(super) async fn report(
+    pub(crate) async fn report(
         &self,
         plan: Plan,
         signed: Option<PublishedHead>,
         dry_run: bool,
         wait: Option<u64>,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let before = plan.view.derived.head(&plan.view.own()).cloned();
         let head = signed.as_ref().map(|signed| &signed.head);
         let held_by = match (head, wait) {
             (Some(head), Some(0)) if self.network.is_connected().await => {
@@ -125,54 +125,54 @@ impl<N: Announce> Authoring<N> {
             }
             _ => Vec::new(),
         };
-        let mut changes = plan.descriptions;
-        for change in changes.iter_mut().filter(|_| head.is_some()) {
-            let matches_slug = |slug: &Slug| change.reference.ends_with(&format!("/{slug}"));
-            let manifest = plan.manifests.iter().find(|(slug, _)| matches_slug(slug));
-            change.files_held_by =
-                manifest.map(|(_, manifest)| self.network.files_held_by(&manifest.digest()));
+        if let Some((head, wait)) = head
+            .zip(wait)
+            .filter(|(_, wait)| (held_by.len() as u64) < *wait)
+        {
+            // The error message explains that the head was still signed and stored.
+            let failure = Failure::new(ErrorCode::Timeout).with("held_by", held_by.len());
+            return Err(failure.with("wait", wait).with("seq", head.seq));
         }
-        let seq_before = plan.based_on.map_or(0, |rank| rank.seq);
-        let is_preview = dry_run && !plan.changes.is_empty();
-        let newest = head.or(before.as_ref());
-        let data = PublishData {
+        let mut changes = plan.describe(&self.sources)?;
+        for (change, planned) in changes
+            .iter_mut()
+            .zip(&plan.set.changes)
+            .filter(|_| head.is_some())
+        {
+            let files = plan.set.files.get(planned.slug());
+            change.files_held_by =
+                files.map(|(manifest, _)| self.network.files_held_by(&manifest.digest()));
+        }
+        let before = plan.view.derived.head(&plan.view.own());
+        let seq_before = before.map_or(0, |head| head.seq);
+        let seq_planned = if changes.is_empty() {
+            seq_before
+        } else {
+            plan.next.seq
+        };
+        let mut response = self.sources.respond(PublishData {
             dry_run,
             publisher: plan.view.own_publisher()?,
             epoch: plan.next.epoch,
             seq_before,
-            seq_after: head.map_or(
-                if is_preview {
-                    plan.next.seq
-                } else {
-                    seq_before
-                },
-                |head| head.seq,
-            ),
-            head: if dry_run {
-                None
-            } else {
-                newest.map(|head| head.digest().to_string())
-            },
+            seq_after: head.map_or(seq_planned, |head| head.seq),
+            head: head
+                .or(before)
+                .filter(|_| !dry_run)
+                .map(|head| head.digest().to_string()),
+            profile_contact: plan.profile_contact(&self.sources).filter(|_| dry_run),
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
-            undo: undo_command(&changes),
+            undo: undo::is_possible(&plan.set.changes).then(|| "kreisnetz undo".to_owned()),
             changes,
             shown: plan.digest,
-            problems: plan.problems,
+            problems: plan.set.problems,
+            table: plan.set.table,
             lapsing: plan.lapsing,
-            profile_contact: plan.profile_contact.filter(|_| dry_run),
             held_by,
-        };
-        let too_few = wait
-            .is_some_and(|wait| !dry_run && head.is_some() && (data.held_by.len() as u64) < wait);
-        if too_few {
-            // The error message explains that the head was still signed and stored.
-            let failure = Failure::new(ErrorCode::Timeout)
-                .with("held_by", data.held_by.len())
-                .with("wait", wait.unwrap_or_default());
-            return Err(failure.with("seq", data.seq_after));
-        }
-        Ok(self.sources.respond(data))
+        });
+        response.warnings = plan.set.warnings;
+        Ok(response)
     }
 
     /// Waits up to `limit` until `min_holders` other publishers have stored the new
@@ -203,49 +203,43 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Fails if the plan differs from the one that the user confirmed.
-pub(super) fn require_confirmed(
-    shown: Option<&str>,
-    planned: impl FnOnce() -> String,
-) -> Result<(), Failure> {
-    let differs = shown.is_some_and(|shown| shown != planned());
-    if differs {
-        Err(Failure::new(ErrorCode::ExpectationFailed)
-            .detail("shown")
-            .hint("shown"))
-    } else {
-        Ok(())
+pub(crate) fn plan(
+    sources: &PlanSources,
+    request: &PublishRequest,
+    next: Position,
+) -> Result<Plan, Failure> {
+    let mut planner = Planner::new(sources, next)?;
+    planner.add_drafts(&request.drafts)?;
+    if let Some(input) = &request.table {
+        table::add(&mut planner, input)?;
     }
+    if let Some(input) = &request.mirror {
+        mirror::add(&mut planner, input)?;
+    }
+    if request.confirm {
+        confirm(
+            &mut planner,
+            &Kind::County.name().parse().map_err(Failure::internal)?,
+        )?;
+    }
+    planner.finish()
 }
 
-/// Whether entries of this kind are published from drafts.
-fn has_draft(kind: &str) -> bool {
-    schema::by_name(kind).is_none_or(|schema| schema.origin != Origin::Command)
-}
-
-/// Returns a command line that reverts `changes`, if possible.
-fn undo_command(changes: &[Change]) -> Option<String> {
-    let mut commands = Vec::new();
-    for change in changes {
-        let slug = change.reference.rsplit('/').next().unwrap_or_default();
-        commands.push(match change.op {
-            // Every publisher needs its `county` and `node` entries.
-            Operation::Add
-                if schema::by_name(&change.kind).is_some_and(|schema| schema.singleton) =>
-            {
-                return None;
-            }
-            Operation::Add => format!("kreisnetz withdraw {slug} --reason mistake"),
-            // Zero bytes means that the entry was already withdrawn and only the reason changed.
-            Operation::Withdraw if change.bytes > 0 && has_draft(&change.kind) => {
-                format!("kreisnetz publish {slug}")
-            }
-            Operation::Withdraw | Operation::Change => return None,
-        });
+/// States that an entry is still accurate. For the profile, that holds for all entries.
+pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Failure> {
+    let before = planner.sources.published(slug)?;
+    let before = before.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", slug))?;
+    let today = planner.sources.clock.today();
+    if matches!(before.kind(), Some(Kind::County | Kind::Adoption)) {
+        let mut fields = planner.fields(Some(&before));
+        fields.insert("confirmed_on".into(), today.to_string().into());
+        return planner.add_fields(slug, &fields, None);
     }
-    if commands.is_empty() || commands.len() > UNDO_MAX {
-        None
-    } else {
-        Some(commands.join(" && "))
+    if before.modified() < Some(today) {
+        let mut root = before.root().clone();
+        root.insert("modified", Tree::from(today.to_string()));
+        let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
+        planner.set.put(&entry, Some(&before));
     }
+    Ok(())
 }

@@ -1,22 +1,24 @@
 //! `recall`: warns the users of one of our entries, or gives the all-clear.
 
 use jiff::civil::Date;
+use kreisnetz_api::Problem;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::Position;
+use kreisnetz_entries::entry::Conformance;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::person;
+use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::schema::{self, VERSION};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, text};
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::derived::KnownPublisher;
 
-use super::adopt::validate;
-use super::adoption::{german_text, reject_personal_data};
-use super::changes::{ChangeSet, published_entry};
 use super::plan::Plan;
-use super::publish::require_confirmed;
 use super::{Announce, Authoring, PlanSources, View};
+use crate::plan::ChangeSet;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{is_version_range, may_cover};
 
@@ -34,22 +36,15 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: RecallRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let warnings = version_warnings(&self.sources, &request)?;
-        let (dry_run, request) = (request.dry_run, std::sync::Arc::new(request));
-        let make_plan = move |sources: &PlanSources, next: Position| {
-            let plan = plan(sources, &request, next)?;
-            require_confirmed(request.shown.as_deref(), || plan.digest.clone())?;
-            Ok(plan)
-        };
-        let (plan, signed) = self.plan_and_sign(dry_run, make_plan).await?;
-        let mut response = self.report(plan, signed, dry_run, Some(0)).await?;
-        response.warnings.extend(warnings);
-        Ok(response)
+        let (dry_run, shown) = (request.dry_run, request.shown.clone());
+        let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
+        let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
+        self.report(plan, signed, dry_run, Some(0)).await
     }
 }
 
 /// Returns warnings about likely mistakes in a recall's version numbers.
-pub(super) fn version_warnings(
+fn version_warnings(
     sources: &PlanSources,
     request: &RecallRequest,
 ) -> Result<Vec<Warning>, Failure> {
@@ -62,7 +57,7 @@ pub(super) fn version_warnings(
     let mut warnings: Vec<Warning> = unclear
         .map(|name| Warning::new("recall_notation", Some(name.to_owned())))
         .collect();
-    let entry = published_entry(&sources.store_view.reader, &sources.view(), &slug)?;
+    let entry = sources.published(&slug)?;
     if let Some(current) = entry.as_ref().and_then(Entry::content_version)
         && !request.versions.is_empty()
         && !names.clone().any(|name| may_cover(name, current))
@@ -80,12 +75,7 @@ pub(super) fn plan(
     let (view, reader) = (sources.view(), &sources.store_view.reader);
     let own = (view.derived.publisher(&view.own())).ok_or(ErrorCode::NotInitialised)?;
     let county = own.slug();
-    let slug = request.slug.strip_prefix(&format!("{county}/"));
-    let slug: Slug = slug.unwrap_or(&request.slug).parse().map_err(|_| {
-        Failure::new(ErrorCode::Usage)
-            .detail("slug")
-            .with("value", &request.slug)
-    })?;
+    let slug = view.own_slug(&request.slug)?;
     let name = format!("{county}/{slug}");
     let usage = |detail| {
         Failure::new(ErrorCode::Usage)
@@ -126,14 +116,17 @@ pub(super) fn plan(
         }
         _ => return Err(usage("recall_text")),
     };
-    let mut change_set = ChangeSet::default();
+    let mut change_set = ChangeSet {
+        warnings: version_warnings(sources, request)?,
+        ..ChangeSet::default()
+    };
     for mut root in roots {
         root.insert("modified", today.clone());
         let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
         validate(&entry, own)?;
-        let before = published_entry(reader, &view, entry.slug())?;
+        let before = sources.published(entry.slug())?;
         if before.as_ref().and_then(Entry::body) != entry.body() {
-            change_set.put(&county, &entry, before.as_ref(), None);
+            change_set.put(&entry, before.as_ref());
         }
     }
     Plan::new(sources, view.clone(), next, change_set)
@@ -195,7 +188,7 @@ fn cleared(
         if is_selected
             && !recall.is_cleared
             && recall.entry.0 == view.own()
-            && let Some(entry) = published_entry(&sources.store_view.reader, view, &recall.entry.1)?
+            && let Some(entry) = sources.published(&recall.entry.1)?
         {
             let mut root = entry.root().clone();
             if let Some(Tree::Map(body)) = root.get_mut("body") {
@@ -205,4 +198,34 @@ fn cleared(
         }
     }
     Ok(roots)
+}
+
+fn german_text(text: &str) -> Tree {
+    Tree::Map([("de", Tree::from(text))].into_iter().collect())
+}
+
+/// Rejects a text that contains a personal name or a phone number. A recall cannot be edited later.
+fn reject_personal_data(flag: &str, text: &str) -> Result<(), Failure> {
+    let number = || Some(text[person::find_phone_numbers(text).into_iter().next()?].to_owned());
+    match person::name_in_text(text).or_else(number) {
+        Some(found) => Err(Failure::new(ErrorCode::Usage)
+            .detail("personal_note")
+            .with("flag", flag)
+            .with("value", found)),
+        None => Ok(()),
+    }
+}
+
+/// Validates an entry as other nodes would.
+fn validate(entry: &Entry, own: &KnownPublisher) -> Result<(), Failure> {
+    let writer = own.writer();
+    let Conformance::Nonconforming(violations) =
+        entry.conformance_with(ValidationContext::default().with_author(&writer))
+    else {
+        return Ok(());
+    };
+    let problems = violations
+        .iter()
+        .map(|it| Problem::from_violation(entry.slug().as_str(), it));
+    Err(crate::planner::invalid(problems.collect()))
 }

@@ -3,11 +3,13 @@
 #![allow(clippy::unwrap_used)]
 
 mod cancelled;
+mod files;
 mod forked;
-mod lost_drafts;
+mod one_way;
 mod products;
 mod proposals;
 mod recalls;
+mod tables;
 mod vouching;
 
 use std::fs;
@@ -15,9 +17,12 @@ use std::path::Path;
 use std::thread::JoinHandle;
 
 use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, WithdrawRequest};
+use kreisnetz_api::{Problem, PublishData, UndoRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Delta, Since};
+use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_home::config::{Assets, Config};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_search::Query;
 use tempfile::TempDir;
@@ -39,14 +44,6 @@ state = "operation"
 audience = ["citizens"]
 "#;
 
-const ADOPTION: &str = r#"
-kind = "adoption"
-summary = "Einführung mit zwei Vereinen."
-about = "uelzen/buergerbus"
-stage = "introduction"
-since = 2026-06-01
-operating_model = "it-provider"
-"#;
 const OFFER: &str = r#"
 kind = "offer"
 title = "Hospitation beim Bürgerbus"
@@ -61,6 +58,7 @@ struct TestNode {
     folder: TempDir,
     authoring: Authoring<NoNetwork>,
     store_view: StoreView,
+    blobs: Arc<kreisnetz_blobs::BlobStore>,
     thread: JoinHandle<Result<(), Failure>>,
 }
 
@@ -109,65 +107,104 @@ fn open_with(
     let network = kreisnetz_home::charter_file::load(&home).unwrap();
     let (storage, store_view) = open_storage(&home, network, clock()).unwrap();
     let (handle, thread) = storage.start().unwrap();
-    let drafts = home.drafts();
-    let authoring = Authoring::new(drafts, store_view.clone(), handle, clock(), NoNetwork);
+    let assets = Assets {
+        free_min: "0B".parse().unwrap(),
+        ..Config::default().assets
+    };
+    let blobs = kreisnetz_replica::files::open_store(&home, &assets).unwrap();
+    fs::create_dir_all(folder.path().join("drafts")).unwrap();
+    let peer_id = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN".to_owned();
+    let node = watch::channel(LocalNode {
+        peer_id,
+        addresses: Vec::new(),
+        proof: None,
+    })
+    .1;
+    let authoring = Authoring::new(
+        home,
+        "digital@uelzen.example".into(),
+        store_view.clone(),
+        OwnFiles::new(blobs.clone()),
+        handle,
+        clock(),
+        NoNetwork,
+    )
+    .with_node(Some(node));
     TestNode {
         folder,
         authoring,
         store_view,
+        blobs,
         thread,
     }
 }
 
 impl TestNode {
     fn drafts(&self) -> std::path::PathBuf {
-        self.folder.path().join("home/drafts")
+        self.folder.path().join("drafts")
     }
 
     fn write(&self, slug: &str, text: &str) {
         fs::write(self.drafts().join(format!("{slug}.toml")), text).unwrap();
     }
 
-    fn request(&self) -> PublishRequest {
-        let mut drafts: Vec<DraftText> = fs::read_dir(self.drafts())
+    fn home(&self) -> Home {
+        Home::new(self.folder.path().join("home"))
+    }
+
+    /// Returns the request of `publish` for one file, and what was noticed while staging its files.
+    fn stage(&self, slug: &str) -> (PublishRequest, Vec<Problem>) {
+        let path = format!("drafts/{slug}.toml");
+        let mut draft = draft_text::from_file(
+            path.clone(),
+            slug,
+            fs::read_to_string(self.folder.path().join(&path)).unwrap(),
+        );
+        let staging = kreisnetz_home::system::entropy::token().unwrap();
+        let problems = Draft::parse(&path, &draft.text).map_or(Vec::new(), |parsed| {
+            crate::files::stage(
+                &self.home(),
+                &parsed,
+                &self.drafts(),
+                &self.authoring.sources.upload(&staging).unwrap(),
+            )
             .unwrap()
-            .map(|entry| entry.unwrap().path())
-            .filter(|path| {
-                path.extension()
-                    .is_some_and(|extension| extension == "toml")
-            })
-            .map(|path| {
-                let slug = path.file_stem().unwrap().to_str().unwrap().to_owned();
-                DraftText {
-                    path: format!("drafts/{slug}.toml"),
-                    text: fs::read_to_string(&path).unwrap(),
-                    slug,
-                    published: false,
-                    entry: None,
-                }
-            })
-            .collect();
-        drafts.sort_by(|a, b| a.slug.cmp(&b.slug));
+        });
+        draft.files = Some(staging);
+        (
+            PublishRequest {
+                drafts: vec![draft],
+                ..PublishRequest::default()
+            },
+            problems,
+        )
+    }
+
+    /// Returns the request of `publish` for the folder of drafts.
+    fn request(&self) -> PublishRequest {
+        let names = fs::read_dir(self.drafts())
+            .unwrap()
+            .map(|it| it.unwrap().file_name().into_string().unwrap());
+        let slugs = std::collections::BTreeSet::from_iter(
+            names.filter_map(|it| Some(it.strip_suffix(".toml")?.to_owned())),
+        );
+        let drafts = slugs.iter().map(|slug| DraftText {
+            skip_withdrawn: true,
+            ..self.stage(slug).0.drafts.remove(0)
+        });
         PublishRequest {
-            drafts,
+            drafts: drafts.collect(),
             ..PublishRequest::default()
         }
     }
 
-    /// Returns a request to publish all drafts, with each marked as unedited.
-    fn unedited_request(&self) -> PublishRequest {
-        let request = self.request();
-        PublishRequest {
-            drafts: request
-                .drafts
-                .into_iter()
-                .map(|draft| DraftText {
-                    published: true,
-                    ..draft
-                })
-                .collect(),
-            ..request
-        }
+    /// Returns the fields of a published entry, as a draft has them.
+    fn fields(&self, slug: &str) -> toml::Table {
+        draft_text::fields(&self.store_view.reader, &own_entry(self, slug))
+    }
+
+    async fn undo(&self) -> Result<PublishData, Failure> {
+        Ok(self.authoring.undo(UndoRequest::default()).await?.data)
     }
 
     fn seq(&self) -> u64 {
@@ -258,9 +295,10 @@ impl TestNode {
             folder,
             authoring,
             store_view,
+            blobs,
             thread,
         } = self;
-        drop((authoring, store_view));
+        drop((authoring, store_view, blobs));
         tokio::task::spawn_blocking(|| thread.join())
             .await
             .unwrap()
@@ -287,7 +325,7 @@ async fn adopt(
 }
 
 #[tokio::test]
-async fn publishes_initial_drafts() {
+async fn first_publication_adds_profile_and_node() {
     let [uelzen] = network(["uelzen"]);
     let response = uelzen
         .authoring
@@ -373,7 +411,7 @@ async fn entry_is_searchable_only_while_published() {
     assert_eq!(uelzen.search("Bürgerbusse"), ["uelzen/buergerbus"]);
 
     let withdraw = |slug: &str, reason: &str| WithdrawRequest {
-        slug: slug.into(),
+        slugs: vec![slug.into()],
         reason: reason.into(),
         ..WithdrawRequest::default()
     };
@@ -403,7 +441,7 @@ async fn entry_is_searchable_only_while_published() {
         .data;
     assert_eq!(
         (done.seq_after, done.count, done.undo.as_deref()),
-        (2, 3, Some("kreisnetz publish buergerbus"))
+        (2, 3, Some("kreisnetz undo"))
     );
     assert!(uelzen.search("Bürgerbusse").is_empty());
     let again = uelzen
@@ -427,10 +465,7 @@ async fn entry_is_searchable_only_while_published() {
         (0, vec![("drafts/buergerbus.toml", "draft_withdrawn")]),
         "publishing all drafts does not undo a withdrawal"
     );
-    let named = PublishRequest {
-        slugs: vec!["buergerbus".into()],
-        ..uelzen.request()
-    };
+    let named = uelzen.stage("buergerbus").0;
     let back = uelzen.authoring.publish(named).await.unwrap().data;
     assert_eq!(
         (back.changes[0].op, uelzen.search("Bürgerbusse").len()),
@@ -446,114 +481,11 @@ fn problem_codes(data: &kreisnetz_api::PublishData) -> Vec<(&str, &str)> {
 }
 
 #[tokio::test]
-async fn stale_draft_does_not_overwrite_newer_changes() {
-    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
-    uelzen.write("buergerbus", SERVICE);
-    uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.replicate_to(&luechow).await;
-    luechow.write("nachnutzung-bus", ADOPTION);
-    luechow.authoring.publish(luechow.request()).await.unwrap();
-    let running = adopt(&luechow, "uelzen/buergerbus", |request| {
-        request.stage = Some("operation".into())
-    })
-    .await
-    .unwrap();
-    assert_eq!(
-        (running.stage.value(), running.adoption_ref.as_str()),
-        ("operation", "luechow-dannenberg/nachnutzung-bus")
-    );
-
-    let all = luechow
-        .authoring
-        .publish(luechow.unedited_request())
-        .await
-        .unwrap()
-        .data;
-    assert_eq!(
-        (all.changes.len(), problem_codes(&all)),
-        (0, vec![("drafts/nachnutzung-bus.toml", "draft_overtaken")])
-    );
-    luechow.write(
-        "nachnutzung-bus",
-        &ADOPTION.replace("mit zwei Vereinen", "mit drei Vereinen"),
-    );
-    let touched = luechow
-        .authoring
-        .publish(luechow.request())
-        .await
-        .unwrap()
-        .data;
-    assert_eq!(touched.changes.len(), 1, "an edited draft is published");
-}
-
-#[tokio::test]
-async fn stale_draft_does_not_prevent_publishing_other_drafts() {
-    let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
-    uelzen.write("buergerbus", SERVICE);
-    uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    uelzen.replicate_to(&coesfeld).await;
-    coesfeld.write("hospitation", OFFER);
-    coesfeld
-        .authoring
-        .publish(coesfeld.request())
-        .await
-        .unwrap();
-    let withdraw = WithdrawRequest {
-        slug: "buergerbus".into(),
-        reason: "replaced".into(),
-        ..WithdrawRequest::default()
-    };
-    uelzen.authoring.withdraw(withdraw).await.unwrap();
-    uelzen.replicate_to(&coesfeld).await;
-
-    let mut request = coesfeld.unedited_request();
-    coesfeld.write("rufbus", SERVICE);
-    request.drafts.extend(
-        coesfeld
-            .request()
-            .drafts
-            .into_iter()
-            .filter(|draft| draft.slug == "rufbus"),
-    );
-    let done = coesfeld.authoring.publish(request).await.unwrap().data;
-    assert_eq!(
-        done.changes
-            .iter()
-            .map(|change| change.reference.as_str())
-            .collect::<Vec<_>>(),
-        ["coesfeld/rufbus"]
-    );
-    assert_eq!(
-        problem_codes(&done),
-        [("drafts/hospitation.toml", "ref_withdrawn")],
-        "the problem is still reported"
-    );
-    assert!(
-        done.problems
-            .iter()
-            .all(|problem| problem.level == kreisnetz_api::ProblemLevel::Warning)
-    );
-    let refused = coesfeld
-        .authoring
-        .publish(coesfeld.request())
-        .await
-        .unwrap_err();
-    assert_eq!(
-        refused.code(),
-        ErrorCode::DraftInvalid,
-        "an edited draft must be valid"
-    );
-}
-
-#[tokio::test]
 async fn reports_all_draft_errors_without_signing() {
     let [uelzen] = network(["uelzen"]);
     uelzen.write("buergerbus", &SERVICE.replace("tasks", "takss"));
     uelzen.write("kaputt", "kind = \n");
-    let named = PublishRequest {
-        slugs: vec!["buergerbus".into(), "kaputt".into()],
-        ..uelzen.request()
-    };
+    let named = uelzen.request();
     let failure = uelzen.authoring.publish(named).await.unwrap_err();
     assert_eq!(
         (failure.code(), failure.exit_code()),
@@ -591,10 +523,7 @@ async fn rejects_oversized_entry() {
             &SERVICE[end..]
         ),
     );
-    let named = PublishRequest {
-        slugs: vec!["buergerbus".into()],
-        ..uelzen.request()
-    };
+    let named = uelzen.stage("buergerbus").0;
     let failure = uelzen.authoring.publish(named).await.unwrap_err();
     assert_eq!(failure.exit_code(), 7);
     assert!(
@@ -617,10 +546,7 @@ async fn publishing_an_asset_includes_its_files() {
         uelzen.drafts().join("kuubu.toml"),
     )
     .unwrap();
-    let named = PublishRequest {
-        slugs: vec!["kuubu".into()],
-        ..uelzen.request()
-    };
+    let named = uelzen.stage("kuubu").0;
     let none = uelzen.authoring.publish(named).await.unwrap_err();
     assert!(
         none.problems()
@@ -630,10 +556,10 @@ async fn publishing_an_asset_includes_its_files() {
         none.problems()
     );
     fs::create_dir(uelzen.drafts().join("kuubu")).unwrap();
-    let mut bytes = 0;
+
     for file in fs::read_dir(content.join("kuubu")).unwrap() {
         let file = file.unwrap();
-        bytes += file.metadata().unwrap().len();
+
         fs::copy(
             file.path(),
             uelzen.drafts().join("kuubu").join(file.file_name()),
@@ -651,81 +577,12 @@ async fn publishing_an_asset_includes_its_files() {
         .iter()
         .find(|change| change.reference == "uelzen/kuubu")
         .unwrap();
-    assert!(kuubu.bytes > bytes && kuubu.version_after.is_some());
-}
-
-#[tokio::test]
-async fn stale_draft_does_not_overwrite_newer_files() {
-    let [uelzen] = network(["uelzen"]);
-    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
-    let draft = fs::read_to_string(content.join("kuubu.toml")).unwrap();
-    let folder = uelzen.drafts().join("kuubu");
-    fs::create_dir(&folder).unwrap();
-    for file in fs::read_dir(content.join("kuubu")).unwrap() {
-        let file = file.unwrap();
-        fs::copy(file.path(), folder.join(file.file_name())).unwrap();
-    }
-    uelzen.write("kuubu", &draft);
-    let first = uelzen
-        .authoring
-        .publish(uelzen.request())
-        .await
-        .unwrap()
-        .data;
-    let digest = first
-        .changes
-        .iter()
-        .find(|change| change.reference == "uelzen/kuubu")
-        .unwrap()
-        .digest
-        .clone();
-    let file = fs::read_dir(&folder)
-        .unwrap()
-        .map(|file| file.unwrap().path())
-        .find(|path| path.is_file())
-        .unwrap();
-    let old = fs::read(&file).unwrap();
-
-    let with_base = |digest: &Option<String>| {
-        let note = |draft: DraftText| {
-            if draft.slug == "kuubu" {
-                DraftText {
-                    entry: digest.clone(),
-                    ..draft
-                }
-            } else {
-                draft
-            }
-        };
-        let request = uelzen.unedited_request();
-        PublishRequest {
-            drafts: request.drafts.into_iter().map(note).collect(),
-            ..request
-        }
-    };
-    fs::write(&file, "neu").unwrap();
-    let second = uelzen
-        .authoring
-        .publish(with_base(&digest))
-        .await
-        .unwrap()
-        .data;
+    assert!(kuubu.files.len() == fs::read_dir(content.join("kuubu")).unwrap().count());
+    uelzen.undo().await.unwrap();
     assert_eq!(
-        second.changes.len(),
-        1,
-        "new files beside a draft are published"
-    );
-
-    fs::write(&file, old).unwrap();
-    let restored = uelzen
-        .authoring
-        .publish(with_base(&digest))
-        .await
-        .unwrap()
-        .data;
-    assert_eq!(
-        (restored.changes.len(), problem_codes(&restored)),
-        (0, vec![("drafts/kuubu.toml", "draft_overtaken")])
+        uelzen.undo().await.unwrap().changes[0].files,
+        kuubu.files,
+        "undo names the files that come back"
     );
 }
 
@@ -785,14 +642,11 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
         (first.stage.value(), first.adoption_ref.as_str()),
         ("interest", "luechow-dannenberg/nachnutzung-buergerbus")
     );
-    assert_eq!(
-        first.undo.as_deref(),
-        Some("kreisnetz withdraw nachnutzung-buergerbus --reason mistake")
-    );
+
     let again = adopt(&luechow, "Uelzen/buergerbus", |_| {}).await.unwrap();
     assert_eq!(
-        (again.seq, again.stage.value()),
-        (first.seq, "interest"),
+        (again.publication.seq_after, again.stage.value()),
+        (first.publication.seq_after, "interest"),
         "a request without changes signs nothing"
     );
 
@@ -860,24 +714,21 @@ async fn rejects_reuse_of_ineligible_entries() {
         refused("uelzen/buergerbus@9").await.code(),
         ErrorCode::NotFound
     );
-    for (reason, slug) in [
-        ("mistake", ErrorCode::Withdrawn),
-        ("recall", ErrorCode::Recalled),
-    ] {
+    for reason in ["mistake", "recall"] {
         let withdraw = WithdrawRequest {
-            slug: "buergerbus".into(),
+            slugs: vec!["buergerbus".into()],
             reason: reason.into(),
             ..WithdrawRequest::default()
         };
         uelzen.authoring.withdraw(withdraw).await.unwrap();
         uelzen.replicate_to(&coesfeld).await;
-        assert_eq!(refused("uelzen/buergerbus").await.code(), slug);
+        assert_eq!(
+            refused("uelzen/buergerbus").await.code(),
+            ErrorCode::Withdrawn
+        );
         uelzen
             .authoring
-            .publish(PublishRequest {
-                slugs: vec!["buergerbus".into()],
-                ..uelzen.request()
-            })
+            .publish(uelzen.stage("buergerbus").0)
             .await
             .unwrap();
     }
@@ -1023,19 +874,17 @@ async fn with_bus() -> [TestNode; 2] {
 }
 
 /// Returns the entry that `node` has published under `slug`.
-fn own_entry(node: &TestNode, slug: &str) -> kreisnetz_entries::entry::Entry {
-    changes::published_entry(
-        &node.store_view.reader,
-        &node.authoring.sources.view(),
-        &slug.parse().unwrap(),
-    )
-    .unwrap()
-    .unwrap()
+fn own_entry(node: &TestNode, slug: &str) -> Entry {
+    node.authoring
+        .sources
+        .published(&slug.parse().unwrap())
+        .unwrap()
+        .unwrap()
 }
 
 async fn recall(node: &TestNode, slug: &str) {
     let withdraw = WithdrawRequest {
-        slug: slug.into(),
+        slugs: vec![slug.into()],
         reason: "recall".into(),
         ..WithdrawRequest::default()
     };
@@ -1043,70 +892,77 @@ async fn recall(node: &TestNode, slug: &str) {
 }
 
 #[tokio::test]
-async fn adopt_command_shows_how_to_undo_it() {
+async fn undo_restores_the_previous_version() {
     let [_, luechow] = with_bus().await;
-    let before = luechow.seq();
-    let plan = adopt(&luechow, "uelzen/buergerbus", |request| {
-        request.dry_run = true
-    })
-    .await
-    .unwrap();
-    assert_eq!(
-        (plan.head, plan.seq, luechow.seq()),
-        (None, before + 1, before)
-    );
-    assert_eq!(
-        plan.undo.as_deref(),
-        Some("kreisnetz withdraw nachnutzung-buergerbus --reason mistake")
-    );
-    let to = |stage: &'static str| {
-        adopt(&luechow, "uelzen/buergerbus", move |request| {
-            request.stage = Some(stage.into());
-            request.operating_model = Some("joint".into());
+    let costs = async |cost: &str, dry_run| {
+        adopt(&luechow, "uelzen/buergerbus", |it| {
+            (it.cost_year, it.dry_run) = (Some(cost.into()), dry_run)
         })
+        .await
+        .unwrap()
     };
-    to("introduction").await.unwrap();
-    to("operation").await.unwrap();
-    let back = to("introduction").await.unwrap();
+    costs("100", false).await;
+    let before = own_entry(&luechow, "nachnutzung-buergerbus");
+    costs("200", false).await;
+    costs("300", true).await;
+    luechow.undo().await.unwrap();
+    assert_eq!(own_entry(&luechow, "nachnutzung-buergerbus"), before);
+    luechow
+        .authoring
+        .withdraw(WithdrawRequest {
+            slugs: vec!["nach*".into()],
+            reason: "personal-data".into(),
+            ..WithdrawRequest::default()
+        })
+        .await
+        .unwrap();
     assert_eq!(
-        back.undo.as_deref(),
-        Some("kreisnetz adopt uelzen/buergerbus --stage operation"),
-        "undo is offered for a reversible stage change"
+        luechow.undo().await.unwrap_err().code(),
+        ErrorCode::NotFound,
+        "an erasure stands"
     );
 }
 
 #[tokio::test]
-async fn undo_is_unavailable_for_usage_report_updates() {
-    let [_, luechow] = with_bus().await;
-    let undo = async |stage: &str, cost: &str| {
-        let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
-            request.stage = Some(stage.into());
-            request.operating_model = Some("joint".into());
-            request.cost_year = Some(cost.into());
-        });
-        adopted.await.unwrap().undo
+async fn outdated_draft_is_refused_with_the_difference() {
+    let [uelzen, _] = with_bus().await;
+    let request = kreisnetz_api::DraftRequest {
+        slug: "buergerbus".into(),
     };
-    undo("interest", "100").await;
-    let back = undo("introduction", "100").await.unwrap();
-    assert!(back.ends_with("--stage interest"), "{back}");
+    let copy = draft_text::with_header(&uelzen.authoring.draft(request).await.unwrap().data);
+    uelzen.write("buergerbus", &copy.replace("Bürgerbus Wendland", "Dorfbus"));
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    uelzen.write("buergerbus", &copy.replace("operation", "planned"));
+    let refused = uelzen
+        .authoring
+        .publish(uelzen.request())
+        .await
+        .unwrap_err();
+    let problems = refused
+        .problems()
+        .iter()
+        .map(|it| (it.slug.as_str(), it.key.as_deref()));
     assert_eq!(
-        undo("introduction", "200").await,
-        None,
-        "only the costs changed"
+        Vec::from_iter(problems),
+        [
+            ("draft_outdated", None),
+            ("draft_differs", Some("state")),
+            ("draft_differs", Some("title.de"))
+        ]
     );
-    assert_eq!(undo("operation", "300").await, None, "the costs would stay");
 }
 
 #[tokio::test]
-async fn note_must_not_name_a_person() {
+async fn note_that_names_a_person_gets_a_warning() {
     let [_, luechow] = with_bus().await;
     for note in ["Fragen an Frau Schulze", "Telefon 0581 82-2500"] {
-        let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
-            request.note = Some(note.into());
+        let adopted = adopt(&luechow, "uelzen/buergerbus", |it| {
+            (it.note, it.dry_run) = (Some(note.into()), true)
         });
-        assert_eq!(
-            adopted.await.unwrap_err().context()["detail"],
-            "personal_note"
+        let problems = adopted.await.unwrap().publication.problems;
+        assert!(
+            problems.iter().any(|it| it.slug.ends_with("_in_text")),
+            "{problems:?}"
         );
     }
 }
@@ -1115,12 +971,7 @@ async fn note_must_not_name_a_person() {
 async fn publish_plan_stays_valid_after_address_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    let entry = changes::published_entry(
-        &uelzen.store_view.reader,
-        &uelzen.authoring.sources.view(),
-        &"node".parse().unwrap(),
-    );
-    let (node, seen) = watch::channel(LocalNode::from_entry(&entry.unwrap().unwrap()).unwrap());
+    let (node, seen) = watch::channel(LocalNode::from_entry(&own_entry(&uelzen, "node")).unwrap());
     let authoring = uelzen.authoring.clone().with_node(Some(seen));
     let move_to_port = async |port: u16| {
         node.send_modify(|node| node.addresses = vec![format!("/ip4/192.0.2.1/tcp/{port}")]);
@@ -1143,7 +994,7 @@ async fn publish_plan_stays_valid_after_address_change() {
     uelzen.write("hospitation", OFFER);
     node.send_modify(|node| node.addresses = vec!["/ip4/192.0.2.1/tcp/4000".to_owned()]);
     let plan = publish(true, None).await.unwrap();
-    assert_eq!(plan.changes.len(), 3);
+    assert_eq!(plan.changes.len(), 2);
     move_to_port(4001).await;
     assert_eq!(
         publish(false, Some(plan.shown))
@@ -1155,7 +1006,7 @@ async fn publish_plan_stays_valid_after_address_change() {
     );
 
     let plan = publish(true, None).await.unwrap();
-    let draft = fs::read_to_string(uelzen.drafts().join("node.toml")).unwrap();
+    let draft = uelzen.fields("node");
     uelzen.write(
         "node",
         &format!("export_url = \"https://uelzen.example/\"\n{draft}"),
@@ -1165,7 +1016,7 @@ async fn publish_plan_stays_valid_after_address_change() {
 
     let withdraw = async |dry_run, shown| {
         let request = WithdrawRequest {
-            slug: "hospitation".into(),
+            slugs: vec!["hospitation".into()],
             reason: "mistake".into(),
             dry_run,
             shown,
@@ -1237,7 +1088,7 @@ async fn records_the_date_of_each_status_change() {
         );
         let entry = own_entry(&luechow, "nachnutzung-buergerbus");
         let view = entry.adoption().unwrap();
-        assert_eq!(view.since(), Some(clock().today()));
+        assert_eq!(view.since(), (stage != "interest").then(|| clock().today()));
         assert_eq!(view.confirmed_on().is_some(), stage == "operation");
     }
 }
@@ -1423,17 +1274,6 @@ async fn reusing_a_recalled_entry_requires_an_override() {
     );
     assert!(!found(luechow.wait_for_hits("Bürgerbus", 1).await));
 
-    // A new adopter can only adopt a version that other adopters have signed.
-    let [coesfeld, _] = network(["coesfeld", "loerrach"]);
-    assert_eq!(
-        adopt(&coesfeld, "loerrach/county", |request| request
-            .despite_recall =
-            true)
-        .await
-        .unwrap_err()
-        .code(),
-        ErrorCode::NotFound
-    );
     assert_eq!(
         to("interest", false).await.unwrap_err().code(),
         ErrorCode::Recalled,

@@ -3,13 +3,11 @@
 //! Each node computes for itself which vouches count (docs/protocol.md, "Members"). A vouch that
 //! would not count is rejected here, before it is signed.
 
-use std::sync::{Arc, Mutex};
-
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest};
+use kreisnetz_catalog::Position;
 use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VouchStatus};
-use kreisnetz_catalog::{Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::VERSION;
@@ -17,9 +15,9 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 
-use super::changes::{ChangeSet, published_entry};
 use super::plan::{Plan, vouches_after};
 use super::{Announce, Authoring, PlanSources, View};
+use crate::plan::ChangeSet;
 use kreisnetz_query::{naming_failure, vouch_items};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
@@ -37,19 +35,8 @@ impl<N: Announce> Authoring<N> {
     /// `usage` if the vouch would not count, `not_found` if the identity is unknown to this node,
     /// `ambiguous`, `blocked`, `vouch_limit`, and the errors of [`publish`](Self::publish).
     pub async fn vouch(&self, request: VouchRequest) -> Result<ApiResponse<VouchData>, Failure> {
-        let county = request.county;
-        let planned = Arc::new(Mutex::new(None));
-        let slot = Arc::clone(&planned);
-        let make_plan = move |sources: &PlanSources, next: Position| {
-            let (plan, issued) = plan(sources, &county, next)?;
-            if let Ok(mut slot) = slot.lock() {
-                *slot = Some(issued);
-            }
-            Ok(plan)
-        };
-        let (plan, signed) = self.plan_and_sign(request.dry_run, make_plan).await?;
-        let mut issued = (planned.lock().ok().and_then(|mut issued| issued.take()))
-            .ok_or_else(|| Failure::internal("vouch plan is missing"))?;
+        let make_plan = move |sources: &PlanSources, next| plan(sources, &request.county, next);
+        let (plan, mut issued, signed) = self.apply(request.dry_run, None, make_plan).await?;
         if let Some(signed) = signed {
             issued.seq_after = signed.head.seq;
         }
@@ -80,7 +67,7 @@ pub(super) fn plan(
     let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
     let slug = slug_for(&view, &vouch)?;
     let reference = format!("{}/{slug}", own.slug());
-    let before = published_entry(&sources.store_view.reader, &view, &slug)?;
+    let before = sources.published(&slug)?;
     let earlier = before.as_ref().and_then(Vouch::from_entry);
     if before.is_some() && !earlier.is_some_and(|earlier| has_same_subject(&earlier, &vouch)) {
         let failure = Failure::new(ErrorCode::Exists).detail("entry");
@@ -89,12 +76,12 @@ pub(super) fn plan(
     let entry = build_entry(&slug, &vouch, sources.clock.today())?;
     let mut change_set = ChangeSet::default();
     if before.as_ref().map(Entry::body) != Some(entry.body()) {
-        change_set.put(&own.slug(), &entry, before.as_ref(), None);
+        change_set.put(&entry, before.as_ref());
     }
     require_capacity(&view, &vouch, &change_set.changes)?;
     let plan = Plan::new(sources, view.clone(), next, change_set)?;
     let replaces = (earlier.map(|earlier| earlier.publisher())).filter(|earlier| *earlier != id);
-    let seq_before = plan.based_on.map_or(0, |rank| rank.seq);
+    let seq_before = plan.view.rank().map_or(0, |rank| rank.seq);
     let issued = IssuedVouch {
         publisher: view.membership.publisher(known),
         check_digits: id.check_digits().to_string(),
@@ -104,7 +91,7 @@ pub(super) fn plan(
         lapsing: plan.lapsing.clone(),
         epoch: next.epoch,
         seq_before,
-        seq_after: if plan.changes.is_empty() {
+        seq_after: if plan.set.changes.is_empty() {
             seq_before
         } else {
             next.seq
@@ -241,7 +228,11 @@ fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure
 }
 
 /// Fails if adding `vouch` would exceed the limit on our vouches.
-fn require_capacity(view: &View, vouch: &Vouch, changes: &[Change]) -> Result<(), Failure> {
+fn require_capacity(
+    view: &View,
+    vouch: &Vouch,
+    changes: &[crate::plan::EntryChange],
+) -> Result<(), Failure> {
     let own = view.own();
     let mut register = view.membership.current_register(&view.derived);
     let mut over_limit = |changes| {

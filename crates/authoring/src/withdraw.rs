@@ -1,36 +1,26 @@
-//! `withdraw`: replaces an entry with a tombstone that states the reason.
+//! `withdraw`: replaces entries with tombstones that state the reason.
 
-use std::collections::BTreeSet;
-use std::path::Path;
+use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
-use kreisnetz_catalog::{Change, Content, Leaf, Position};
+use kreisnetz_catalog::{Content, Leaf, PERMANENT_REASONS, Position};
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
-
-use super::changes::{ChangeSet, published_entry};
-use super::drafts::mirror::is_same_source;
-use super::drafts::withdrawn;
-use super::plan::Plan;
-use super::publish::require_confirmed;
-use super::{Announce, Authoring, PlanSources, blocking};
-use kreisnetz_home::WITHDRAWN_FOLDER;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{RECALL, is_erasure};
 
-#[derive(Clone)]
-enum Target {
-    Entry(Slug),
-    Mirror(String),
-}
+use crate::mirror::is_from;
+use crate::plan::{ChangeSet, Plan, has_form};
+use crate::{Announce, Authoring, PlanSources, View};
 
 impl<N: Announce> Authoring<N> {
-    /// Plans or publishes a withdrawal.
+    /// Withdraws entries in one head. A dry run only returns the plan.
     ///
     /// # Errors
     ///
-    /// - `withdrawn` if the entry is already withdrawn. Changing the reason to a permanent one is
+    /// - `withdrawn` if a named entry is already withdrawn. Changing the reason to a permanent one is
     ///   still allowed.
     /// - `usage` for an unknown reason.
     /// - `not_found`, and the errors of [`publish`](Self::publish).
@@ -38,200 +28,165 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: WithdrawRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let invalid_slug = || {
-            Failure::new(ErrorCode::Usage)
-                .detail("slug")
-                .with("value", &request.slug)
-        };
-        // Also accept a full reference such as `uelzen/kuubu`, since all commands print that form.
-        let own = self.sources.view().own_publisher()?.slug;
-        let slug = request
-            .slug
-            .split_once('/')
-            .filter(|(publisher, _)| *publisher == own)
-            .map_or(request.slug.as_str(), |(_, slug)| slug);
-        let target = match request.source.clone() {
-            Some(source) if slug.is_empty() => Target::Mirror(source),
-            Some(_) => return Err(invalid_slug()),
-            None => Target::Entry(slug.parse().map_err(|_| invalid_slug())?),
-        };
-        let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
-        let shown = request.shown.clone();
-        let make_plan = move |sources: &PlanSources, next: Position| {
-            let plan = match &target {
-                Target::Entry(slug) => plan(sources, slug, reason, next),
-                Target::Mirror(source) => plan_mirror(sources, source, reason, next),
-            }?;
-            require_confirmed(shown.as_deref(), || plan.digest.clone())?;
-            Ok(plan)
-        };
-        let continued = if is_erasure(reason) {
-            self.originals_warning(slug)?
-        } else {
-            self.predecessor_warning(slug)
-        };
-        let (plan, signed) = self.plan_and_sign(request.dry_run, make_plan).await?;
-        let mut warnings = Vec::from_iter(self.unexplained_warning(slug, reason));
-        if is_erasure(reason) {
-            warnings.push(Warning::new("erasure_limits", None));
-            if signed.is_some() {
-                let slugs = plan.changes.iter().map(Change::slug).cloned().collect();
-                warnings.extend(self.set_drafts_aside(slugs).await?);
-            }
-        }
-        let mut response = self.report(plan, signed, request.dry_run, Some(0)).await?;
-        response
-            .warnings
-            .extend(warnings.into_iter().chain(continued));
-        if request.source.is_some() || is_erasure(reason) {
-            response.data.undo = None;
-        }
-        Ok(response)
+        let (dry_run, shown) = (request.dry_run, request.shown.clone());
+        let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
+        let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
+        self.report(plan, signed, dry_run, Some(0)).await
     }
+}
 
-    /// Returns a warning if our predecessor or previous identity still publishes the erased entry.
-    fn originals_warning(&self, slug: &str) -> Result<Option<Warning>, Failure> {
-        let (view, Ok(slug)) = (self.sources.view(), slug.parse::<Slug>()) else {
-            return Ok(None);
-        };
-        let continued = view
-            .derived
-            .succession
-            .continuation_target(&(view.own(), slug.clone()));
-        let continued = continued.map(|named| (named.publisher(), named.slug()));
-        let own = view
-            .derived
-            .publisher(&view.own())
-            .and_then(|own| own.identity.ags());
-        let twins = view.derived.publishers.iter().filter(|(id, known)| {
+pub(crate) fn is_permanent(reason: &str) -> bool {
+    PERMANENT_REASONS.contains(&reason)
+}
+
+pub(crate) fn plan(
+    sources: &PlanSources,
+    request: &WithdrawRequest,
+    next: Position,
+) -> Result<Plan, Failure> {
+    let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
+    let (view, mut set) = (sources.view(), ChangeSet::default());
+    for (slug, leaf) in select(sources, &view, request)? {
+        // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
+        // block a recall by withdrawing the entry first.
+        if let Content::Withdrawn { reason: earlier } = leaf.content()
+            && (!is_permanent(reason) || earlier == reason)
+        {
+            let reference = format!("{}/{slug}", view.own_publisher()?.slug);
+            return Err(Failure::new(ErrorCode::Withdrawn)
+                .detail("reason")
+                .with("ref", reference)
+                .with("reason", earlier));
+        }
+        set.withdraw(&leaf, sources.published(&slug)?, reason);
+        set.warnings
+            .extend(unexplained_warning(&view, &slug, reason));
+        set.warnings.extend(match is_erasure(reason) {
+            true => originals_warning(sources, &view, &slug)?,
+            false => predecessor_warning(&view, &slug),
+        });
+    }
+    set.warnings
+        .extend(is_erasure(reason).then(|| Warning::new("erasure_limits", None)));
+    Plan::new(sources, view, next, set)
+}
+
+fn select(
+    sources: &PlanSources,
+    view: &View,
+    request: &WithdrawRequest,
+) -> Result<BTreeMap<Slug, Leaf>, Failure> {
+    let reader = &sources.store_view.reader;
+    let leaves = reader.leaves(&view.own()).map_err(read_failure)?;
+    let (prefix, mut selected) = (format!("{}/", view.own_publisher()?.slug), Vec::new());
+    for name in &request.slugs {
+        let (name, count) = (name.strip_prefix(&prefix).unwrap_or(name), selected.len());
+        if name.contains('*') {
+            let is_content = |leaf: &&Leaf| {
+                leaf.entry().is_some()
+                    && has_form(leaf.kind())
+                    && leaf.kind() != Kind::County.name()
+            };
+            selected.extend(
+                leaves
+                    .iter()
+                    .filter(is_content)
+                    .filter(|it| matches(name, it.slug().as_str()))
+                    .cloned(),
+            );
+        } else {
+            selected.extend(sources.leaf(&view.own_slug(name)?)?);
+        }
+        if selected.len() == count {
+            return Err(view.not_found(reader, name)?);
+        }
+    }
+    if let Some(source) = &request.source {
+        let mut mirrors = sources.all_published(Kind::Asset)?;
+        mirrors.retain(|entry| is_from(entry, source));
+        if mirrors.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("mirror")
+                .hint("mirror")
+                .with("source", source));
+        }
+        for mirror in mirrors {
+            selected.extend(sources.leaf(mirror.slug())?);
+        }
+    }
+    if selected.is_empty() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("slug")
+            .with("value", ""));
+    }
+    Ok(selected
+        .into_iter()
+        .map(|leaf| (leaf.slug().clone(), leaf))
+        .collect())
+}
+
+/// Whether `slug` matches `pattern`, in which `*` stands for any characters.
+fn matches(pattern: &str, slug: &str) -> bool {
+    let mut parts = pattern.split('*');
+    let (first, last) = (
+        parts.next().unwrap_or_default(),
+        parts.next_back().unwrap_or_default(),
+    );
+    let middle = slug
+        .strip_prefix(first)
+        .and_then(|rest| rest.strip_suffix(last));
+    middle
+        .and_then(|middle| parts.try_fold(middle, |rest, part| Some(rest.split_once(part)?.1)))
+        .is_some()
+}
+
+/// Returns a warning if our predecessor or previous identity still publishes the erased entry.
+fn originals_warning(
+    sources: &PlanSources,
+    view: &View,
+    slug: &Slug,
+) -> Result<Option<Warning>, Failure> {
+    let continued = view
+        .derived
+        .succession
+        .continuation_target(&(view.own(), slug.clone()));
+    let continued = continued.map(|named| (named.publisher(), named.slug()));
+    let own = view
+        .derived
+        .publisher(&view.own())
+        .and_then(|own| own.identity.ags());
+    let twins =
+        view.derived.publishers.iter().filter(|(id, known)| {
             **id != view.own() && own.is_some() && known.identity.ags() == own
         });
-        let mut names = Vec::new();
-        for (id, slug) in twins.map(|(id, _)| (*id, &slug)).chain(continued) {
-            let leaf = self.sources.store_view.reader.leaf(&id, slug);
-            let is_live = leaf
-                .map_err(read_failure)?
-                .is_some_and(|leaf| leaf.entry().is_some());
-            let known = view.derived.publisher(&id).filter(|_| is_live);
-            names.extend(known.map(|known| format!("{}/{slug}", known.slug())));
-        }
-        Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
+    let mut names = Vec::new();
+    for (id, slug) in twins.map(|(id, _)| (*id, slug)).chain(continued) {
+        let leaf = sources.store_view.reader.leaf(&id, slug);
+        let is_live = leaf
+            .map_err(read_failure)?
+            .is_some_and(|leaf| leaf.entry().is_some());
+        let known = view.derived.publisher(&id).filter(|_| is_live);
+        names.extend(known.map(|known| format!("{}/{slug}", known.slug())));
     }
-
-    /// Returns a warning if an entry is withdrawn as recalled, but no recall has been published to
-    /// explain why.
-    fn unexplained_warning(&self, slug: &str, reason: &str) -> Option<Warning> {
-        let view = self.sources.view();
-        let subject = (view.own(), slug.parse().ok()?);
-        let mut recalls = view.derived.recalls_of(&subject, &view.membership);
-        (reason == RECALL && !recalls.any(|recall| recall.affects(None)))
-            .then(|| Warning::new("recall_unexplained", Some(slug.to_owned())))
-    }
-
-    /// Returns a warning if the entry was copied from a predecessor and withdrawing it makes the
-    /// original visible again.
-    fn predecessor_warning(&self, slug: &str) -> Option<Warning> {
-        let view = self.sources.view();
-        let own = (view.own(), slug.parse().ok()?);
-        let named = view.derived.succession.continuation_target(&own)?;
-        let old = view.derived.publisher(&named.publisher())?;
-        let name = format!("{}/{}", old.slug(), named.slug());
-        (view.derived.resolve(named) == own)
-            .then(|| Warning::new("predecessor_returns", Some(name)))
-    }
-
-    /// Moves the drafts of `slugs` aside. Returns a warning with their new location.
-    async fn set_drafts_aside(&self, slugs: BTreeSet<Slug>) -> Result<Option<Warning>, Failure> {
-        let (drafts, now) = (self.sources.drafts.clone(), self.sources.clock.now());
-        blocking(move || {
-            let warning = |name, path: &Path| Warning::new(name, Some(path.display().to_string()));
-            let moved = withdrawn::set_aside(&drafts, &slugs, now).and_then(|()| {
-                match Vec::from_iter(&slugs)[..] {
-                    // Look up the location, since the periodic check may have moved the draft
-                    // earlier.
-                    [slug] => withdrawn::latest(&drafts, slug),
-                    _ => Ok(Some(drafts.join(WITHDRAWN_FOLDER))),
-                }
-            });
-            Ok(match moved {
-                Ok(dir) => dir.map(|dir| warning("draft_set_aside", &dir)),
-                Err(failure) => {
-                    tracing::warn!(event = "draft_not_set_aside", %failure, "failed to move draft of withdrawn entry");
-                    Some(warning("draft_not_set_aside", &drafts))
-                }
-            })
-        })
-        .await
-    }
+    Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
 }
 
-/// Plans the withdrawal of all entries mirrored from `source`.
-fn plan_mirror(
-    sources: &PlanSources,
-    source: &str,
-    reason: &str,
-    next: Position,
-) -> Result<Plan, Failure> {
-    let (view, reader) = (sources.view(), &sources.store_view.reader);
-    let county = view.own_publisher()?.slug;
-    let mut change_set = ChangeSet::default();
-    for leaf in reader.leaves(&view.own()).map_err(read_failure)? {
-        let entry = published_entry(reader, &view, leaf.slug())?;
-        let mirrored_from = entry.as_ref().and_then(|entry| entry.mirror()?.source());
-        if mirrored_from.is_some_and(|from| is_same_source(from, source)) {
-            change_set.withdraw(&county, &leaf, entry.as_ref(), reason);
-        }
-    }
-    if change_set.changes.is_empty() {
-        return Err(Failure::new(ErrorCode::NotFound)
-            .detail("mirror")
-            .hint("mirror")
-            .with("source", source));
-    }
-    Plan::new(sources, view, next, change_set)
+/// Returns a warning if an entry is withdrawn as recalled, but no recall explains why.
+fn unexplained_warning(view: &View, slug: &Slug, reason: &str) -> Option<Warning> {
+    let subject = (view.own(), slug.clone());
+    let mut recalls = view.derived.recalls_of(&subject, &view.membership);
+    (reason == RECALL && !recalls.any(|recall| recall.affects(None)))
+        .then(|| Warning::new("recall_unexplained", Some(slug.to_string())))
 }
 
-pub(super) fn plan(
-    sources: &PlanSources,
-    slug: &Slug,
-    reason: &str,
-    next: Position,
-) -> Result<Plan, Failure> {
-    let view = sources.view();
-    let publisher = view.own_publisher()?;
-    let reference = format!("{}/{slug}", publisher.slug);
-    let leaf = sources
-        .store_view
-        .reader
-        .leaf(&view.own(), slug)
-        .map_err(read_failure)?;
-    let leaf = leaf.ok_or_else(|| {
-        let mut own = view
-            .suggester(&sources.store_view.reader)
-            .references(&reference);
-        own.retain(|other| other.split('/').next() == Some(&publisher.slug));
-        Failure::new(ErrorCode::NotFound)
-            .with("ref", &reference)
-            .with_suggestions(own)
-    })?;
-    // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
-    // block a recall by withdrawing the entry first.
-    let tombstone = Leaf::withdrawn(
-        slug.clone(),
-        leaf.kind().to_owned(),
-        next.seq,
-        reason.into(),
+/// Returns a warning if withdrawing our copy makes a predecessor's entry visible again.
+fn predecessor_warning(view: &View, slug: &Slug) -> Option<Warning> {
+    let own = (view.own(), slug.clone());
+    let named = view.derived.succession.continuation_target(&own)?;
+    let name = format!(
+        "{}/{}",
+        view.derived.publisher(&named.publisher())?.slug(),
+        named.slug()
     );
-    if let Content::Withdrawn { reason } = leaf.content()
-        && (!tombstone.is_permanent() || tombstone.content() == leaf.content())
-    {
-        return Err(Failure::new(ErrorCode::Withdrawn)
-            .detail("reason")
-            .with("ref", &reference)
-            .with("reason", reason));
-    }
-    let before = published_entry(&sources.store_view.reader, &view, slug)?;
-    let mut change_set = ChangeSet::default();
-    change_set.withdraw(&publisher.slug, &leaf, before.as_ref(), reason);
-    Plan::new(sources, view, next, change_set)
+    (view.derived.resolve(named) == own).then(|| Warning::new("predecessor_returns", Some(name)))
 }

@@ -47,7 +47,7 @@ pub use blob::Blob;
 pub use export::{CHECKSUM_FILE, Export, ExportError};
 pub use limits::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
 pub use partial::{PartialFile, ReceiveError};
-pub use scan::{Progress, ScannedFile, open_beneath, scan, scan_excluding};
+pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
 pub use scan_error::ScanError;
 pub use store::{
     Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, Retention,

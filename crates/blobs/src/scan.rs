@@ -38,39 +38,39 @@ pub struct Progress {
 pub fn scan(
     root: &Path,
     paths: &[&str],
-    progress: impl FnMut(Progress),
-) -> Result<Vec<ScannedFile>, ScanError> {
-    scan_excluding(root, paths, |_| false, progress).map(|(files, _)| files)
-}
-
-/// Like [`scan`], but skips the names that match `is_excluded`. Also returns the skipped paths.
-pub fn scan_excluding(
-    root: &Path,
-    paths: &[&str],
-    is_excluded: impl Fn(&str) -> bool,
     mut progress: impl FnMut(Progress),
-) -> Result<(Vec<ScannedFile>, Vec<String>), ScanError> {
-    let root = safe_open::root(root)?;
-    let mut listing = Listing::default();
+) -> Result<Vec<ScannedFile>, ScanError> {
+    let (root, mut listing) = (safe_open::root(root)?, Listing::default());
     for path in paths {
-        listing.add(&root, path, &is_excluded)?;
+        listing.add(&root, path, &|_| false)?;
     }
     let mut state = Progress {
         done: 0,
         total: listing.bytes(),
     };
-    let (files, mut skipped) = listing.into_parts();
-    skipped.sort();
-    let scanned = files
-        .into_iter()
+    let files = listing.into_parts().0.into_iter();
+    files
         .map(|(path, size)| {
             scan_file(&root, path, size, |bytes| {
                 state.done += bytes;
                 progress(state);
             })
         })
-        .collect::<Result<_, _>>()?;
-    Ok((scanned, skipped))
+        .collect()
+}
+
+/// Returns the sorted paths of the files at `path`, and those of the skipped files: symlinks, cache
+/// directories, and the names that match `is_excluded`.
+pub fn list(
+    root: &Path,
+    path: &str,
+    is_excluded: impl Fn(&str) -> bool,
+) -> Result<(Vec<String>, Vec<String>), ScanError> {
+    let mut listing = Listing::default();
+    listing.add(&safe_open::root(root)?, path, &is_excluded)?;
+    let (files, mut skipped) = listing.into_parts();
+    skipped.sort();
+    Ok((files.into_keys().collect(), skipped))
 }
 
 fn scan_file(

@@ -24,7 +24,7 @@ const UNKNOWN_ELEMENTS_MAX: usize = 4;
 const NAME_BYTES_MAX: usize = 32;
 
 /// Withdrawal reasons whose tombstones never expire.
-const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
+pub const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
 
 /// Withdrawal reasons that require nodes to erase all versions of the entry.
 const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];

@@ -36,7 +36,7 @@ pub use head::{
     HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, Rank, Ranked, parse_head,
     verify_head,
 };
-pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf};
+pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf, PERMANENT_REASONS};
 pub use leaf_tree::LeafTree;
 pub use limits::CatalogLimits;
 pub use merge::{Merge, is_fork};

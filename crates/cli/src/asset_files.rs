@@ -93,12 +93,13 @@ pub(crate) async fn export(
         Handle::current(),
     );
     let (client, counter, fetched) = (client.clone(), Arc::clone(&written), fetched.clone());
-    let total = manifest.bytes();
+    let (total, home) = (manifest.bytes(), kreisnetz_home::Home::new(session.home()));
     let mut write_task = tokio::task::spawn_blocking(move || {
-        let export =
-            Export::open(&folder, &manifest).map_err(|error| export_failure(&folder, error))?;
-        let missing = export
-            .missing()
+        let export = home
+            .as_user(&folder, || Export::open(&folder, &manifest))
+            .map_err(|error| export_failure(&folder, error))?;
+        let missing = home
+            .as_user(&folder, || export.missing())
             .map_err(|error| export_failure(&folder, error))?;
         counter.store(
             total - missing.iter().map(|file| file.size()).sum::<u64>(),
@@ -110,13 +111,11 @@ pub(crate) async fn export(
                 entry: fetched.entry.clone(),
                 path: file.path().as_str().to_owned(),
             }))?;
-            export
-                .write(file, source)
+            home.as_user(&folder, || export.write(file, source))
                 .map_err(|error| export_failure(&folder, error))?;
             counter.fetch_add(file.size(), Ordering::Relaxed);
         }
-        export
-            .finish()
+        home.as_user(&folder, || export.finish())
             .map_err(|error| export_failure(&folder, error))
     });
     let mut progress = Progress::start("write", Unit::Bytes, Some(total));

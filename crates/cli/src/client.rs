@@ -48,6 +48,10 @@ impl Client {
         }
     }
 
+    pub(crate) const fn timeout(&self) -> Option<Duration> {
+        self.timeout
+    }
+
     pub fn without_timeout(self) -> Self {
         Self {
             timeout: None,

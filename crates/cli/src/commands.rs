@@ -17,7 +17,7 @@ mod config;
 mod connect;
 mod doctor;
 mod download;
-mod draft;
+mod edit;
 mod export;
 pub(crate) mod help;
 mod import;
@@ -42,6 +42,7 @@ pub(crate) mod synonyms;
 #[cfg(test)]
 mod tests;
 mod trust;
+mod undo;
 mod version;
 mod vouch;
 mod web;
@@ -72,7 +73,9 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(withdraw::run),
         Command::new(recall::run),
         Command::new(acknowledge::run),
-        Command::new(draft::run),
+        Command::new(edit::new),
+        Command::new(edit::edit),
+        Command::new(undo::run),
         Command::new(list::run),
         Command::new(search::run),
         Command::new(show::run),
@@ -93,7 +96,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(import::run),
         Command::new(backup::run),
         Command::custom(config::main),
-        Command::new(web::run),
+        Command::custom(|invocation, args| invocation.serve(web::run, args)),
         Command::custom(version::main),
         Command::custom(completions::main),
         Command::custom(man::main),

@@ -11,13 +11,11 @@ use kreisnetz_home::{Home, HomeLock};
 use kreisnetz_node::daemon::Contact;
 use kreisnetz_query::{Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
+use tokio::time::sleep;
 
 use crate::client::{Client, FromBody};
 use crate::embedded::{Guard, is_running};
 use crate::session::Session;
-
-/// Polling interval while waiting for the node to start.
-const START_POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Polling interval while waiting for a sync or a lock.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -136,14 +134,15 @@ pub(super) fn embedded(
 
 /// The source that answers queries: a running node, or a stopped node's store.
 pub(super) enum Backend {
-    Node(Client),
+    /// A node, and the settings for opening the store if the node stops.
+    Node(Client, Box<LoadedConfig>),
     Store(Box<StoppedNode>),
 }
 
 impl Backend {
     pub(super) const fn source(&self) -> Source {
         match self {
-            Self::Node(_) => Source::Node,
+            Self::Node(..) => Source::Node,
             Self::Store(_) => Source::Store,
         }
     }
@@ -155,28 +154,57 @@ impl Backend {
         Q: Query<Response: FromBody>,
     {
         match self {
-            Self::Node(client) => client.call(request).await,
+            // The node of another command stops as soon as that command is done.
+            Self::Node(client, loaded) => match client.call(request).await {
+                Err(failure)
+                    if matches!(
+                        failure.code(),
+                        ErrorCode::NodeNotRunning | ErrorCode::NodeStarting
+                    ) && !Home::new(loaded.home()).expects_service() =>
+                {
+                    sleep(POLL_INTERVAL).await;
+                    Box::pin(wait_for(client, loaded).await?.call(request)).await
+                }
+                result => result,
+            },
             Self::Store(store) => store.query(request),
         }
     }
 
     pub(super) async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
         match self {
-            Self::Node(client) => client.export(request).await,
+            Self::Node(client, _) => client.export(request).await,
             Self::Store(store) => store.export(request),
         }
     }
 }
 
-/// Connects to the node, or opens the store if no node is running.
+/// Connects to the node, or opens the store if no node is running. Waits up to `--timeout` while
+/// another process has the store but answers no requests.
 pub(super) async fn open(session: &Session<'_>) -> Result<Backend, Failure> {
-    let client = session.client();
-    if client.is_running().await {
-        return Ok(Backend::Node(client));
+    wait_for(&session.client(), session.loaded).await
+}
+
+async fn wait_for(client: &Client, loaded: &LoadedConfig) -> Result<Backend, Failure> {
+    let start = Instant::now();
+    loop {
+        let has_time = client.timeout().is_none_or(|limit| start.elapsed() < limit);
+        match try_open(client, loaded).await {
+            Err(failure) if failure.code() == ErrorCode::NodeStarting && has_time => {
+                sleep(POLL_INTERVAL).await
+            }
+            result => return result,
+        }
     }
-    match open_store(session.loaded) {
+}
+
+/// Like [`open`], but fails with `node_starting` instead of waiting.
+pub(super) async fn try_open(client: &Client, loaded: &LoadedConfig) -> Result<Backend, Failure> {
+    if client.is_running().await {
+        return Ok(Backend::Node(client.clone(), Box::new(loaded.clone())));
+    }
+    match open_store(loaded) {
         Ok(store) => Ok(Backend::Store(Box::new(store))),
-        // Another process has locked the store but is not serving requests yet.
         Err(failure) if failure.code() == ErrorCode::HomeInUse => {
             Err(ErrorCode::NodeStarting.into())
         }
@@ -184,28 +212,11 @@ pub(super) async fn open(session: &Session<'_>) -> Result<Backend, Failure> {
     }
 }
 
-/// Like [`open`], but waits up to `--timeout` for a node that is still starting.
-pub(super) async fn open_after_start(session: &Session<'_>) -> Result<Backend, Failure> {
-    let start = Instant::now();
-    let has_time = || {
-        session
-            .timeout()
-            .is_none_or(|limit| start.elapsed() < limit)
-    };
-    loop {
-        match open(session).await {
-            Err(failure) if failure.code() == ErrorCode::NodeStarting && has_time() => {}
-            result => return result,
-        }
-        tokio::time::sleep(START_POLL_INTERVAL).await;
-    }
-}
-
 /// Connects to the node. Fails if it is not running.
 pub(super) async fn require_node(session: &Session<'_>) -> Result<Client, Failure> {
     use ErrorCode::{NodeNotRunning, NodeStarting, NotInitialised, PermissionDenied};
     match open(session).await {
-        Ok(Backend::Node(client)) => Ok(client),
+        Ok(Backend::Node(client, _)) => Ok(client),
         Err(failure)
             if matches!(
                 failure.code(),

@@ -97,7 +97,15 @@ pub(crate) fn set_secret_visible(visible: bool) {
     SECRET_VISIBLE.store(visible, Ordering::SeqCst);
 }
 
-/// Ignores Ctrl-C from now on, so that a pager or editor can handle it.
+/// Leaves Ctrl-C to the editor that `work` runs.
+pub(crate) fn while_left_to_child<T>(work: impl FnOnce() -> T) -> T {
+    LEFT_TO_CHILD.store(true, Ordering::SeqCst);
+    let result = work();
+    LEFT_TO_CHILD.store(false, Ordering::SeqCst);
+    result
+}
+
+/// Ignores Ctrl-C from now on, so that a pager can handle it.
 pub(crate) fn leave_to_child() {
     LEFT_TO_CHILD.store(true, Ordering::SeqCst);
     // Replaces the default action if no handler is installed. Unlike `SIG_IGN`, a handler is not

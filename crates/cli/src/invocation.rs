@@ -10,7 +10,6 @@ use kreisnetz_home::{Home, io_failure, is_absent, read_text};
 use tokio::runtime::Builder;
 
 use crate::args::Global;
-use crate::draft_paths::DraftPaths;
 use crate::output::{Output, is_broken_pipe};
 use crate::process::Process;
 use crate::render::screen::Screen;
@@ -28,8 +27,20 @@ pub(crate) struct Invocation<'a, 'p> {
 }
 
 impl Invocation<'_, '_> {
-    /// Drops root, loads the settings and runs `command` on an async runtime.
+    /// Drops root, loads the settings and runs `command` on an async runtime. The command can access
+    /// the files that the user names with her rights.
     pub(crate) fn run<A>(
+        self,
+        command: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure>,
+        args: A,
+    ) -> Result<u8, Failure> {
+        self.home().chown_to_service_user()?;
+        self.home().become_owner_for_user()?;
+        self.serve(command, args)
+    }
+
+    /// Like [`Self::run`], for a command that keeps running and must not keep the user's rights.
+    pub(crate) fn serve<A>(
         mut self,
         command: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure>,
         args: A,
@@ -89,7 +100,6 @@ impl Invocation<'_, '_> {
         match result {
             Err(failure) if !is_broken_pipe(&failure) => {
                 let failure = Home::new(loaded.home()).add_permission_hint(failure);
-                let failure = DraftPaths::new(loaded, session.global).expand_failure(failure);
                 let failure = corrections::add(failure, &words, screen.language);
                 session.output.failure(&failure);
                 Ok(failure.exit_code())

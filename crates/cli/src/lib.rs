@@ -17,7 +17,6 @@ pub mod client;
 pub mod commands;
 mod connect;
 mod corrections;
-mod draft_paths;
 mod embedded;
 mod fit;
 mod handover;
@@ -103,7 +102,7 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
         return commands::completions::complete(process);
     }
     let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
-    // `draft add` fails with a hint, but `draft add --help` shows the help of `draft`.
+    // `config edit` fails with a hint, but `config edit --help` shows the help of `config`.
     if !wants_help || commands::find_command(&process.args).is_none() {
         process.args = commands::synonyms::resolve(&process.args)
             .inspect_err(|_| invocation::try_drop_root(process))?;

@@ -47,8 +47,8 @@ pub(crate) fn write(
         Some(path) => {
             match (dry_run, session.global.yes) {
                 (true, _) => {}
-                (false, true) => replace(path, PLAIN_MODE, &bytes)?,
-                (false, false) => write_new(path, PLAIN_MODE, &bytes)?,
+                (false, true) => session.as_user(path, || replace(path, PLAIN_MODE, &bytes))?,
+                (false, false) => session.as_user(path, || write_new(path, PLAIN_MODE, &bytes))?,
             }
             None
         }

@@ -48,17 +48,22 @@ impl Session<'_> {
         statement: &str,
         prompt_key: &str,
     ) -> Result<(), Failure> {
-        let _ = write!(self.output.stderr, "{statement}");
+        self.show(statement);
         self.confirm(prompt_key)
+    }
+
+    /// Prints what the user needs to answer a prompt.
+    pub(crate) fn show(&mut self, text: &str) {
+        let _ = write!(self.output.stderr, "{text}");
     }
 
     fn confirm_or(&mut self, default: bool, prompt_key: &str) -> Result<(), Failure> {
         if !self.is_interactive() {
             return Err(missing("--yes"));
         }
-        match self.prompt(prompt_key)?.to_lowercase().as_str() {
+        match self.prompt(prompt_key)?.as_str() {
             "" if default => Ok(()),
-            "y" | "yes" | "j" | "ja" => Ok(()),
+            answer if is_yes(answer) => Ok(()),
             _ => Err(Failure::new(ErrorCode::Declined)),
         }
     }
@@ -112,4 +117,8 @@ fn missing(flag: &str) -> Failure {
     Failure::new(ErrorCode::MissingInput)
         .with("flag", flag)
         .hint("flag")
+}
+
+pub(crate) fn is_yes(answer: &str) -> bool {
+    matches!(answer.to_lowercase().as_str(), "y" | "yes" | "j" | "ja")
 }

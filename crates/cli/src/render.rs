@@ -5,6 +5,7 @@
 pub(crate) mod command_names;
 pub(crate) mod layout;
 pub(crate) mod members;
+pub(crate) mod preview;
 pub(crate) mod problem;
 pub mod screen;
 pub(crate) mod table;

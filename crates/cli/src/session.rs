@@ -7,7 +7,6 @@ use std::time::Duration;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{ApiResponse, Document};
-use kreisnetz_authoring::drafts::DraftsFolder;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DASH, io_failure, read_prefix};
 use serde::Serialize;
@@ -107,16 +106,14 @@ impl<'a> Session<'a> {
                 .read_to_end(&mut bytes)
                 .map(|_| bytes)
         } else {
-            read_prefix(path, limit + 1)
+            self.as_user(path, || read_prefix(path, limit + 1))
         };
         read.map_err(|error| io_failure(path, &error))
     }
 
-    pub(super) fn drafts(&self) -> Result<DraftsFolder<'a>, Failure> {
-        Ok(DraftsFolder {
-            loaded: self.loaded,
-            clock: self.loaded.clock()?,
-        })
+    /// Runs `work`, which accesses a `path` that the user has named, with her rights.
+    pub(super) fn as_user<T>(&self, path: &Path, work: impl FnOnce() -> T) -> T {
+        kreisnetz_home::Home::new(self.home()).as_user(path, work)
     }
 
     pub(super) fn home(&self) -> &Path {

@@ -209,41 +209,6 @@ fn offline_search_reports_the_age_of_its_data() {
 }
 
 #[test]
-fn import_asks_before_including_images() {
-    let folder = tempfile::tempdir().unwrap();
-    let file = folder.path().join("publiccode.yml");
-    let yaml = "publiccodeYmlVersion: '0.5'\nname: Kuubu\nlogo: img/logo.svg\n";
-    std::fs::write(&file, yaml).unwrap();
-    std::fs::create_dir(folder.path().join("img")).unwrap();
-    std::fs::write(folder.path().join("img/logo.svg"), "<svg/>").unwrap();
-    let import = |flags: &[&str], input: &str, is_terminal: bool| {
-        let words: Vec<&str> = ["draft", "import", file.to_str().unwrap()]
-            .into_iter()
-            .chain(flags.iter().copied())
-            .collect();
-        let home = stopped_home();
-        let output = invoke_in(home.path(), &words, &[], input, is_terminal);
-        assert_eq!(output.exit, 0, "{}", output.err);
-        (
-            output.err.contains("img/logo.svg"),
-            home.path().join("drafts/kuubu/img/logo.svg").exists(),
-        )
-    };
-    assert_eq!(
-        import(&[], "n\n", true),
-        (true, false),
-        "asked and declined"
-    );
-    assert_eq!(import(&[], "y\n", true), (true, true), "asked and agreed");
-    assert_eq!(
-        import(&["--yes"], "", true),
-        (false, true),
-        "confirmed by flag"
-    );
-    assert_eq!(import(&[], "", false), (false, true), "not interactive");
-}
-
-#[test]
 fn rejects_flags_that_would_have_no_effect() {
     for line in [
         "search bus --offline",
@@ -296,7 +261,6 @@ fn errors_are_printed_in_the_requested_monitoring_format() {
 fn suggests_nearest_name() {
     let cases: &[(&[&str], &str, &str)] = &[
         (&["serch", "x"], "unknown_command", "search"),
-        (&["draft", "lnit"], "unknown_command", "lint"),
         (&["config", "chek"], "unknown_command", "check"),
         (&["search", "--licens", "MIT"], "usage", "--licence"),
         (&["publish", "--wiat", "3"], "usage", "--wait"),
@@ -472,15 +436,6 @@ fn recovery_requires_a_valid_recovery_code() {
         mistyped.exit == 7 && mistyped.err.contains("group 1"),
         "{mistyped:?}"
     );
-}
-
-#[test]
-fn lint_errors_exit_with_code_seven() {
-    let home = stopped_home();
-    std::fs::write(home.path().join("drafts/broken.toml"), "kind = 1").unwrap();
-    let output = piped_in(&home, &["draft", "lint", "--json"]);
-    assert_eq!(output.exit, 7);
-    assert!(output.out.contains("\"schema\":\"kreisnetz.lint/1\""));
 }
 
 #[test]
@@ -694,11 +649,8 @@ fn inbox_works_without_node() {
 #[test]
 fn translates_every_command_in_a_shell_command_chain() {
     assert_eq!(
-        translate(
-            Language::German,
-            "kreisnetz draft lint a && kreisnetz show b"
-        ),
-        "kreisnetz entwurf prüfen a && kreisnetz zeige b"
+        translate(Language::German, "kreisnetz withdraw a && kreisnetz show b"),
+        "kreisnetz zurückziehen a && kreisnetz zeige b"
     );
 }
 

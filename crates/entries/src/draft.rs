@@ -1,4 +1,4 @@
-//! Drafts: hand-written TOML files, one per entry, and their conversion into entries.
+//! Drafts: the TOML form of an entry, and its conversion into the entry.
 //!
 //! A draft is first parsed and then resolved into the bytes of an entry. The caller supplies
 //! references, files, the previous version and the date through [`Context`]. A single run reports
@@ -13,8 +13,9 @@ mod source;
 
 use std::collections::BTreeMap;
 
-pub use context::{Context, FileListing, FilesError, RefError};
+pub use context::{Context, RefError};
 pub use exclude::{contains_secret, is_excluded, is_secret_name};
+pub use files::ListedFile;
 use jiff::civil::Date;
 pub use order::order;
 use source::{Source, SourcePosition};
@@ -99,31 +100,50 @@ struct Checked {
 }
 
 impl Draft {
-    /// Parses a draft.
-    ///
-    /// `file` is the name used in diagnostics. Its last component, without `.toml`, becomes the
-    /// entry's slug.
+    /// Parses a draft. `file` is the name used in diagnostics. Its last component, without `.toml`,
+    /// becomes the entry's slug.
     ///
     /// # Errors
     ///
     /// Returns all syntax errors. Also fails if the file name is not a valid slug or if `text`
     /// exceeds [`DRAFT_BYTES_MAX`].
     pub fn parse(file: &str, text: &str) -> Result<Self, Vec<Problem>> {
-        let (source, mut problems) = Source::parse(file, text);
         let name = file.rsplit(['/', '\\']).next().unwrap_or(file);
-        let stem = name.strip_suffix(".toml").unwrap_or(name);
-        match stem.parse() {
+        Self::parse_as(name.strip_suffix(".toml").unwrap_or(name), file, text)
+    }
+
+    /// Like [`Self::parse`], with a slug that is independent of the file's name.
+    pub fn parse_as(slug: &str, file: &str, text: &str) -> Result<Self, Vec<Problem>> {
+        let (source, mut problems) = Source::parse(file, text);
+        match slug.parse() {
             Ok(slug) if problems.is_empty() => Ok(Self { slug, source }),
             Ok(_) => Err(problems),
             Err(_) => {
                 problems.push(source.problem(&Issue::new(
                     Path::default(),
                     slug::FILE_NAME,
-                    [("actual", stem.to_owned())],
+                    [("actual", slug.to_owned())],
                 )));
                 Err(problems)
             }
         }
+    }
+
+    /// Returns the line and column of the value at `path`, or else of its nearest parent.
+    pub fn position(&self, path: &Path) -> (usize, usize) {
+        let SourcePosition { line, column } = self.source.position(path, false);
+        (line, column)
+    }
+
+    /// Returns the files and folders that the draft lists with a valid path.
+    pub fn files(&self) -> Vec<ListedFile> {
+        let mut unresolved = |_: &Path, _: &Reference, _: &[&str]| Err(RefError::NotFound);
+        let lowered = self
+            .kind()
+            .map(|kind| Lowering::new(&mut unresolved).entry(&self.source, schema::of(kind)));
+        lowered
+            .and_then(|it| it.root.map("body").map(files::listed))
+            .unwrap_or_default()
     }
 
     pub const fn slug(&self) -> &Slug {
@@ -140,29 +160,17 @@ impl Draft {
         Kind::by_label(self.source.text("kind")?).ok()
     }
 
-    /// Returns the German title without validating the draft.
-    pub fn title(&self) -> Option<&str> {
-        self.source
-            .german("title")
-            .filter(|title| !title.is_empty())
-    }
-
     /// Returns the references to other entries, each with its key path.
     pub fn references(&self) -> Vec<(Path, Reference)> {
         let mut found = Vec::new();
         if let Some(kind) = self.kind() {
             let mut record = |path: &Path, reference: &Reference, _: &[&str]| {
                 found.push((path.clone(), reference.clone()));
-                Err(RefError::Unchecked)
+                Err(RefError::NotFound)
             };
-            Lowering::new(&mut record, false).entry(&self.source, schema::of(kind));
+            Lowering::new(&mut record).entry(&self.source, schema::of(kind));
         }
         found
-    }
-
-    /// Returns all problems in the draft, sorted by line.
-    pub fn lint(&self, context: &dyn Context) -> Vec<Problem> {
-        self.check(context, false).problems
     }
 
     /// Converts the draft into an entry.
@@ -173,7 +181,7 @@ impl Draft {
     ///
     /// Returns all problems if any of them is an error.
     pub fn resolve(&self, context: &dyn Context) -> Result<Resolved, Vec<Problem>> {
-        let checked = self.check(context, true);
+        let checked = self.check(context);
         if checked
             .problems
             .iter()
@@ -205,7 +213,7 @@ impl Draft {
         })
     }
 
-    fn check(&self, context: &dyn Context, strict: bool) -> Checked {
+    fn check(&self, context: &dyn Context) -> Checked {
         let kind = match self.source.text("kind").map(Kind::by_label) {
             Some(Ok(kind)) => kind,
             other => {
@@ -269,7 +277,7 @@ impl Draft {
             mut root,
             mut issues,
             failed,
-        } = Lowering::new(&mut resolve, strict).entry(&self.source, schema);
+        } = Lowering::new(&mut resolve).entry(&self.source, schema);
         if let (Some(version), Some(Tree::Map(body))) = (older_version, root.get_mut("body")) {
             body.insert("version", version);
         }
@@ -289,8 +297,7 @@ impl Draft {
         if let Some(node) = context.local_node().filter(|_| kind == Kind::Node) {
             issues.extend(add_local_node(&mut root, node));
         }
-        let manifest = files::add_manifest(&mut root, &self.slug, context, strict, &mut issues);
-        issues.extend(files::unlisted(&root, &self.slug, context));
+        let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
         let author = context.author();
         let context_info = ValidationContext::default()
             .with_author(&author)

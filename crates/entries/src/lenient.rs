@@ -71,7 +71,7 @@ pub fn integer(text: &str) -> Option<u64> {
 
 /// Parses a euro amount such as `3500.5` or `3.500,00 €` and returns it in cents.
 ///
-/// A separator before three digits is a thousands separator. The maximum is ten billion euros.
+/// `1.500` is 1500 euros, and `1,500` is rejected as ambiguous. The maximum is ten billion euros.
 pub fn cents(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase();
     let number = ["euro", "eur", "€"]
@@ -83,7 +83,8 @@ pub fn cents(text: &str) -> Option<u64> {
         .iter()
         .find_map(|dash| number.strip_suffix(dash))
         .unwrap_or(number);
-    scalar::cents(&normalise_number(number)?)
+    let is_ambiguous = number.matches(',').count() == 1 && integer(number).is_some();
+    scalar::cents(&normalise_number(number).filter(|_| !is_ambiguous)?)
 }
 
 /// Removes digit grouping and converts the decimal separator to a point.
@@ -94,6 +95,29 @@ fn normalise_number(text: &str) -> Option<String> {
     let point = text.chars().rfind(|c| matches!(c, '.' | ','))?;
     let (before, fraction) = text.split_once(point)?;
     Some(format!("{}.{fraction}", integer(before)?))
+}
+
+/// Converts a telephone number such as `0581 82-0` to the international format.
+pub fn phone(text: &str) -> String {
+    let digits = text
+        .replace("(0)", "")
+        .replace([' ', '-', '/', '(', ')'], "");
+    match (digits.strip_prefix("00"), digits.strip_prefix('0')) {
+        (Some(rest), _) => format!("+{rest}"),
+        (None, Some(rest)) => format!("+49{rest}"),
+        (None, None) => digits,
+    }
+}
+
+/// Adds `https://` to an address such as `www.example.org/page`.
+pub fn url(text: &str) -> String {
+    let text = text.trim();
+    let host = text.split('/').next().unwrap_or_default();
+    if host.contains('.') && !host.contains(':') {
+        format!("https://{text}")
+    } else {
+        text.to_owned()
+    }
 }
 
 /// Parses a boolean in German or English.
@@ -154,7 +178,7 @@ mod tests {
             "3,500.00",
             "3\u{a0}500 EUR",
             "3.500,- €",
-            "€3,500",
+            "€3,500.0",
             "3500,0 Euro",
         ] {
             assert_eq!(cents(text), Some(350_000), "{text}");
@@ -166,6 +190,7 @@ mod tests {
             "€",
             "-1",
             "0,125",
+            "1,500",
             "3.50.0",
             "3.500.00",
             "35 00",

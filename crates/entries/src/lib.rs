@@ -2,7 +2,7 @@
 //!
 //! [`schema`] defines each kind as a table of fields, which drives the other modules: [`draft`]
 //! validates and encodes user input, [`entry`] parses received bytes by the same rules, and
-//! [`template`] and [`json_schema`] generate empty drafts and schemas for editors. Permitted values
+//! [`template`] generates empty drafts. Permitted values
 //! come from [`vocabulary`] and from the official list of counties in [`county`].
 //!
 //! The crate does no I/O and never reads the clock. Within the workspace, it depends only on
@@ -15,7 +15,6 @@ pub mod county;
 pub mod draft;
 pub mod entry;
 mod entry_ref;
-pub mod json_schema;
 pub mod kind;
 pub mod language;
 pub mod lenient;

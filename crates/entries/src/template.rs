@@ -1,12 +1,11 @@
 //! Generates the text of a new draft from the schema, with one line for each field.
 //!
 //! Required fields get an empty placeholder; all others are commented out. A template must be
-//! filled in before it can be published; `lint` reports the missing values.
+//! filled in before it can be published.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use crate::json_schema;
 use crate::kind::Kind;
 use crate::schema::{self, Field, Presence, SetBy, Shape};
 use crate::vocabulary::FILE_ROLE;
@@ -28,7 +27,7 @@ impl Template {
     }
 
     /// Sets a field to a TOML literal, such as `"03360"` or `{ value = 1 }`.
-    pub fn with(mut self, key: &str, toml: &str) -> Self {
+    fn with(mut self, key: &str, toml: &str) -> Self {
         self.values.insert(key.to_owned(), toml.to_owned());
         self
     }
@@ -40,8 +39,7 @@ impl Template {
 
     /// Renders the draft.
     pub fn render(&self) -> String {
-        let mut text = json_schema::directive(self.kind);
-        text += "# Zeilen mit # am Anfang gelten nicht. Prüfen: kreisnetz entwurf prüfen\n";
+        let mut text = "# Zeilen mit # am Anfang gelten nicht.\n".to_owned();
         // Writing to a `String` cannot fail.
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
         for field in schema::draft_fields(schema::of(self.kind)) {

@@ -38,9 +38,12 @@ pub enum TextError {
     Image,
 }
 
-/// Normalises draft text: converts it to NFC, trims it, and replaces CRLF with LF.
+/// Characters that end a line. Word uses U+000B.
+const LINE_BREAKS: [char; 6] = ['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
+
+/// Normalises draft text: converts it to NFC, trims it, and replaces all line breaks with LF.
 pub fn normalise(text: &str) -> String {
-    let text = text.replace("\r\n", "\n");
+    let text = text.replace("\r\n", "\n").replace(LINE_BREAKS, "\n");
     text.nfc().collect::<String>().trim().to_owned()
 }
 
@@ -77,12 +80,13 @@ pub fn clean_paragraphs(text: &str) -> Cleaned {
     cleaned
 }
 
-fn clean(text: &str) -> Cleaned {
+/// Normalises text and removes its forbidden characters.
+pub fn clean(text: &str) -> Cleaned {
     let mut removed = 0;
     let mut kept = String::with_capacity(text.len());
     for c in text.replace("\r\n", "\n").chars() {
         match c {
-            '\n' | '\r' | '\u{85}' | '\u{2028}' | '\u{2029}' => kept.push('\n'),
+            c if c == '\n' || LINE_BREAKS.contains(&c) => kept.push('\n'),
             '\t' => kept.push(' '),
             // U+FFFD is left over from an earlier decoding error.
             c if is_forbidden(c) || c == char::REPLACEMENT_CHARACTER => removed += 1,

@@ -88,17 +88,6 @@ impl Vocabulary {
             })
     }
 
-    /// Iterates over the labels and synonyms that [`Self::by_label`] may accept for `term`.
-    pub(crate) fn aliases(&self, term: &Term) -> impl Iterator<Item = &'static str> {
-        let synonyms = SYNONYMS
-            .iter()
-            .filter(|(name, value, _)| *name == self.name && *value == term.value);
-        let parts = term.de.split(',').chain(term.en.split(','));
-        term.words()
-            .chain(parts)
-            .chain(synonyms.flat_map(|(_, _, words)| words.iter().copied()))
-    }
-
     /// Returns the value or label most similar to `text`, if it is close enough to suggest.
     pub fn nearest(&self, text: &str) -> Option<&'static str> {
         nearest(text, self.terms.iter().flat_map(Term::words))

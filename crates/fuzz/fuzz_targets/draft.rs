@@ -1,4 +1,4 @@
-//! Fuzzes parsing, linting and resolving drafts. Drafts are untrusted because they can arrive by
+//! Fuzzes parsing and resolving drafts. Drafts are untrusted because they can arrive by
 //! email.
 #![no_main]
 
@@ -8,12 +8,9 @@ use kreisnetz_fuzz::Author;
 libfuzzer_sys::fuzz_target!(|text: &str| {
     if let Ok(draft) = Draft::parse("drafts/kuubu.toml", text) {
         let author = Author::default();
-        let problems = draft.lint(&author);
+
         if let Ok(resolved) = draft.resolve(&author) {
-            assert!(
-                resolved.entry().bytes().len() <= kreisnetz_entries::ENTRY_BYTES_MAX,
-                "{problems:?}"
-            );
+            assert!(resolved.entry().bytes().len() <= kreisnetz_entries::ENTRY_BYTES_MAX);
         }
     }
 });

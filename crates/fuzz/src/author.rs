@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{Context, FilesError, FileListing, RefError};
+use kreisnetz_entries::draft::{Context, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
@@ -44,11 +44,8 @@ impl Context for Author {
         Ok(named.with_part(reference.part().map(str::to_owned)))
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
-        Ok(FileListing {
-            files: vec![ManifestFile::new(path.clone(), 1_000, [7; 32], [8; 32])],
-            skipped: Vec::new(),
-        })
+    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+        vec![ManifestFile::new(path.clone(), 1_000, [7; 32], [8; 32])]
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {

@@ -1,6 +1,4 @@
 //! The node's home folder: file layout, permissions, and helpers for safe reads and writes.
-//!
-//! The contents of the store and drafts are handled by their own modules.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
@@ -53,9 +51,6 @@ pub const FOLDER_MODE: u32 = 0o700;
 pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
-
-/// Name of the subdirectory for the drafts of erased entries.
-pub const WITHDRAWN_FOLDER: &str = ".withdrawn";
 
 /// Name of the file that lists the software versions in use.
 pub const VERSIONS_FILE: &str = "versions-in-use.cbor";
@@ -137,14 +132,19 @@ impl Home {
         self.keys().join("transport.key")
     }
 
-    /// Default drafts directory.
-    pub fn drafts(&self) -> PathBuf {
-        self.root.join("drafts")
-    }
-
     /// Directory for our own entries that were overwritten during a catalog merge.
     pub fn conflicts(&self) -> PathBuf {
         self.root.join("conflicts")
+    }
+
+    /// Path of the changes that revert the last publication.
+    pub fn undo(&self) -> PathBuf {
+        self.root.join("undo.json")
+    }
+
+    /// Path of the digests of the entries that were last published from files.
+    pub fn file_bases(&self) -> PathBuf {
+        self.root.join("file-bases.json")
     }
 
     pub fn store(&self) -> PathBuf {

@@ -9,7 +9,8 @@ use std::path::Path;
 use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use rustix::process::geteuid;
+use rustix::process::{Gid, Uid, getegid, geteuid, getgid, getuid};
+use rustix::thread::{set_thread_groups, set_thread_res_gid, set_thread_res_uid};
 
 use super::{FOLDER_MODE, Home, Instance, create_folder, io_failure};
 
@@ -32,6 +33,21 @@ struct Owner {
 }
 
 impl Owner {
+    /// Returns the group to run as. After `chown USER`, the home's group is still root.
+    fn unprivileged_group(self) -> u32 {
+        match uzers::get_user_by_uid(self.user) {
+            Some(user) if self.group == 0 => user.primary_group_id(),
+            _ => self.group,
+        }
+    }
+
+    fn exec_failure(self, error: &std::io::Error) -> Failure {
+        Failure::internal(format!(
+            "failed to re-execute as {}: {error}",
+            user_name(self.user)
+        ))
+    }
+
     /// Creates `folder` if needed and changes its owner, non-recursively.
     fn chown_folder(self, folder: &Path) -> Result<(), Failure> {
         create_folder(folder, FOLDER_MODE)?;
@@ -197,17 +213,65 @@ impl Home {
         };
         let mut program = Command::new(SELF_EXE);
         program.args(arguments).arg0("kreisnetz");
-        // After `chown USER`, the home's group is still root. Drop that group's privileges too.
-        let group = match uzers::get_user_by_uid(owner.user) {
-            Some(user) if owner.group == 0 => user.primary_group_id(),
-            _ => owner.group,
+        Err(owner.exec_failure(
+            &program
+                .gid(owner.unprivileged_group())
+                .uid(owner.user)
+                .exec(),
+        ))
+    }
+
+    /// Like [`Self::become_owner`], but the user who ran `sudo` stays the real user, as in a setuid
+    /// program. [`Self::as_user`] can then act with her rights.
+    pub fn become_owner_for_user(&self) -> Result<(), Failure> {
+        let Some(owner) = self.owner_for_root() else {
+            return Ok(());
         };
-        // Returns only if it fails.
-        let error = program.gid(group).uid(owner.user).exec();
-        Err(Failure::internal(format!(
-            "failed to re-execute as {}: {error}",
-            user_name(owner.user)
-        )))
+        let id = std::env::var("SUDO_UID")
+            .ok()
+            .and_then(|id| id.parse().ok());
+        let Some(user) = uzers::get_user_by_uid(id.unwrap_or(0)) else {
+            return self.become_owner(&[]);
+        };
+        let groups = user.groups().unwrap_or_default();
+        let groups = Vec::from_iter(groups.iter().map(|it| Gid::from_raw(it.gid())));
+        let (uid, gid) = (
+            Uid::from_raw(owner.user),
+            Gid::from_raw(owner.unprivileged_group()),
+        );
+        // These calls affect only this thread, but `exec` ends all others.
+        let error = set_thread_groups(&groups)
+            .and_then(|()| set_thread_res_gid(Gid::from_raw(user.primary_group_id()), gid, gid))
+            .and_then(|()| set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid))
+            .map_or_else(Into::into, |()| {
+                Command::new(SELF_EXE)
+                    .args(std::env::args_os().skip(1))
+                    .arg0("kreisnetz")
+                    .exec()
+            });
+        Err(owner.exec_failure(&error))
+    }
+
+    /// Runs `work`, which accesses a `path` that the user has named, with her rights. A path inside
+    /// the home is accessed as the home's owner.
+    pub fn as_user<T>(&self, path: &Path, work: impl FnOnce() -> T) -> T {
+        let (owner, group) = (geteuid(), getegid());
+        let is_inside = std::path::absolute(path).is_ok_and(|it| it.starts_with(self.root()));
+        if owner == getuid() || is_inside {
+            return work();
+        }
+        let switch = |user, group| {
+            let switched = set_thread_res_gid(None, Some(group), None)
+                .and_then(|()| set_thread_res_uid(None, Some(user), None));
+            assert!(
+                switched.is_ok(),
+                "a thread can always take its real or saved ids"
+            );
+        };
+        switch(getuid(), getgid());
+        let result = work();
+        switch(owner, group);
+        result
     }
 
     /// Adds a hint about the home's owner to a permission error.

@@ -40,9 +40,13 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
         .into_owned())
 }
 
-/// Whether `bytes` contains a valid multi-byte UTF-8 sequence.
+/// Whether `bytes` contains a Latin letter or a punctuation mark in UTF-8. Other valid sequences
+/// arise by chance, such as `ß“` in Windows-1252.
 fn has_utf8_letters(bytes: &[u8]) -> bool {
-    bytes.utf8_chunks().any(|chunk| !chunk.valid().is_ascii())
+    let is_common = |c| matches!(c, '\u{a0}'..='\u{ff}' | '\u{2000}'..='\u{20ff}');
+    bytes
+        .utf8_chunks()
+        .any(|chunk| chunk.valid().contains(is_common))
 }
 
 fn line_of(before: &[u8]) -> usize {

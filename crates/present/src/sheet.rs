@@ -6,6 +6,7 @@ pub mod adopters;
 pub mod adoptions;
 pub mod comparison;
 pub mod hits;
+pub mod inventory;
 mod table;
 mod xlsx;
 

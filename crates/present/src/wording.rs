@@ -18,6 +18,7 @@ pub mod recalls;
 pub mod related;
 pub mod solution;
 pub mod sourcing;
+pub mod table;
 pub mod text;
 mod value;
 

@@ -39,7 +39,7 @@ impl QueryView {
     }
 
     /// Returns the entry's fields to compare, as one JSON object.
-    fn diffed_fields(&self, entry: &Entry) -> Map<String, Value> {
+    pub fn diffed_fields(&self, entry: &Entry) -> Map<String, Value> {
         let mut fields = self.body(entry.root());
         fields.retain(|key, _| !IGNORED.contains(&key.as_str()));
         if let Some(Value::Object(body)) = fields.remove("body") {

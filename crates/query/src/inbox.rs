@@ -279,7 +279,7 @@ impl QueryView {
                 let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
                 let mut item =
                     self.message(InboxKind::Refused, &name, Some(own), at, &rules.join(" "));
-                item.next = format!("kreisnetz draft lint drafts/{}.toml", leaf.slug());
+                item.next = format!("kreisnetz edit {}", leaf.slug());
                 item.problems = violations
                     .iter()
                     .map(|violation| Problem::from_violation(&name, violation))

@@ -42,12 +42,10 @@ impl QueryView {
             .first()
             .and_then(|lead| Some(self.product_tasks(lead).first()?.0));
         let by_words = || suggest_task(request.purpose.as_deref()?);
-        let mut own = self.derived.adoptions.by_adopter(self.membership.own);
+
         Ok(KnownData {
             solutions,
-            own_adoption: own
-                .find(|(subject, _)| entries.contains(subject))
-                .map(|(_, it)| it.slug.to_string()),
+
             task: chosen
                 .or_else(by_words)
                 .or_else(|| suggest_task(&request.name))

@@ -1,10 +1,7 @@
 //! Reports the origin of mirrored entries.
 
-use kreisnetz_api::{ApiResult, Day, Mirror, MirrorsData, MirrorsRequest, Warning};
+use kreisnetz_api::{Day, Mirror, Warning};
 use kreisnetz_entries::entry::Entry;
-
-use crate::{Context, Query};
-use kreisnetz_home::store::read_failure;
 
 /// Returns the origin of an entry, if it is mirrored.
 pub(super) fn mirror(entry: &Entry) -> Option<Mirror> {
@@ -33,23 +30,4 @@ pub(super) fn warnings(entry: &kreisnetz_api::Entry) -> Vec<Warning> {
     }
 
     warnings
-}
-
-impl Query for MirrorsRequest {
-    fn run(&self, context: &Context<'_>) -> ApiResult<MirrorsData> {
-        let catalogs = context.catalogs;
-        let own = catalogs.membership.own;
-        let mut data = MirrorsData::default();
-        for leaf in catalogs.reader.leaves(&own).map_err(read_failure)? {
-            data.taken.insert(leaf.slug().to_string());
-            if leaf.entry().is_none() {
-                data.withdrawn.insert(leaf.slug().to_string());
-            }
-            let found = catalogs.live_entry(&(own, leaf.slug().clone()))?;
-            if let Some(mirror) = found.and_then(|found| mirror(&found.entry)) {
-                data.mirrors.insert(leaf.slug().to_string(), mirror);
-            }
-        }
-        Ok(catalogs.respond(data))
-    }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use jiff::civil::Date;
 use kreisnetz_catalog::Change;
-use kreisnetz_entries::draft::{Context, Draft, FileListing, FilesError, RefError};
+use kreisnetz_entries::draft::{Context, Draft, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
@@ -113,11 +113,8 @@ impl Context for Author<'_> {
             .with_part(reference.part().map(str::to_owned)))
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
-        Ok(FileListing {
-            files: vec![ManifestFile::new(path.clone(), 1000, [1; 32], [2; 32])],
-            ..FileListing::default()
-        })
+    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+        vec![ManifestFile::new(path.clone(), 1000, [1; 32], [2; 32])]
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {

@@ -330,9 +330,11 @@ async function remainingTasks (entry) {
   const table = 'Name;Hersteller;Kosten jährlich\nAktenplan;Muster AG;2.400\n;Ohne Namen GmbH;\n'
   await clara.page.getByLabel('Tabelle').setInputFiles({ name: 'Software.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
   await clara.press('Weiter zur Vorschau')
-  await clara.sees('Nicht übernommen',  'Neu: Aktenplan')
-  assert(!(await clara.text()).includes('Bitte beachten Sie'))
+  await clara.sees('Aktenplan', 'Ohne Namen GmbH')
   await clara.check('table-preview')
+  await clara.page.getByLabel('C: Kosten jährlich').selectOption('yearly-net')
+  await clara.press('Jetzt veröffentlichen')
+  await clara.sees('noch nicht veröffentlicht', '2.856')
   await publish()
 
   const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))

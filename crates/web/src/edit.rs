@@ -11,18 +11,21 @@ mod form;
 mod input;
 mod layout;
 mod overview;
-mod paging;
+
 mod prefill;
 mod preview;
 mod references;
 mod searches;
 mod solution;
+mod table;
 mod tasks;
 mod wording;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::terminal;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_present::wording::text::join_nonempty;
 
 use self::editor::Editor;
 pub use self::editor::Outcome;
@@ -56,7 +59,7 @@ pub fn edit(
             (ErrorCode::NotFound, Some(&"proposals")) => ui.say("edit-gone"),
             _ => wording::failure(ui, &failure),
         };
-        message(ui, failure.http_status(), text).map(Outcome::Page)
+        message(ui, failure.http_status(), text, form).map(Outcome::Page)
     })
 }
 
@@ -66,8 +69,9 @@ pub fn reject(
     settings: &Settings,
     request: &Request,
     why: Rejection,
+    form: &Submission,
 ) -> Result<Response, Failure> {
-    rejection(&Ui::new(source, settings, request)?, why)
+    rejection(&Ui::new(source, settings, request)?, why, form)
 }
 
 fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
@@ -100,6 +104,8 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         }
         ["vouch"] => Action::Vouch,
         ["table"] => Action::Table,
+        ["table.xlsx"] => return table::template(),
+        ["undo"] => Action::Undo,
         _ => return Err(not_found()),
     };
     let is_release = matches!(segments, ["entries", _, "release"]);
@@ -111,7 +117,7 @@ fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Out
         ["proposals", id] => preview::decide(editor, id, form),
         ["proposals", id, "form"] => input::save(editor, id, form),
         ["searches"] => searches::change(editor, form),
-        _ => rejection(editor.ui, Rejection::Method).map(Outcome::Page),
+        _ => rejection(editor.ui, Rejection::Method, form).map(Outcome::Page),
     }
 }
 
@@ -119,7 +125,7 @@ const fn not_found() -> Failure {
     Failure::new(ErrorCode::NotFound)
 }
 
-fn rejection(ui: &Ui<'_>, why: Rejection) -> Result<Response, Failure> {
+fn rejection(ui: &Ui<'_>, why: Rejection, form: &Submission) -> Result<Response, Failure> {
     let (status, code) = match why {
         Rejection::Login => (403, "login"),
         Rejection::Role => (403, "role"),
@@ -130,7 +136,12 @@ fn rejection(ui: &Ui<'_>, why: Rejection) -> Result<Response, Failure> {
         Rejection::Size => (413, "size"),
         Rejection::Method => (405, "method"),
     };
-    message(ui, status, ui.say(&format!("edit-refused-{code}")))
+    message(
+        ui,
+        status,
+        ui.say(&format!("edit-refused-{code}")),
+        Some(form),
+    )
 }
 
 #[derive(Template)]
@@ -139,13 +150,33 @@ struct Message<'a> {
     ui: &'a Ui<'a>,
     /// The message to show, with one paragraph per line.
     text: String,
+    /// What the user had typed, so that it can be copied.
+    typed: String,
     mailbox: Option<Link>,
 }
 
-fn message(ui: &Ui<'_>, status: u16, text: String) -> Result<Response, Failure> {
+fn message(
+    ui: &Ui<'_>,
+    status: u16,
+    text: String,
+    form: Option<&Submission>,
+) -> Result<Response, Failure> {
+    let fields = form
+        .iter()
+        .flat_map(|form| &form.fields)
+        .filter(|(name, _)| !name.starts_with('_') && name != "digest");
+    let typed = join_nonempty(
+        fields.map(|(_, value)| terminal::block(value.trim())),
+        "\n\n",
+    );
     let mailbox = ui.feedback().map(|to| Link::new(&to, mailto(&to)));
     Ok(Response {
         status,
-        ..Response::html(&Message { ui, text, mailbox })?
+        ..Response::html(&Message {
+            ui,
+            text,
+            typed,
+            mailbox,
+        })?
     })
 }

@@ -123,11 +123,12 @@ impl Response {
     }
 
     pub(crate) fn xlsx(name: &str, sheets: &[Sheet], language: Language) -> Result<Self, Failure> {
+        Ok(Self::workbook(name, sheet::xlsx(sheets, language)?))
+    }
+
+    pub(crate) fn workbook(name: &str, bytes: Vec<u8>) -> Self {
         let media_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-        Ok(
-            Self::new(media_type, sheet::xlsx(sheets, language)?)
-                .attachment(format!("{name}.xlsx")),
-        )
+        Self::new(media_type, bytes).attachment(format!("{name}.xlsx"))
     }
 
     pub(crate) fn docx(name: &str, paper: &Paper) -> Result<Self, Failure> {

@@ -1,5 +1,5 @@
 //! Fork handling. If a catalog lost a fork, it is offered to its publisher. If one of our own
-//! entries lost a merge, it is saved as a draft.
+//! entries lost a merge, it is saved to a file.
 
 use std::time::Duration;
 
@@ -35,13 +35,13 @@ pub(super) async fn offer_losers(node: Node) {
     }
 }
 
-/// Saves our entries as drafts when a merge overwrites them. Runs forever.
+/// Saves our entries to files when a merge overwrites them. Runs forever.
 pub(super) async fn save_lost_entries(node: Node) {
     let mut changes = node.store_view.fork_changes();
     loop {
         let saved = save(node.home.clone(), &node.store_view, &node.storage).await;
         if let Err(failure) = &saved {
-            tracing::warn!(event = "lost_entries_not_saved", %failure, "entries that lost a merge stay in the store until they can be saved as drafts");
+            tracing::warn!(event = "lost_entries_not_saved", %failure, "entries that lost a merge stay in the store until they can be saved");
         }
         wait(&mut changes, saved.is_err()).await;
     }
@@ -50,7 +50,7 @@ pub(super) async fn save_lost_entries(node: Node) {
 async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Result<(), Failure> {
     let reader = store_view.reader.clone();
     let saved =
-        spawn_blocking(move || kreisnetz_authoring::save_lost_entries(&home, &reader)).await;
+        spawn_blocking(move || kreisnetz_authoring::lost_entries::save_all(&home, &reader)).await;
     let saved = saved.map_err(Failure::internal)??;
     if saved.is_empty() {
         return Ok(());

@@ -6,7 +6,6 @@ use std::thread::JoinHandle;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_authoring::drafts::schema_files;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{Home, charter_file, policy};
@@ -126,9 +125,6 @@ impl Startup {
         let mut addresses = None;
         if let Some(own) = &own {
             addresses = Some(OwnAddresses::new(config, &home, own)?);
-            // An upgrade or a restore leaves the schemas outdated or missing.
-            let drafts = home.resolve(&config.node.drafts);
-            tokio::task::spawn_blocking(move || schema_files::refresh(&drafts));
         }
         tracing::info!(
             event = "started",

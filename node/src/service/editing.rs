@@ -6,6 +6,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
+use kreisnetz_authoring::{lost_entries, undo};
+use kreisnetz_entries::Slug;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_web::{Outcome, Request, Response};
 use tokio::runtime::Handle;
@@ -64,6 +66,9 @@ impl Node {
             let id = proposal_id(&request.path).to_owned();
             let (_permit, action) = node.wait_for_slot(&id).await?;
             let may_erase = form.is_some() && matches!(action, Some(Action::Withdraw { .. }));
+            if form.is_some() {
+                node.disk_space.make_space();
+            }
             let (inner, mut form) = (node.clone(), form);
             let page = node.with_context(move |context| {
                 if let Some((form, files)) = &mut form {
@@ -86,7 +91,7 @@ impl Node {
             });
             let page = page.await;
             if may_erase {
-                node.erase_proposals().await;
+                node.erase_copies().await;
             }
             page
         });
@@ -119,13 +124,20 @@ impl Node {
         }
     }
 
-    /// Deletes or redacts the proposals that concern an erased or blocked entry. If that fails,
-    /// `status` reports it.
-    pub(crate) async fn erase_proposals(&self) {
+    /// Removes erased and blocked entries from the proposals, the record for `undo` and the entries
+    /// that lost a merge. If that fails, `status` reports it.
+    pub(crate) async fn erase_copies(&self) {
         let (node, now) = (self.clone(), moment_of(self.now()));
-        let erased = self.read(move |view| node.proposals().erase(view, now));
+        // The erasure may have been signed with a stolen key.
+        let has_alarm = self.has_alarm().await;
+        let erased = self.read(move |view| {
+            let is_erased = |slug: Slug| Ok(!has_alarm && view.must_delete(slug.as_str())?);
+            let others =
+                undo::erase(&node.home, is_erased).and(lost_entries::erase(&node.home, is_erased));
+            node.proposals().erase(view, now).and(others)
+        });
         let erased = erased.await.inspect_err(|failure| {
-            tracing::error!(event = "erasure_overdue", %failure, "failed to remove deleted entries from the proposals");
+            tracing::error!(event = "erasure_overdue", %failure, "failed to remove deleted entries from local copies");
         });
         (self.editing.has_erasure_failed).store(erased.is_err(), Ordering::Relaxed);
     }
@@ -134,11 +146,12 @@ impl Node {
         &self,
         request: Request,
         reason: Rejection,
+        form: Submission,
     ) -> Result<Response, Failure> {
         let _permit = (self.editing.slots.acquire().await).map_err(Failure::internal)?;
         let settings = self.web_settings();
         self.with_context(move |context| {
-            kreisnetz_web::reject(context, &settings, &request, reason)
+            kreisnetz_web::reject(context, &settings, &request, reason, &form)
         })
         .await
     }

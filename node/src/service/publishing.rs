@@ -4,6 +4,7 @@ use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, FetchRequest,
     PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest, WithdrawRequest,
 };
+use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use tokio::sync::watch;
 
@@ -11,7 +12,7 @@ use super::{Handler, Node, publish_from};
 
 impl Handler for PublishRequest {
     /// Maximum size of the request body. Large enough for the drafts of a full catalog.
-    const BODY_BYTES_MAX: usize = 2 * CATALOG_BYTES_MAX as usize;
+    const BODY_BYTES_MAX: usize = 4 * CATALOG_BYTES_MAX as usize;
 
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
         node.home.require_publisher()?;
@@ -22,11 +23,25 @@ impl Handler for PublishRequest {
     }
 }
 
+impl Handler for DraftRequest {
+    async fn handle(self, node: &Node) -> ApiResult<DraftText> {
+        node.home.require_publisher()?;
+        node.authoring.draft(self).await
+    }
+}
+
+impl Handler for UndoRequest {
+    async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        node.home.require_publisher()?;
+        node.authoring.undo(self).await
+    }
+}
+
 impl Handler for WithdrawRequest {
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
         node.home.require_publisher()?;
         let response = node.authoring.withdraw(self).await?;
-        node.erase_proposals().await;
+        node.erase_copies().await;
         Ok(response)
     }
 }
@@ -74,7 +89,7 @@ impl Handler for AdoptRequest {
         let mut response = node
             .authoring
             .adopt(AdoptRequest {
-                shown: self.shown.or(Some(plan.entry)),
+                shown: self.shown.or(Some(plan.publication.shown)),
                 ..self
             })
             .await?;

@@ -80,7 +80,7 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
     let publish = |index: usize, slug: &str, draft: &str| {
         let path = members[index].home.join(format!("drafts/{slug}.toml"));
         home::write_private(&path, draft)?;
-        Ok::<_, Failure>(run(index, &["publish", slug])?)
+        Ok::<_, Failure>(run(index, &["publish", &path.to_string_lossy()])?)
     };
     let adopt = |index: usize, reference: &str, more: &[&str]| {
         if reference != PRODUCT_URL {

@@ -23,7 +23,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let (target, member) = (victims.target(0), victims.publisher(1));
     // Nodes do not fetch a county's identity until it has published.
     let neighbour = victims.network.node(&victims.network.testnet.nodes[1]);
-    neighbour.json(&["publish", "--yes", "--no-input"], TIMEOUT)?;
+    neighbour.publish(TIMEOUT)?;
     victims.wait_for_catalog(&[0], &member, TIMEOUT)?;
     let delegation = victims.key_file(1, "delegation.cbor")?;
     let sent = Count::default();

@@ -101,7 +101,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         &home.join("drafts/portal.toml"),
         software("Portal für Wahlhelfer", "https://code.example/portal"),
     )?;
-    nodes[0].json_retrying(&["publish", "portal", "--yes", "--no-input"], TIMEOUT)?;
+    nodes[0].publish(TIMEOUT)?;
     for node in &nodes {
         node.poll_until(&["search", "Wahlhelfer"], TIMEOUT, |found| {
             peak = peak.max(memory(&victims));

@@ -73,12 +73,9 @@ fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> 
         .iter()
         .filter(|draft| draft.slug() == ASSET)
     {
-        draft.copy_to(&provider.home.join("drafts"))?;
+        draft.copy_to(&provider.home.join(crate::node::DRAFTS))?;
     }
-    victims
-        .network
-        .node(provider)
-        .json(&["publish", ASSET, "--yes", "--no-input"], TIMEOUT)?;
+    victims.network.node(provider).publish(TIMEOUT)?;
     let (reference, node) = (
         format!("{}/{ASSET}", provider.slug),
         victims.network.node(adopter),

@@ -27,7 +27,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
     let node = &victims.network.testnet.nodes[0];
-    let drafts = node.home.join("drafts");
+    let drafts = node.home.join(crate::node::DRAFTS);
     for draft in content::load_drafts(&node.slug)?
         .iter()
         .filter(|draft| draft.slug() == ASSET)
@@ -38,10 +38,10 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         &drafts.join(ASSET).join(FILE),
         "Programm;Betrag\n".repeat(FILE_BYTES / 16),
     )?;
-    victims.network.node(node).json(
-        &["publish", ASSET, "--yes", "--no-input"],
-        Duration::from_secs(30),
-    )?;
+    victims
+        .network
+        .node(node)
+        .publish(Duration::from_secs(30))?;
     let path = format!("/v1/entries/self/{ASSET}/files/{FILE}");
     let socket = node.home.join("run/read.sock");
     let sent = Count::default();

@@ -113,7 +113,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
 /// Demonstrates each of the ten characteristics of the Smarte.Land.Regionen funding programme.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
-        let drafts = story.member(county)?.home.join("drafts");
+        let drafts = story.member(county)?.home.join(crate::node::DRAFTS);
         for draft in content::load_drafts(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
             draft.copy_to(&drafts).map_err(Failure::from)?;
         }
@@ -126,9 +126,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
                 |_| Ok(()),
             )?;
         }
-        story
-            .node(county)?
-            .json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
+        story.node(county)?.publish(STALL_MAX)?;
     }
     for characteristic in &CHARACTERISTICS {
         story

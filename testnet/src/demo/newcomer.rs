@@ -104,11 +104,11 @@ fn join_network(story: &mut Story) -> Result<String, StepError> {
     node.poll_until(&["status"], STALL_MAX, |status| {
         expect_eq(&status::is_admitted(status).into(), true)
     })?;
-    let drafts = story.member(READER)?.home.join("drafts");
+    let drafts = story.member(READER)?.home.join(crate::node::DRAFTS);
     for draft in content::load_drafts(READER).map_err(Failure::from)? {
         draft.copy_to(&drafts).map_err(Failure::from)?;
     }
-    node.json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
+    node.publish(STALL_MAX)?;
     let profile = format!("{READER}/county");
     (story.node(AUTHOR)?).poll_until(&["show", &profile], STALL_MAX, |_| Ok(()))?;
     Ok(story

@@ -18,12 +18,12 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in COUNTIES {
         let table = content::folder().join(format!("{FOLDER}/{county}.csv"));
         let node = story.node(county)?;
-        node.json(&["draft", "import", &table.to_string_lossy()], STALL_MAX)?;
-        let drafts = story.member(county)?.home.join("drafts");
+        node.json_retrying(&["publish", &table.to_string_lossy(), "--yes"], STALL_MAX)?;
+        let drafts = story.member(county)?.home.join(crate::node::DRAFTS);
         for draft in content::load_drafts(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
             draft.copy_to(&drafts).map_err(Failure::from)?;
         }
-        node.json_retrying(&["publish", "--yes", "--no-input"], STALL_MAX)?;
+        node.publish(STALL_MAX)?;
     }
 
     story.show(

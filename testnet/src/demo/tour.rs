@@ -59,7 +59,7 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
 }
 
 fn publish_update(story: &mut Story) -> Result<String, StepError> {
-    let drafts = story.member(AUTHOR)?.home.join("drafts");
+    let drafts = story.member(AUTHOR)?.home.join(crate::node::DRAFTS);
     let draft = drafts.join(format!("{SLUG}.toml"));
     let newer = (fs::read_to_string(&draft).map_err(Failure::at_file(&draft))?)
         .replace(
@@ -68,7 +68,10 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
         )
         .replace("yearly = 4800", "yearly = 4500");
     fs::write(&draft, newer).map_err(Failure::at_file(&draft))?;
-    story.show(AUTHOR, &["publish", SLUG, "--yes"])?;
+    story.show(
+        AUTHOR,
+        &["publish", &story.node(AUTHOR)?.drafts(Some(SLUG)), "--yes"],
+    )?;
     wait_for_message(story, "new_version")?;
     let diff = ["show", REFERENCE, "--diff"];
     let shown = story.node(READER)?.json(&diff, STALL_MAX)?;

@@ -110,7 +110,7 @@ fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
         .network
         .start_with_env(&[corrupt], &[&THROTTLE_ENV[..], &[CORRUPT_ENV]].concat())?;
 
-    let drafts = story.member(AUTHOR)?.home.join("drafts");
+    let drafts = story.member(AUTHOR)?.home.join(crate::node::DRAFTS);
     for draft in content::load_drafts(FOLDER).map_err(Failure::from)? {
         draft.copy_to(&drafts).map_err(Failure::from)?;
     }
@@ -121,7 +121,10 @@ fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
             source,
         })
     })?;
-    story.show(AUTHOR, &["publish", SLUG, "--yes"])?;
+    story.show(
+        AUTHOR,
+        &["publish", &story.node(AUTHOR)?.drafts(Some(SLUG)), "--yes"],
+    )?;
     story
         .network
         .for_each(&indices(story, &HOLDERS)?, |_, node| {

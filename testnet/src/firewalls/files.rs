@@ -58,15 +58,13 @@ pub(super) fn transfer(
 /// Publishes an asset with one file of random bytes and returns its reference.
 fn publish(network: &Network, county: usize, bytes: u64) -> Result<String, Failure> {
     let member = &network.testnet.nodes[county];
-    let drafts = member.home.join("drafts");
+    let drafts = member.home.join(crate::node::DRAFTS);
     for draft in content::load_drafts(DRAFT)? {
         draft.copy_to(&drafts)?;
     }
     let material = drafts.join(SLUG).join(MATERIAL);
     write_random(&material, bytes).map_err(Failure::at_file(&material))?;
-    let published = network
-        .node(member)
-        .json(&["publish", SLUG, "--yes", "--no-input"], ADOPT_TIMEOUT);
+    let published = network.node(member).publish(ADOPT_TIMEOUT);
     published.map_err(|error| Failure::from(error).at_node(&member.slug))?;
     Ok(format!("{}/{SLUG}", member.slug))
 }

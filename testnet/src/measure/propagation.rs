@@ -117,13 +117,16 @@ pub(crate) fn publish(
         "kind = \"service\"\ntitle = \"Messung\"\nsummary = {{ de = \"{text}\" }}\ndescription = {{ de = \"{text} {EXPLANATION}\" }}\n\
          tasks = [\"ehrenamt\"]\nkeywords = [\"Messung\"]\nstate = \"operation\"\naudience = [\"associations\"]\n"
     );
-    let path = member.home.join("drafts").join(format!("{SLUG}.toml"));
+    let path = member
+        .home
+        .join(crate::node::DRAFTS)
+        .join(format!("{SLUG}.toml"));
     fs::write(&path, draft).map_err(|source| crate::home::HomeError::Io { path, source })?;
     let timeout_arg = format!("{}s", timeout.saturating_sub(TIMEOUT_MARGIN).as_secs());
     let response = network.node(member).json(
         &[
             "publish",
-            SLUG,
+            &network.node(member).drafts(Some(SLUG)),
             "--yes",
             "--no-input",
             "--timeout",

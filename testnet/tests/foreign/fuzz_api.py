@@ -23,8 +23,7 @@ BEYOND_SCHEMA = (
     # One field or request requires or excludes another.
      "missing_input", "product_", "recall_",
     # Grammars and limits that the schema only approximates.
-    "address", "amount", "contract_until", "personal_note", "query_bytes", "query_filters", "query_words", "reference", "slug",
-    "stated_version",
+    "address", "amount", "contract_until", "mirror_source", "query_bytes", "query_filters", "query_words", "reference", "slug",
 )
 # Flags of the fields whose valid values form an open set or depend on another field.
 OPEN_FIELDS = ("--kind", "--land", "--licence", "--where", "--since")
@@ -71,11 +70,12 @@ def valid_requests(url, peer):
         "POST /v1/charter/file": {"body": {"examine": charter}},
         "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},
         "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
+        "POST /v1/draft": {"body": {"slug": "county"}},
         "POST /v1/peers/dial": {"body": {"address": peer}},
         "POST /v1/recall": {"body": {"slug": "landraeume", "reason": "Die Anmeldung lässt sich umgehen."}},
         "POST /v1/trust": {"body": {"county": "uelzen", "rule": "block", "dry_run": True}},
         "POST /v1/vouch": {"body": {"county": "uelzen"}},
-        "POST /v1/withdraw": {"body": {"slug": "landraeume", "reason": "mistake"}},
+        "POST /v1/withdraw": {"body": {"slugs": ["landraeume"], "reason": "mistake"}},
     }
 
 

@@ -313,12 +313,15 @@ mod tests {
     fn round_trip_preserves_order() {
         let members = read_archive(&build_archive(&[
             ("backup.json", b"{}"),
-            ("drafts/kuubu/a.txt", b""),
+            ("conflicts/kuubu/a.txt", b""),
             ("config.toml", b"x = 1"),
         ]))
         .unwrap();
         let names: Vec<&str> = members.iter().map(|(name, _)| name.as_str()).collect();
-        assert_eq!(names, ["backup.json", "drafts/kuubu/a.txt", "config.toml"]);
+        assert_eq!(
+            names,
+            ["backup.json", "conflicts/kuubu/a.txt", "config.toml"]
+        );
         assert_eq!(members[2].1, b"x = 1");
     }
 

@@ -1,7 +1,7 @@
 //! The published files in a backup.
 //!
 //! A manifest is stored as `blobs/DIGEST.manifest`. A file is stored as `blobs/SHA256`, unless another
-//! member has the same content, as its draft usually does.
+//! member has the same content.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;

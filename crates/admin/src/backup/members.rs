@@ -2,17 +2,14 @@
 
 use std::fs;
 use std::io::ErrorKind;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 
-use kreisnetz_entries::json_schema;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::proposals;
-use kreisnetz_home::{VERSIONS_FILE, WITHDRAWN_FOLDER, charter_file, io_failure, is_absent};
+use kreisnetz_home::{VERSIONS_FILE, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
-
-use super::clear_home::REPLACED_PREFIX;
 
 /// The files at the top of the home that a backup contains.
 const FILES: [&str; 6] = [
@@ -24,29 +21,14 @@ const FILES: [&str; 6] = [
     kreisnetz_home::policy::FILE_NAME,
 ];
 
-/// Names that no folder of a backup may have. The folder of drafts can have any other name.
-const RESERVED: [&str; 6] = [
-    "keys",
-    "run",
-    "blobs",
-    "index",
-    "identity.cbor",
-    "store.redb",
-];
+const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 
 /// Whether a restore may write the file `name` into the home.
 pub(super) fn is_restorable(name: &str) -> bool {
     match name.split_once('/') {
-        Some((folder, _)) => is_restorable_folder(folder),
+        Some((folder, _)) => FOLDERS.contains(&folder),
         None => FILES.contains(&name),
     }
-}
-
-fn is_restorable_folder(name: &str) -> bool {
-    !(RESERVED.contains(&name)
-        || FILES.contains(&name)
-        || name.starts_with('.')
-        || name.starts_with(REPLACED_PREFIX))
 }
 
 /// A file to back up and its name in the archive.
@@ -59,40 +41,18 @@ pub(super) struct Member {
 #[derive(Debug, Default)]
 pub(super) struct Members {
     pub(super) files: Vec<Member>,
-    /// Paths skipped because they are symlinks or outside the home.
+    /// Paths skipped because they are symlinks.
     pub(super) outside: Vec<String>,
 }
 
-/// Lists the files to back up, such as settings and drafts. Symlinks are skipped.
+/// Lists the files to back up, such as settings and proposals. Symlinks are skipped.
 pub(super) fn list_members(loaded: &LoadedConfig) -> Result<Members, Failure> {
-    let (home, node) = (loaded.home(), &loaded.config.node);
+    let home = loaded.home();
     let mut members = Members::default();
-    for name in FILES {
+    for name in FILES.into_iter().chain(FOLDERS) {
         add(home.join(name), name.to_owned(), &mut members)?;
     }
-    match archive_name(home, &node.drafts) {
-        Some(name) => add_folder(&home.join(&node.drafts), &name, &mut members)?,
-        None => members.outside.push(node.drafts.display().to_string()),
-    }
-    add(home.join("conflicts"), "conflicts".to_owned(), &mut members)?;
-    let name = proposals::FOLDER;
-    add(home.join(name), name.to_owned(), &mut members)?;
     Ok(members)
-}
-
-/// Returns the name of `path` in the archive, or `None` if a restore would not write there.
-///
-/// The name is normalised as in a tar header, so that it matches the checksum list.
-fn archive_name(home: &Path, path: &Path) -> Option<String> {
-    let full = home.join(path);
-    let parts = full.strip_prefix(home).ok()?.components();
-    let path: PathBuf = parts.filter(|part| *part != Component::CurDir).collect();
-    let is_inside = path
-        .components()
-        .all(|part| matches!(part, Component::Normal(_)));
-    path.to_str()
-        .filter(|name| is_inside && !name.is_empty() && is_restorable(&format!("{name}/")))
-        .map(str::to_owned)
 }
 
 fn add_folder(folder: &Path, name: &str, members: &mut Members) -> Result<(), Failure> {
@@ -107,18 +67,10 @@ fn add_folder(folder: &Path, name: &str, members: &mut Members) -> Result<(), Fa
         .map_err(|error| io_failure(folder, &error))?;
     paths.sort();
     for path in paths {
-        // Draft names are always UTF-8.
         let Some(part) = path.file_name().and_then(|part| part.to_str()) else {
             continue;
         };
-        // The node writes the schemas again when it starts.
-        if ![
-            WITHDRAWN_FOLDER,
-            json_schema::FOLDER,
-            proposals::INCOMING_FOLDER,
-        ]
-        .contains(&part)
-        {
+        if part != proposals::INCOMING_FOLDER {
             let name = format!("{name}/{part}");
             add(path, name, members)?;
         }
@@ -143,7 +95,11 @@ mod tests {
 
     #[test]
     fn restores_only_what_a_backup_contains() {
-        for name in ["config.toml", "drafts/kuubu.toml", "entwuerfe/kuubu/.plan"] {
+        for name in [
+            "config.toml",
+            "proposals/log.jsonl",
+            "conflicts/kuubu.1/.plan",
+        ] {
             assert!(is_restorable(name), "{name}");
         }
         for name in [

@@ -1,4 +1,4 @@
-//! Restores a home from a backup: settings, drafts, and a new store with identity and catalog.
+//! Restores a home from a backup: settings, proposals, and a new store with identity and catalog.
 //!
 //! The restored home has no keys. `recover` creates them.
 

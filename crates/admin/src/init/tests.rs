@@ -405,7 +405,7 @@ fn dry_run_writes_nothing() {
         ..request(folder.path())
     })
     .unwrap();
-    assert_eq!(plan.data.files.len(), 8);
+    assert_eq!(plan.data.files.len(), 6);
     assert!(!folder.path().join("home").exists() && !folder.path().join("sheet.txt").exists());
 }
 

@@ -206,8 +206,7 @@ fn recovery_replaces_signing_and_transport_keys() {
             .all(|(before, after)| *before != after)
     );
     assert_eq!(county.slugs(), ["a", "b"]);
-    let draft = fs::read_to_string(county.home.drafts().join("node.toml")).unwrap();
-    assert!(draft.contains(&data.peer_id.unwrap()));
+    assert!(data.peer_id.is_some());
     let next = county.publish(vec![put("c")]);
     assert_eq!(
         (next.head().epoch, next.head().seq),
@@ -485,20 +484,6 @@ fn recovery_ignores_settings_from_a_backup() {
     });
     assert_eq!(data.unwrap().peers_asked, 0);
     assert!(county.loaded().config.network.bootstrap.is_empty());
-}
-
-#[test]
-fn backup_normalises_drafts_path() {
-    let county = County::new();
-    let members = || crate::backup::verify(&county.backup()).unwrap().members;
-    let (expected, absolute) = (members(), county.home.drafts());
-    for path in ["./drafts", "drafts/", absolute.to_str().unwrap()] {
-        county
-            .loaded()
-            .set("node.drafts", path, false, false)
-            .unwrap();
-        assert_eq!(members(), expected, "{path}");
-    }
 }
 
 #[test]

@@ -80,7 +80,6 @@ trust-ignored = wird nicht mehr gezeigt
 error-not_found-vouch = Sie bürgen nicht für { $county }
 hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 
-
 vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Identität dieses AGS: { $id }
 lapsing =
     { $count ->

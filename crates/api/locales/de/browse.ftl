@@ -38,12 +38,7 @@ error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; fü
 hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
 error-usage-page_url = Diese Adresse ist nicht die Seite eines Eintrags: { $value }
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
-error-not_found-edit = Einen Entwurf „{ $name }“ gibt es nicht
-hint-not_found-edit =
-    Ihre Entwürfe: kreisnetz entwurf liste
-    neu anlegen: kreisnetz entwurf neu ART NAME
 error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht installiert
-error-usage-editor_terminal = Ein Editor benötigt ein Terminal
 hint-usage-editor = setzen Sie EDITOR, oder öffnen Sie die Datei selbst: { $path }
 
 hint-unknown_command-use = verwenden Sie: kreisnetz { $instead }
@@ -67,7 +62,7 @@ hint-unknown_command-leave =
 hint-unknown_command-update =
     die Kataloge aktualisieren: kreisnetz abgleichen
     zur neuen Version eines Eintrags wechseln: kreisnetz nachnutzen EINTRAG --update
-    Änderungen am eigenen Eintrag: kreisnetz veröffentlichen NAME
+    Änderungen am eigenen Eintrag: kreisnetz bearbeiten NAME
 hint-unknown_command-upgrade =
     neuere Versionen Ihrer Nachnutzungen: kreisnetz nachnutzungen --newer
     zu einer davon wechseln: kreisnetz nachnutzen EINTRAG --update
@@ -79,17 +74,15 @@ hint-unknown_command-install =
     die Dateien eines Eintrags speichern: kreisnetz herunterladen EINTRAG
     die Nachnutzung durch Ihren Kreis melden: kreisnetz nachnutzen EINTRAG
 hint-unknown_command-create =
-    einen Eintrag anlegen: kreisnetz entwurf neu ART NAME
-    die Nachnutzung durch Ihren Kreis melden: kreisnetz nachnutzen EINTRAG
+    einen Eintrag anlegen: kreisnetz neu ART
+    einen Eintrag ändern: kreisnetz bearbeiten NAME
+    Dateien oder eine Tabelle veröffentlichen: kreisnetz veröffentlichen DATEI
 hint-unknown_command-push =
-    Ihre Entwürfe signieren und veröffentlichen: kreisnetz veröffentlichen
-    zuvor einen Entwurf anlegen: kreisnetz entwurf neu ART NAME
+    Dateien oder eine Tabelle signieren und veröffentlichen: kreisnetz veröffentlichen DATEI
+    einen Eintrag anlegen: kreisnetz neu ART
 hint-unknown_command-remove =
     einen eigenen Eintrag zurückziehen: kreisnetz zurückziehen NAME
     eine Nachnutzung beenden: kreisnetz nachnutzen EINTRAG --stage beendet
-hint-unknown_command-remove_draft =
-    ein Entwurf ist eine Datei, die Sie löschen können: drafts/NAME.toml im Datenordner
-    einen veröffentlichten Eintrag zurückziehen: kreisnetz zurückziehen NAME
 hint-unknown_command-log =
     die letzten Änderungen in den Katalogen: kreisnetz liste neueste
     die Versionen eines Eintrags: kreisnetz zeige EINTRAG --versions
@@ -108,13 +101,13 @@ hint-unknown_command-restore =
     nach Verlust oder Diebstahl des Schlüssels: kreisnetz wiederherstellen
 hint-unknown_command-check =
     den Knoten prüfen: kreisnetz diagnose
-    Ihre Entwürfe prüfen: kreisnetz entwurf prüfen
+    Ihre Dateien prüfen: kreisnetz veröffentlichen DATEI --dry-run
     ein Bündel prüfen: kreisnetz importieren DATEI --dry-run
 hint-unknown_command-follow =
     die letzten Änderungen in den Katalogen: kreisnetz liste neueste
     für Nachrichten zu einem Eintrag Interesse bekunden: kreisnetz nachnutzen EINTRAG
 hint-unknown_command-contact = der Eintrag nennt die zuständige Stelle: kreisnetz zeige EINTRAG
-hint-unknown_command-rate = Erfahrungen veröffentlichen Sie als Evaluation: kreisnetz entwurf neu evaluation NAME
+hint-unknown_command-rate = Erfahrungen veröffentlichen Sie als Evaluation: kreisnetz neu Bericht
 
 help-command-list =
     kreisnetz liste [WAS]: in den Katalogen stöbern; ohne WAS eine Übersicht
@@ -153,9 +146,10 @@ help-topic-all =
       posteingang, inbox             Neues für Ihren Kreis
     Veröffentlichen
       einrichten, init               mit Ihrem Kreis beitreten
-      entwurf, draft                 Entwürfe anlegen, bearbeiten und prüfen
-      veröffentlichen, publish       Entwürfe signieren und veröffentlichen
-      zurückziehen, withdraw         einen Eintrag zurückziehen
+      veröffentlichen, publish       Dateien oder eine Tabelle veröffentlichen
+      neu, new · bearbeiten, edit    einen Eintrag anlegen · ändern
+      zurückziehen, withdraw         Einträge zurückziehen
+      rückgängig, undo               die letzte Veröffentlichung zurücknehmen
       rückruf, recall                vor Versionen eines Eintrags warnen
     Mitglieder
       einladen, invite               eine Einladung erstellen

@@ -70,7 +70,7 @@ refused-hash_mismatch = die Einträge weichen von den signierten ab
 refused-internal = er ließ sich nicht mit Ihrem Katalog zusammenführen; der Grund steht im Protokoll des Knotens
 refused-cut_off = er ist in der Datei nur unvollständig enthalten
 
-warning-no_export_url = Dateien ohne Abrufadresse wurden weggelassen: { $where }; der Anbieter kann dafür export_url im Entwurf „node“ eintragen
+warning-no_export_url = Dateien ohne Abrufadresse wurden weggelassen: { $where }; der Anbieter kann dafür export_url im Eintrag „node“ eintragen
 warning-bundle_cut_off = das Bündel ist abgeschnitten
 warning-bundle_altered = das Bündel wurde nachträglich verändert
 
@@ -83,8 +83,8 @@ error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Pr
 hint-exists-yes = mit --yes ersetzen
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
-    eigene Software beschreiben: kreisnetz entwurf neu Dienst NAME
-    eine Tabelle oder publiccode.yml einlesen: kreisnetz draft import DATEI
+    eigene Software beschreiben: kreisnetz neu Dienst
+    eine Tabelle oder publiccode.yml einlesen: kreisnetz veroeffentlichen DATEI
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
 hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
 hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern

@@ -65,7 +65,6 @@ withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei and
 adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/N]
 acknowledge-go-on = Bestätigen? [j/N]
 
-
 error-usage-name_invalid = „{ $value }“ ist kein gültiger Name für { $flag }
 error-usage-name_alike = „{ $name }“ könnte für { $county } gehalten werden
 error-usage-name_needless = Der Name eines Kreises ergibt sich aus dem amtlichen Verzeichnis; --name gilt nur für Gemeinden

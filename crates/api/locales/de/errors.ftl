@@ -35,7 +35,6 @@ error-usage-missing =
 error-usage-no_value = { $flag } verlangt einen Wert
 error-usage-conflict = { $flag } und { $other } schließen sich aus
 error-usage-repeated = { $flag } ist doppelt angegeben
-error-usage-vouch_draft = Für eine Bürgschaft gibt es keinen Entwurf
 error-usage-query = Die Anfrage ist fehlerhaft
 error-usage-query_value = „{ $value }“ ist kein gültiger Wert für { $field }
 error-usage-query_bytes = Die Anfrage hat { $number } Bytes; gesucht wird mit höchstens { $limit }
@@ -99,7 +98,6 @@ error-not_found-version = { $ref } gibt es hier nicht in der Version { $version 
 error-not_found-adoption = Dieser Kreis nutzt { $ref } nicht
 error-not_found-adopted_version = Die übernommene Version von { $ref } lag diesem Knoten nie vor
 error-not_found-message = Eine Nachricht { $message } gibt es nicht
-error-not_found-draft = Einen Entwurf „{ $draft }“ gibt es nicht
 error-not_found-key = Eine Einstellung „{ $key }“ gibt es nicht
 error-not_found-file = Eine Datei { $file } gibt es nicht
 error-not_found-topic = Ein Hilfethema „{ $topic }“ gibt es nicht
@@ -140,9 +138,8 @@ error-recalled-ref = { $ref } wurde vom Anbieter zurückgerufen
 
 error-declined = Abgebrochen; es wurde nichts geändert
 
-error-draft_invalid = Entwürfe haben Fehler; es wurde nichts gespeichert
-error-draft_invalid-adopt = Die Angaben sind ungültig; es wurde nichts gespeichert
-error-draft_invalid-errors = { $errors } Fehler in den Entwürfen; es wurde nichts gespeichert
+error-draft_invalid = Die Angaben enthalten Fehler; es wurde nichts veröffentlicht
+error-draft_invalid-errors = { $errors } Fehler in den Angaben; es wurde nichts veröffentlicht
 error-draft_invalid-reason = { $reason }; es wurde nichts gespeichert
 error-draft_invalid-file = { $path }: { $why }; nichts wurde signiert
 
@@ -260,3 +257,11 @@ error-store_incompatible-found = Die Datenbank { $path } hat Format { $found }; 
 error-interrupted = Abgebrochen. Was bereits erledigt war, bleibt erhalten.
 
 error-terminated = Vom System beendet
+error-usage-new_kind = Diese Art von Eintrag wird nicht mit „neu“ angelegt
+hint-usage-new_kind = verwenden Sie kreisnetz bearbeiten county, kreisnetz bearbeiten node, kreisnetz bürgen oder kreisnetz rückruf
+error-usage-one_input = Es lässt sich nur eine Tabelle oder Quelle auf einmal veröffentlichen
+error-usage-temporary_file = Dies ist eine versteckte oder temporäre Datei; bitte wählen Sie das Dokument selbst
+error-import_invalid-no_drafts = { $file } enthält keine Datei mit der Endung .toml
+hint-import_invalid-no_drafts = um einen Ordner mit publiccode.yml-Dateien zu spiegeln, ergänzen Sie --source QUELLE
+error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur für die letzte Veröffentlichung
+warning-recover_files = Die Wiederherstellung ist abgeschlossen, aber die Dateien wurden nicht aus der Sicherung übernommen: { $where }

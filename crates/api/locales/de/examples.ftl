@@ -20,18 +20,14 @@ help-examples-doctor =
     kreisnetz diagnose --pre https://kreisnetz.kreis.example
 
 help-examples-publish =
-    kreisnetz veröffentlichen --dry-run
-    kreisnetz veröffentlichen rufbus
+    kreisnetz veröffentlichen software.xlsx
+    kreisnetz veröffentlichen katalog/ --dry-run
 
 help-examples-withdraw =
     kreisnetz zurückziehen rufbus --reason Irrtum
 
 help-examples-acknowledge =
     kreisnetz bestätigen --dry-run
-
-help-examples-draft =
-    kreisnetz entwurf neu Dienst rufbus --task rufbus
-    kreisnetz entwurf bearbeiten rufbus
 
 help-examples-search =
     kreisnetz suche Helfer für Vereine
@@ -121,3 +117,11 @@ help-examples-man =
 help-examples-help =
     kreisnetz hilfe suche
     kreisnetz hilfe alle
+help-examples-new =
+    kreisnetz neu Dienst
+    kreisnetz neu software.xlsx
+help-examples-edit =
+    kreisnetz bearbeiten county
+    kreisnetz bearbeiten rufbus
+help-examples-undo =
+    kreisnetz rückgängig --dry-run

@@ -16,8 +16,8 @@ help-top =
     Mitmachen
       einrichten              mit Ihrem Kreis beitreten
       nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
-      entwurf                 eigene Einträge schreiben
-      veröffentlichen         Entwürfe signieren und veröffentlichen
+      veröffentlichen DATEI   Ihre Softwareliste veröffentlichen
+      neu ART                 einen eigenen Eintrag schreiben
 
     Optionen und Beispiele: kreisnetz hilfe BEFEHL
     Alle Befehle, auch auf Englisch: kreisnetz hilfe alle
@@ -37,7 +37,7 @@ help-global =
 help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 
 help-command-init =
-    kreisnetz init: legt Identität, Schlüssel, config.toml und erste Entwürfe an
+    kreisnetz init: legt Identität, Schlüssel und config.toml an
 
     Zuvor: kreisnetz verbinden. Fragt fehlende Angaben ab, nennt mögliche Bürgen
     und entwirft die E-Mail an sie. Ein zweiter Aufruf behält die Identität bei.
@@ -96,27 +96,32 @@ help-command-doctor =
     Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
 
 help-command-publish =
-    kreisnetz veröffentlichen [NAME…]: signiert und veröffentlicht Ihre Entwürfe
+    kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
 
+    PFAD ist eine TOML-Datei, ein Ordner davon, eine Tabelle (.xlsx, .ods, .csv)
+    oder eine publiccode.yml. Beim ersten Mal wird Ihr Profil mit veröffentlicht.
+
+      --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
+                           Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
+                           (C17=TEXT), Blatt=NAME, Kopfzeile=3, Kodierung=cp850
+      --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            bestätigen, dass Ihre Einträge noch zutreffen
       --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
-                           Identität übernehmen, mit Dateien und Entwürfen
+                           Identität übernehmen; PFAD wählt dann Einträge aus
 
-    Ohne NAME bleiben Änderungen durch `nachnutzen` und `zurückziehen` erhalten.
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
-    Neue Version: im Entwurf `version` und `release_notes` (Neuerungen) ändern.
 
 help-command-withdraw =
-    kreisnetz zurückziehen NAME: zieht einen Eintrag zurück
+    kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
 
     Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
     Rückruf, rechtlich oder Personenbezug ändern.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
                            oder Zusammenlegung
-      --source QUELLE      statt NAME: beendet die Spiegelung dieser Quelle, zieht
-                           alle ihre Einträge zurück und löscht deren Entwürfe
+      --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
+      --source QUELLE      alle aus dieser Quelle gespiegelten Einträge
 
 help-command-acknowledge =
     kreisnetz acknowledge: bestätigt Stände, die dieser Rechner nicht signiert hat
@@ -124,26 +129,7 @@ help-command-acknowledge =
     `status` meldet solche Stände, bis Sie sie bestätigen. Sie sind harmlos, wenn
     dieser Rechner zurückgesetzt oder kopiert wurde. Andernfalls ist der
     Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover` aus.
-    Beim Zusammenführen verdrängte Einträge liegen als Entwürfe in conflicts/.
-
-help-command-draft =
-    kreisnetz entwurf: verwaltet die Entwürfe (TOML-Dateien im Ordner drafts/)
-
-      liste, list          alle Entwürfe, und ob sie veröffentlicht sind
-      neu, new ART NAME    einen Entwurf anlegen: Dienst, Lösung, Frage …
-        --title "TEXT"     der Titel
-        --task AUFGABE     etwa Rufbus; alle nennt: kreisnetz hilfe aufgaben
-      bearbeiten, edit NAME
-                           in $VISUAL oder $EDITOR öffnen und danach prüfen; für eine
-                           neue Version `version` und `release_notes` ändern
-      prüfen, lint [PFAD]  Entwürfe prüfen; nennt Fehler mit Datei und Zeile
-      import TABELLE       Ihre Softwareliste (.xlsx, .ods, .csv), auch erneut
-        --map "SPALTE=FELD"  ordnet eine Überschrift zu, etwa Tool=Name
-      import DATEI         eine publiccode.yml (oder - für Standardeingabe)
-      import ORDNER --source QUELLE
-                           spiegelt alle publiccode.yml eines Ordners oder
-                           Archivs (tar, tar.gz, zip), etwa aus openCode;
-                           mit derselben QUELLE wird der Stand aktualisiert
+    Beim Zusammenführen verdrängte Einträge liegen als Dateien in conflicts/.
 
 help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
@@ -325,7 +311,7 @@ help-command-trust =
     Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
 
 help-command-backup =
-    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Entwürfe in
+    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Vorschläge in
     einer tar-Datei. Schlüssel werden nicht gesichert.
 
       backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
@@ -446,7 +432,7 @@ help-topic-environment =
     LC_ALL LC_MESSAGES LANG        Sprache, wenn nicht --lang oder ui.lang
     NO_COLOR TERM COLUMNS LINES    Farbe und Größe des Fensters
     PAGER                          für lange Ausgaben; Vorgabe less -FRX, leer: keiner
-    VISUAL EDITOR                  der Editor für „entwurf bearbeiten“
+    VISUAL EDITOR                  der Editor für „bearbeiten“
     ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
     HTTPS_PROXY                    Proxy, wenn proxy.url auf env steht
     STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt
@@ -466,7 +452,7 @@ help-topic-formats =
 
     --json liefert ein Dokument: schema, data, as_of, source (node oder store),
     warnings; auch ein Fehler ist ein Dokument. Fehlendes ist null. Zeiten sind
-    RFC 3339 in UTC, Geld in Cent, Größen in Bytes. Entwürfe sind TOML, Einträge
+    RFC 3339 in UTC, Geld in Cent, Größen in Bytes. Dateien sind TOML, Einträge
     deterministisches CBOR.
 
 help-topic-accessibility =
@@ -557,10 +543,9 @@ help-slug = { $slug } (Code { $exit }): { $message }
 # die IT behalten ihren englischen Namen aus den Anleitungen.
 command-name =
     { $command ->
-        [draft-lint] entwurf prüfen
-        [draft-list] entwurf liste
-        [draft-new] entwurf neu
-        [draft] entwurf
+        [edit] bearbeiten
+        [new] neu
+        [undo] rückgängig
         [publish] veröffentlichen
         [withdraw] zurückziehen
         [recall] rückruf
@@ -579,3 +564,22 @@ command-name =
         [help] hilfe
        *[other] {""}
     }
+help-command-new =
+    kreisnetz neu ART: legt einen Eintrag im Editor an und veröffentlicht ihn
+
+    ART ist Lösung, Dienst, Nutzung, Bericht, Frage, Hilfsangebot, Förderprogramm
+    oder eine publiccode.yml als Ausgangspunkt. DATEI.xlsx legt stattdessen eine
+    Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage.
+
+      --title WORTE        der Titel
+help-command-edit =
+    kreisnetz bearbeiten NAME: ändert einen eigenen Eintrag im Editor
+
+    Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
+    bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
+    erscheint nur der Text. Neue Version: `version` und `release_notes` ändern.
+help-command-undo =
+    kreisnetz rückgängig: macht die letzte Veröffentlichung rückgängig
+
+    Neue Einträge werden als Irrtum zurückgezogen, geänderte und zurückgezogene
+    wiederhergestellt. Andere Kreise können die Angaben bereits gelesen haben.

@@ -4,7 +4,6 @@ hint-not_ready = kreisnetz status
 hint-usage = kreisnetz hilfe
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-command = kreisnetz hilfe { $command }
-hint-usage-vouch_draft = kreisnetz bürgen KREIS
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 hint-unknown_command = kreisnetz hilfe
@@ -26,7 +25,6 @@ hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen
 hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
 hint-not_found-key = kreisnetz config show
 hint-not_found-topic = kreisnetz hilfe
-hint-not_found-draft = kreisnetz entwurf liste
 hint-not_found-nearest = meinten Sie „{ $nearest }“?
 hint-withdrawn = kreisnetz suche WORT
 hint-expectation_failed = kreisnetz veröffentlichen --dry-run
@@ -48,10 +46,7 @@ hint-recalled =
     fragen Sie den Anbieter; der Kontakt steht in der Anzeige
     trotzdem nachnutzen: --despite-recall
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
-hint-draft_invalid-adopt = korrigieren Sie die genannte Angabe und wiederholen Sie den Befehl
-hint-draft_invalid =
-    kreisnetz entwurf prüfen
-    nur einen fertigen Entwurf veröffentlichen: kreisnetz veröffentlichen NAME
+hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8

@@ -11,24 +11,6 @@ hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $r
 
 ## The report of an import
 
-mirror-new = Neu:
-mirror-more = und { $count } weitere (vollständige Liste mit --json)
-mirror-changed = Geändert:
-mirror-kept = Ihre eigenen Angaben bleiben erhalten; nicht übernommen wurde:
-mirror-delisted = Nicht mehr geführt; entfällt nach dem Veröffentlichen in der Suche:
-mirror-left-out = Ohne diese Angaben übernommen:
-mirror-refused = Abgelehnt:
-mirror-shrinks = Programme aus { $source }, die in diesen Dateien fehlen und nicht mehr geführt würden: { $delisted } von { $listed }. Jede Übernahme muss alle Dateien der Quelle enthalten.
-mirror-shrinks-go-on = Trotzdem übernehmen? [j/N]
-warning-mirror_drafts_kept = Die Einträge sind zurückgezogen, aber ihre Entwürfe ließen sich nicht löschen: { $where }
-mirror-totals = { $files ->
-        [one] 1 Datei
-       *[other] { $files } Dateien
-    } aus { $source }: { $new } neu, { $changed } geändert, { $unchanged } unverändert, { $refused } abgelehnt{ $delisted ->
-        [0] {""}
-       *[other] ; { $delisted } nicht mehr geführt
-    }
-
 ## Refusals
 
 problem-mirror_unreadable = { $reason ->
@@ -48,12 +30,11 @@ problem-mirror_incomplete = { $lacking ->
 problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernommene Datei { $other }
 problem-mirror_ambiguous = nennt denselben Quelltext (url) wie { $other }; welche Datei das Original ist, lässt sich nicht erkennen. Entfernen Sie die Kopie
 error-not_found-mirror = Aus { $source } ist kein gespiegelter Eintrag veröffentlicht
-hint-not_found-mirror = den Namen der Quelle finden Sie in jedem gespiegelten Entwurf unter mirror
-problem-mirror_erased = wurde als { $slug } zur Löschung zurückgezogen oder gesperrt; um es wieder zu spiegeln, löschen Sie seine Zeile in { $list } im Ordner der Entwürfe
+hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: kreisnetz liste meine
 problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
-error-missing_input-mirror_source = Ordner und Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
+error-missing_input-mirror_source = Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
 hint-missing_input-mirror_source =
-    nennen Sie die Quelle, zum Beispiel: kreisnetz entwurf import { $file } --source openCode
+    nennen Sie die Quelle, zum Beispiel: kreisnetz veröffentlichen { $file } --source openCode
     für eigene Software geben Sie den Pfad der publiccode.yml an
 error-usage-mirror_source = --source erwartet einen Namen oder eine Adresse mit 1 bis { $limit } Zeichen
 error-import_invalid-collection_format = { $file } ist weder ein Ordner noch ein Archiv im Format tar, tar.gz oder zip
@@ -62,8 +43,6 @@ error-import_invalid-collection_empty = { $file } enthält keine verwendbare pub
 hint-import_invalid-collection_empty = gelesen werden Dateien mit der Endung .yml oder .yaml, aber keine Verknüpfungen und keine versteckten Dateien
 error-import_invalid-collection_damaged = Das Archiv { $file } lässt sich nicht vollständig lesen ({ $why }); es wurde nichts geändert
 hint-import_invalid-collection_damaged = laden Sie es erneut herunter, oder entpacken Sie es und geben Sie den Ordner an
-error-import_invalid-mirror_record = Die Datei { $file } mit dem Stand der letzten Übernahme ist in Zeile { $line } beschädigt
-hint-import_invalid-mirror_record = stellen Sie die Datei aus einer Sicherung wieder her; wenn Sie sie löschen, überschreibt die nächste Übernahme Ihre Änderungen an gespiegelten Entwürfen
 error-too_large-collection = { $file } ist zum Spiegeln zu groß oder hat ein zu langes Inhaltsverzeichnis; es wurde nichts geändert
 hint-too_large-collection =
     zulässig sind { $files } YAML-Dateien mit zusammen { $yaml } MiB, bei Archiven { $packed } MiB gepackt und { $unpacked } MiB entpackt
@@ -96,3 +75,4 @@ web-products = Produkte
 error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „ähnliche“ fehlt daher der Kreis
 hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste ähnliche uelzen
 
+problem-mirror_withdrawn = übersprungen, weil { $slug } zurückgezogen oder gesperrt wurde

@@ -16,9 +16,6 @@ help-examples-recall =
     kreisnetz rückruf kuubu --versions 2.1.0 --reason "Anmeldung umgehbar"
     kreisnetz rückruf kuubu --all-clear "Fehlalarm, die Anmeldung ist sicher"
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/N]
-recall-label-versions = Versionen
-recall-label-reason = Grund
-recall-label-all-clear = Entwarnung
 
 recall-all-versions = alle Versionen
 recall-versions =
@@ -48,7 +45,6 @@ web-news-label-files_changed = Dateien geändert
 
 adopt-version = Version
 adopt-version-private = bleibt auf diesem Rechner und in seinen Sicherungen
-adopt-version-public = wird öffentlich; nach einem Rückruf sehen alle, ob Sie betroffen sind
 adopt-recorded = Version { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht
 
 warning-files_changed = Die Dateien von { $where } wurden seit Ihrer Nachnutzung geändert, die Version aber nicht

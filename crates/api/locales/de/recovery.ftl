@@ -91,13 +91,9 @@ recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
 warning-recover_missed_newer = Ein anderer Knoten hat einen neueren Katalog, der nicht heruntergeladen werden konnte. Mit dem Signieren dieses Katalogs gehen die neueren Änderungen verloren
 warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: kreisnetz satzung übernehmen DATEI
-warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Entwürfe führen Sie zuerst aus: kreisnetz backup restore DATEI
+warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Vorschläge führen Sie zuerst aus: kreisnetz backup restore DATEI
 warning-recover_recalls = Die Fassungen mit Dateien des Diebes werden anhand ihrer Versionsnummer zurückgerufen. Hat er eine Ihrer Nummern beibehalten, trifft der Rückruf auch Ihre Fassung: Veröffentlichen Sie diese unter einer neuen Nummer
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
-warning-recover_drafts = Die Wiederherstellung ist abgeschlossen, aber die Entwürfe wurden nicht angepasst oder ihre Dateien nicht übernommen: { $where }
-warning-recover_new_drafts = Fehlende Entwürfe wurden aus den veröffentlichten Einträgen in { $where } neu erstellt. Unveröffentlichte Änderungen enthält nur eine Sicherung
-warning-recover_draft_files = Diesen Entwürfen fehlen ihre Dateien: { $where }. Veröffentlicht bleiben sie. Legen Sie die Dateien vor einer Änderung in den Ordner NAME/ neben dem Entwurf; Sie erhalten sie mit kreisnetz zeige EINTRAG --file PFAD -o DATEI
-warning-recover_no_draft = Für diese Einträge kann diese Programmversion keinen Entwurf erstellen; sie bleiben veröffentlicht: { $where }
 warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie für neue Mitglieder Adressen vor, die auf /p2p/{ $where } enden: kreisnetz satzung vorschlagen --address
 
 error-usage-sheet_in_home = { $file } liegt im Datenordner; dort ginge das Blatt mit dem Rechner verloren oder würde mit ihm gestohlen

@@ -52,9 +52,6 @@ column-epoch = Epoche
 column-issued = Signiert
 column-entries = Einträge
 column-link = Anschluss
-column-draft = Entwurf
-column-errors = Fehler
-column-warnings = Warnungen
 column-key = Schlüssel
 column-value = Wert
 column-origin = Herkunft
@@ -93,7 +90,7 @@ search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene E
 search-next-word = Treffer gibt es mit: kreisnetz suche { $word }
 search-next-request =
     So fragen Sie alle Kreise:
-      kreisnetz entwurf neu Frage { $slug } --title "{ $words }"
+      kreisnetz neu Frage --title "{ $words }"
 search-next-record = Vermerk für die Akte: kreisnetz vorlage --search "{ $words }"
 search-why = Hinweis
 
@@ -241,10 +238,7 @@ adopt-files =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
-adopt-signed = Nutzung eingetragen, Katalog Nr. { $seq }; öffentlich sind auch Kosten, Aufwand und Bemerkung
 warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; binnen eines Tages löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn, bis sie davon erfahren. Wer die Dateien nachnutzt, wird gebeten, sie zu löschen. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.
-warning-draft_set_aside = Der Entwurf und seine Dateien liegen jetzt in { $where } und werden binnen eines Tages gelöscht. Kopieren Sie vorher heraus, was Sie noch brauchen, und veröffentlichen Sie eine bereinigte Fassung möglichst unter einem neuen Kurznamen.
-warning-draft_not_set_aside = Der Eintrag ist zurückgezogen, aber sein Entwurf ließ sich nicht verschieben. Bitte löschen Sie ihn mit seinen Dateien selbst: { $where }
 withdrawal-blocked = gesperrt
 adoption-title = { $title } in { $adopter }
 adoption-summary =
@@ -270,42 +264,23 @@ adopt-would-fetch =
        *[other] { $count } Dateien
     }, { $size }: { $missing } noch zu laden von { $holders }
 adopt-note = Bemerkung
-adopt-cost-once = Einmalige Kosten (€)
-adopt-cost-year = Kosten im Jahr (€)
-adopt-effort = Personentage
-adopt-model = Betriebsmodell
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
-adopt-would-product = Vorschau: Nutzung des Produkts „{ $name }“, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
-adopt-public-product = Kreis, Produkt, Stufe und alle hier genannten Angaben, als { $ref }
-adopt-address = Adresse
-adopt-vendor = Hersteller
-adopt-summary = Zweck
 warning-product_ignored = { $where } ist ein Eintrag des Netzes; --title und --vendor gelten nur für Produkte ohne Eintrag und wurden nicht übernommen
 error-missing_input-product_title = Für { $ref } fehlt der Name des Produkts
 hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref } --title NAME
 error-missing_input-product_source = Der Name allein bestimmt kein Produkt
 hint-missing_input-product_source = nennen Sie seine Webseite oder den Hersteller: kreisnetz nachnutzen ADRESSE --title NAME, oder --vendor HERSTELLER
 error-usage-product_url = „{ $value }“ ist keine Webadresse wie https://hersteller.example/produkt
-warning-product_name_version = Die eingesetzte Version wird nicht öffentlich; das Produkt heißt „{ $where }“
-warning-product_url_shortened = Die Adresse enthielt Parameter, eine Version oder eine Kennung; öffentlich wird nur { $where }
 warning-product_similar = Ihr Kreis hat bereits eine ähnliche Nutzung angegeben: { $where }. Ist dasselbe Produkt gemeint, ändern Sie besser diese: kreisnetz nachnutzen { $where }
 warning-product_known = Meinen Sie eine Lösung, die andere schon eingetragen haben? Ansehen: kreisnetz zeige { $where }. Stattdessen diese eintragen: kreisnetz nachnutzen { $where }
 warning-task_suggested = Wofür nutzen Sie es? Passt diese Aufgabe, ergänzen Sie: --task { $where }
 warning-task_missing = Wofür nutzen Sie es? Ergänzen Sie --task, damit andere es finden. Die Aufgaben: kreisnetz hilfe aufgaben
 warning-other_matches = So heißt auch ein Produkt: { $where }
-error-usage-product_internal_url = „{ $value }“ sieht nach einer internen Adresse oder Ihrer eigenen Installation aus
-hint-usage-product_internal_url = nennen Sie die Produktseite des Herstellers, oder statt einer Adresse --vendor HERSTELLER; bei einer Eigenentwicklung ist Ihr Kreis der Hersteller
-error-usage-stated_version = „{ $value }“ in { $flag } sieht nach der eingesetzten Version aus. Die Angabe wäre öffentlich; lassen Sie die Version weg
-error-usage-product_drafted = Für dieses oder ein ähnliches Produkt gibt es bereits den unveröffentlichten Entwurf { $slug }
-hint-usage-product_drafted = veröffentlichen Sie ihn zuerst (kreisnetz veröffentlichen { $slug }), oder löschen Sie ihn
 error-usage-product_ambiguous = Ihr Kreis nutzt mehrere Produkte, auf die das zutrifft; nennen Sie eines davon: { $refs }
 error-usage-product_version = Ein Produkt ohne Eintrag hat keine Versionen und keine Dateien; lassen Sie { $flag } weg
-error-usage-contract_until = „{ $value }“ ist kein gültiges Datum für --contract-until; schreiben Sie etwa 31.12.2028
 error-usage-document = „{ $value }“ ist keine veröffentlichte Lösung Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Lösung
-adopt-would = Vorschau: Nachnutzung von { $ref }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
-adopt-would-version = Vorschau: Nachnutzung von { $ref } { $version }, Stufe „{ $stage }“, Katalog Nr. { $seq }.
 publisher-id = Kennung
 publisher-digits = Prüfziffern
 publisher-path = Aufnahme
@@ -330,10 +305,6 @@ adoptions-next = Weiter: kreisnetz zeige { $ref }
 
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
-publish-left-out = { $count ->
-    [one] Ein Entwurf hat Fehler und wird übersprungen; die übrigen sind davon nicht betroffen.
-   *[other] { $count } Entwürfe haben Fehler und werden übersprungen; die übrigen sind davon nicht betroffen.
-}
 publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name }, Nr. { $after }:
 publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):
 publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
@@ -361,51 +332,12 @@ publish-files =
         [one] Mit { $slug } wird 1 Datei veröffentlicht:
        *[other] Mit { $slug } werden { $count } Dateien veröffentlicht:
     }
-publish-files-more = … und { $count } weitere, alle mit: kreisnetz veröffentlichen { $slug } -n --json
+publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size }
-publish-how = Es wurde nichts gespeichert. Weiter: kreisnetz veröffentlichen{ $slugs }
-publish-how-withdraw =
-    Es wurde nichts gespeichert.
-    Weiter: kreisnetz zurückziehen { $slug } --reason GRUND
-
-drafts-none = Es gibt keine Entwürfe.
-drafts-next-none = Weiter: kreisnetz entwurf neu ART NAME
-drafts-next-lint = Weiter: kreisnetz entwurf prüfen
-drafts-next = Weiter: kreisnetz veröffentlichen --dry-run
-draft-updated = Entwurf auf den Stand der Datei gebracht ({ $kind }): { $path }
-draft-would-update = Vorschau: Der Entwurf wird aktualisiert ({ $kind }): { $path }
-draft-changes = Geändert:
-draft-unchanged = Die Datei enthält keine Änderungen.
-draft-kept = Ihre Angaben bleiben erhalten; die Datei weicht hier ab:
-draft-made = Entwurf angelegt ({ $kind }): { $path }
-draft-images =
-    Die Datei nennt Bilder, die neben ihr liegen. Ist der Entwurf veröffentlicht, kann sie jeder sehen:
-      { $images }
-draft-images-go-on = In den Entwurf übernehmen? [J/n]
-draft-imported = Entwurf übernommen ({ $kind }): { $path }
-draft-would = Vorschau: neuer Entwurf ({ $kind }): { $path }
-draft-origin = Aus
-draft-files = Behalten
-draft-open = Noch auszufüllen
-draft-next = Weiter: { $path } bearbeiten, dann kreisnetz entwurf prüfen
-draft-state-new = neu
-draft-state-changed = geändert
-draft-state-published = veröffentlicht
-draft-state-invalid = fehlerhaft
-draft-state-withdrawn = zurückgezogen
-draft-state-overtaken = überholt
-lint-counts =
-    { $drafts ->
-        [one] 1 Entwurf
-       *[other] { $drafts } Entwürfe
-    }, { $errors } Fehler, { $warnings ->
-        [one] 1 Warnung
-       *[other] { $warnings } Warnungen
-    }
 
 init-keys = Schlüssel erzeugt; Prüfziffern { $digits }
 init-network = Netz „{ $name }“, Prüfziffern der Satzung: { $digits }
@@ -421,7 +353,6 @@ version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkr
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 origin-default = eingebaut
 
-warning-drafts_not_noted = Welche Entwürfe veröffentlicht sind, ließ sich nicht notieren ({ $where }); das nächste `veröffentlichen` könnte rückgängig machen, was `nachnutzen` und `zurückziehen` ändern
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt
 warning-newer_version = { $where }: benötigt eine neuere Version von kreisnetz und fehlt deshalb in der Suche
 warning-field_hidden = { $where }: diese Angabe ist ungültig und wird nicht angezeigt
@@ -510,12 +441,12 @@ status-current-on =
 
 adopt-licence = Lizenz
 adopt-needs = Voraussetzungen
-adopt-public = Öffentlich
-adopt-public-what = Kreis, Stufe, Betriebsmodell, Kosten, Aufwand und Bemerkung, als { $ref }
-adopt-undo = Rückgängig
 compare-period = Laufzeit
 compare-funder = Fördergeber
 compare-target = Zielgruppe
 compare-projects = Vorhaben
 yes = ja
 no = nein
+edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: kreisnetz veröffentlichen { $path }
+edit-again = Erneut bearbeiten? [J/n]
+publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen software.xlsx. Einen Eintrag schreiben: kreisnetz neu ART

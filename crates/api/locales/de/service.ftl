@@ -13,7 +13,7 @@ check-backup_old =
        *[other] die neueste Sicherung in { $folder } ist vom { $day }
     }
 check-backup_old-hint = jetzt sichern: kreisnetz backup create; den Timer prüfen: systemctl status kreisnetz-backup.timer kreisnetz-backup.service
-help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Entwürfe und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
+help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Vorschläge und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
 error-not_found-no_backup = In { $folder } liegt keine Sicherung
 hint-not_found-no_backup = jetzt sichern: kreisnetz backup create
 error-not_found-unpublished = Es gibt noch keinen Katalog, der gesichert werden könnte

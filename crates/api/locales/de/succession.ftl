@@ -53,21 +53,17 @@ check-entries_old = seit einem Jahr weder geändert noch bestätigt: { $names }
 check-entries_old-hint = Überholtes berichtigen oder zurückziehen, dann: kreisnetz veröffentlichen --confirm
 help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Dabei ändert sich nur ein Datum in Ihrem Eintrag `county`; Nachnutzer sehen keine neue Version.
 publish-confirms = Damit bestätigen Sie, dass alle Ihre veröffentlichten Einträge noch zutreffen. Es ändert sich nur das Datum in Ihrem Eintrag county.
-error-usage-county_draft = Das Datum der Bestätigung steht in Ihrem Eintrag county. Dessen Entwurf fehlt oder enthält unveröffentlichte Änderungen
-hint-usage-county_draft = kreisnetz veröffentlichen county; dann diesen Befehl wiederholen
 
 ## Einträge übernehmen
 
 error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren Identität von { $name }
-hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls kopieren Sie deren Entwürfe außer node.toml in Ihren Entwurfsordner, dann: kreisnetz veröffentlichen
+hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
 error-usage-not_successor = { $name } und Ihr Kreis nennen einander nicht als Rechtsvorgänger und Rechtsnachfolger, oder einer von beiden ist kein unbestrittenes Mitglied
 hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
 error-usage-no_succession = { $name } ist weder Rechtsvorgänger noch eine frühere Identität Ihres Kreises
-hint-usage-no_succession = Nur Kreise haben Rechtsnachfolger, und Partner haben keine früheren Identitäten. Kopieren Sie stattdessen die Entwürfe, dann: kreisnetz veröffentlichen
+hint-usage-no_succession = Nur Kreise haben Rechtsnachfolger, und Partner haben keine früheren Identitäten.
 warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig wären oder ihr Name vergeben ist: { $where }
-warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder Rechtsnachfolger als Sie. Übertragen Sie diese in drafts/county.toml und veröffentlichen Sie den Eintrag; sonst werden Verweise nicht weitergeleitet
-warning-drafts_taken_over = Die Entwürfe dieser Einträge liegen jetzt in { $where }. Bitte prüfen Sie die Kontaktangaben
-warning-drafts_not_written = Die Einträge sind veröffentlicht, aber ihre Entwürfe wurden nicht geschrieben: { $where }. Wiederholen Sie den Befehl
+warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder Rechtsnachfolger als Sie. Übertragen Sie diese mit kreisnetz bearbeiten county; sonst werden Verweise nicht weitergeleitet
 warning-files_not_taken_over = Veröffentlicht, aber die Dateien konnten noch nicht abgerufen oder gespeichert werden: { $where }. Wiederholen Sie den Befehl später; eine neue Identität muss dafür unter Umständen erst aufgenommen sein
 warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Anbieters ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
 warning-predecessor_returns = Ohne diesen Eintrag führen Verweise wieder zu { $where }, und dessen Nachnutzer werden nicht benachrichtigt. Ziehen Sie ihn mit dem Wiederherstellungsblatt des alten Kreises ebenfalls zurück

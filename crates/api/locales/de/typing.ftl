@@ -7,7 +7,6 @@ error-usage-choice =
     }. Zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 error-usage-task = { $flag }: Eine Aufgabe „{ $value }“ gibt es nicht
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
-error-usage-amount = „{ $value }“ ist kein gültiger Betrag für { $flag }; schreiben Sie etwa 3500 oder 3.500,00
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-unknown_command-actions = kreisnetz hilfe { $parent }
 hint-unknown_command-search =
@@ -23,7 +22,6 @@ error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträg
 hint-not_found-words = danach suchen: kreisnetz suche { $words }
 hint-usage-words = danach suchen: kreisnetz suche { $words }
 problem-ref_nearest = Einen Eintrag „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
-draft-next-complete = Weiter: den Entwurf durchlesen, dann kreisnetz veröffentlichen { $slug }
 greeting =
     Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
 
@@ -40,7 +38,7 @@ greeting =
       kreisnetz zeige 1
 
     Eine eigene Lösung anbieten:
-      kreisnetz entwurf neu Lösung NAME
+      kreisnetz neu Lösung
 
     Weitere Befehle: kreisnetz hilfe
 error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }
@@ -51,10 +49,6 @@ hint-usage-table_ending = nehmen Sie -o tabelle.xlsx, oder --json für Programme
 error-usage-show_output = -o speichert hier die Liste der Nutzer als .xlsx oder eine beiliegende Datei, die Sie mit --file nennen
 error-not_found-no_folder = Den Ordner { $parent } gibt es nicht
 search-past-end = --offset überspringt alle Treffer. Wählen Sie eine kleinere Zahl oder lassen Sie es weg.
-hint-exists-draft =
-    bearbeiten Sie diese Datei, oder wählen Sie einen anderen Namen
-    um neu anzufangen, löschen Sie die Datei und wiederholen den Befehl
-draft-discard = Zum Verwerfen oder vor einem neuen Versuch: rm { $path }
 hint-usage-show_output =
     ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.docx
     die beiliegenden Dateien: kreisnetz zeige { $ref } --files

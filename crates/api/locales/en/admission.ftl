@@ -80,7 +80,6 @@ trust-ignored = is not shown any more
 error-not_found-vouch = you do not vouch for { $county }
 hint-not_found-vouch = your vouches: kreisnetz vouch
 
-
 vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
 lapsing =
     { $count ->

@@ -38,12 +38,7 @@ error-missing_input-neighbours = this data folder belongs to no county, so "neig
 hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
 error-usage-page_url = this URL is not the page of an entry: { $value }
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
-error-not_found-edit = there is no draft "{ $name }"
-hint-not_found-edit =
-    your drafts: kreisnetz draft list
-    to create it: kreisnetz draft new KIND NAME
 error-usage-editor = the editor failed or is not installed
-error-usage-editor_terminal = an editor needs a terminal
 hint-usage-editor = set EDITOR, or open the file yourself: { $path }
 
 hint-unknown_command-use = use: kreisnetz { $instead }
@@ -67,7 +62,7 @@ hint-unknown_command-leave =
 hint-unknown_command-update =
     to refresh the catalogs: kreisnetz sync
     to move to an entry's new version: kreisnetz adopt REF --update
-    to publish changes to your own entry: kreisnetz publish NAME
+    to change your own entry: kreisnetz edit NAME
 hint-unknown_command-upgrade =
     to list newer versions of what you use: kreisnetz adoptions --newer
     to move to one: kreisnetz adopt REF --update
@@ -79,17 +74,15 @@ hint-unknown_command-install =
     to save the files of an entry: kreisnetz download REF
     to declare that your county uses it: kreisnetz adopt REF
 hint-unknown_command-create =
-    to write an entry: kreisnetz draft new KIND NAME
-    to declare that your county uses an entry: kreisnetz adopt REF
+    to write an entry: kreisnetz new KIND
+    to change one: kreisnetz edit NAME
+    to publish files or a table: kreisnetz publish FILE
 hint-unknown_command-push =
-    to sign and publish your drafts: kreisnetz publish
-    to write a draft first: kreisnetz draft new KIND NAME
+    to sign and publish files or a table: kreisnetz publish FILE
+    to write an entry: kreisnetz new KIND
 hint-unknown_command-remove =
     to withdraw one of your entries: kreisnetz withdraw NAME
     to end an adoption: kreisnetz adopt REF --stage ended
-hint-unknown_command-remove_draft =
-    a draft is a file that you can delete: drafts/NAME.toml in the data folder
-    to withdraw a published entry: kreisnetz withdraw NAME
 hint-unknown_command-log =
     latest changes to the catalogs: kreisnetz list newest
     versions of an entry: kreisnetz show REF --versions
@@ -99,7 +92,7 @@ hint-unknown_command-diff =
     what a county offers and uses: kreisnetz show COUNTY
     what similar counties use: kreisnetz list similar
     changes since your adoption: kreisnetz show REF --diff
-    your unpublished changes: kreisnetz publish --dry-run
+    what your files would change: kreisnetz publish FILE --dry-run
 hint-unknown_command-approve =
     to list who waits for admission: kreisnetz pending
     to vouch for one of them: kreisnetz vouch COUNTY
@@ -108,13 +101,13 @@ hint-unknown_command-restore =
     after a lost or stolen key: kreisnetz recover
 hint-unknown_command-check =
     the node: kreisnetz doctor
-    your drafts: kreisnetz draft lint
+    your files: kreisnetz publish FILE --dry-run
     a bundle: kreisnetz import FILE --dry-run
 hint-unknown_command-follow =
     latest changes to the catalogs: kreisnetz list newest
     to get news about an entry, declare your interest: kreisnetz adopt REF
 hint-unknown_command-contact = the entry names whom to ask: kreisnetz show REF
-hint-unknown_command-rate = experience is published as an evaluation: kreisnetz draft new evaluation NAME
+hint-unknown_command-rate = experience is published as an evaluation: kreisnetz new report
 
 help-command-list =
     kreisnetz list [WHAT]: browse the catalogs; without WHAT, an overview
@@ -147,8 +140,9 @@ help-topic-all =
       adoptions                 list your adoptions
       inbox                     read news for your county
     Publish
-      init · draft              join with your county · create and edit drafts
-      publish · withdraw        sign and publish drafts · withdraw an entry
+      init · publish            join with your county · publish files or a table
+      new · edit                write an entry · change one
+      withdraw · undo           withdraw entries · revert the last publication
       recall                    warn against versions of an entry
     Members
       invite · pending · vouch  invite · list applicants · vouch for one

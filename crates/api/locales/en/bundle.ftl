@@ -70,7 +70,7 @@ refused-hash_mismatch = its entries are not those that were signed
 refused-internal = it could not be merged with your own catalog; the node's log says why
 refused-cut_off = the file ends in the middle of it
 
-warning-no_export_url = files left out, because nobody could fetch them: { $where }; an export_url in the draft "node" of their county would include them
+warning-no_export_url = files left out, because nobody could fetch them: { $where }; an export_url in the entry "node" of their county would include them
 warning-bundle_cut_off = the bundle is cut off
 warning-bundle_altered = the bundle was modified or damaged
 
@@ -83,8 +83,8 @@ error-store_damaged-export = the bundle broke off; the node's log says why
 hint-exists-yes = replace it with --yes
 hint-import_invalid-bundle =
     kreisnetz export bundle -o FILE makes one, at another county
-    to describe your own software: kreisnetz draft new service NAME
-    to import a table or publiccode.yml: kreisnetz draft import FILE
+    to describe your own software: kreisnetz new service
+    to import a table or publiccode.yml: kreisnetz publish FILE
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-bundle_newer = install the newer kreisnetz
 hint-network_mismatch-bundle = ask for a bundle of your own network

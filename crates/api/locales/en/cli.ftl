@@ -65,7 +65,6 @@ withdraw-go-on = The withdrawal will be public, and others keep their copies. Si
 adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/N]
 acknowledge-go-on = Acknowledge them? [y/N]
 
-
 error-usage-name_invalid = "{ $value }" is not a valid name for { $flag }
 error-usage-name_alike = "{ $name }" could be mistaken for { $county }
 error-usage-name_needless = counties use their name from the official list; --name is only for municipalities

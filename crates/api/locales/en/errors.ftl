@@ -18,7 +18,6 @@ error-usage-missing =
 error-usage-no_value = { $flag } needs a value
 error-usage-conflict = { $flag } and { $other } cannot be used together
 error-usage-repeated = { $flag } was given twice
-error-usage-vouch_draft = a vouch cannot be written as a draft
 error-usage-query = the query string is malformed
 error-usage-query_value = "{ $value }" is not a valid value for { $field }
 error-usage-query_bytes = the query has { $number } bytes; the limit is { $limit }
@@ -82,7 +81,6 @@ error-not_found-version = { $ref } has no version { $version } here
 error-not_found-adoption = this county does not use { $ref }
 error-not_found-adopted_version = the version of { $ref } that was adopted was never held by this node
 error-not_found-message = there is no message { $message }
-error-not_found-draft = there is no draft "{ $draft }"
 error-not_found-key = there is no setting "{ $key }"
 error-not_found-file = there is no file { $file }
 error-not_found-topic = there is no help topic "{ $topic }"
@@ -123,9 +121,8 @@ error-recalled-ref = { $ref } was recalled by its publisher
 
 error-declined = declined; nothing was done
 
-error-draft_invalid = drafts have errors; nothing was written
-error-draft_invalid-adopt = the values are invalid; nothing was saved
-error-draft_invalid-errors = errors in the drafts: { $errors }; nothing was written
+error-draft_invalid = the input has errors; nothing was published
+error-draft_invalid-errors = errors in the input: { $errors }; nothing was published
 error-draft_invalid-reason = { $reason }; nothing was written
 error-draft_invalid-file = { $path }: { $why }; nothing was signed
 
@@ -243,3 +240,11 @@ error-store_incompatible-found = the store { $path } has format { $found }, but 
 error-interrupted = Interrupted. What was already done is kept.
 
 error-terminated = ended by the system
+error-usage-new_kind = this kind of entry is not written with new
+hint-usage-new_kind = use kreisnetz edit county, kreisnetz edit node, kreisnetz vouch or kreisnetz recall
+error-usage-one_input = only one table or software directory can be published at a time
+error-usage-temporary_file = this is a hidden or temporary file; please choose the document itself
+error-import_invalid-no_drafts = { $file } contains no .toml file
+hint-import_invalid-no_drafts = to mirror a folder of publiccode.yml files, add --source NAME
+error-not_found-undo = there is nothing to undo; only the last publication can be undone
+warning-recover_files = the recovery is complete, but the files were not taken from the backup: { $where }

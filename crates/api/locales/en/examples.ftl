@@ -20,18 +20,14 @@ help-examples-doctor =
     kreisnetz doctor --pre https://kreisnetz.kreis.example
 
 help-examples-publish =
-    kreisnetz publish --dry-run
-    kreisnetz publish rufbus
+    kreisnetz publish software.xlsx
+    kreisnetz publish katalog/ --dry-run
 
 help-examples-withdraw =
     kreisnetz withdraw rufbus --reason mistake
 
 help-examples-acknowledge =
     kreisnetz acknowledge --dry-run
-
-help-examples-draft =
-    kreisnetz draft new service rufbus --task rufbus
-    kreisnetz draft edit rufbus
 
 help-examples-search =
     kreisnetz search volunteers
@@ -121,3 +117,11 @@ help-examples-man =
 help-examples-help =
     kreisnetz help search
     kreisnetz help all
+help-examples-new =
+    kreisnetz new service
+    kreisnetz new software.xlsx
+help-examples-edit =
+    kreisnetz edit county
+    kreisnetz edit rufbus
+help-examples-undo =
+    kreisnetz undo --dry-run

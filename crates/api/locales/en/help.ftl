@@ -16,8 +16,8 @@ help-top =
     Take part
       init                 join with your county
       adopt REF            declare that your county uses an entry
-      draft                write your own entries
-      publish              sign and publish them
+      publish FILE         publish your software list
+      new KIND             write an entry of your own
 
     Flags and examples: kreisnetz help COMMAND
     All commands and topics: kreisnetz help all
@@ -37,7 +37,7 @@ help-global =
 help-global-see = Global flags: kreisnetz help flags
 
 help-command-init =
-    kreisnetz init: create an identity, keys, config.toml and initial drafts
+    kreisnetz init: create an identity, keys and config.toml
 
     Run kreisnetz connect first. Prompts for missing values, lists the members to
     ask for a vouch and writes the e-mail. A second run keeps the identity.
@@ -93,26 +93,31 @@ help-command-doctor =
     Exit codes: 0 no problems, 3 warnings, 1 errors.
 
 help-command-publish =
-    kreisnetz publish [SLUG…]: sign and publish the changes in your drafts
+    kreisnetz publish [PATH…]: show what would become public, ask, and sign it
 
+    PATH is a TOML file, a folder of them, a table (.xlsx, .ods, .csv) or a
+    publiccode.yml. The first publication includes your profile.
+
+      --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
+                           amount (D=yearly,thousands,net), a row (17=no), a cell
+                           (C17=TEXT), sheet=NAME, headings=3 or encoding=cp850
+      --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm that your unchanged entries are still accurate
-      --from COUNTY        import the entries, files and drafts of a predecessor
-                           or of your county's previous identity
+      --from COUNTY        take the entries of a predecessor, or of your county's
+                           previous identity; PATH then selects slugs
 
-    Entries since changed by `adopt` or `withdraw` are skipped unless named.
     If no node runs, the command itself hands the change and its files over.
-    To release a new version, change `version` and `release_notes` in the draft.
 
 help-command-withdraw =
-    kreisnetz withdraw SLUG: withdraw an entry
+    kreisnetz withdraw SLUG…: withdraw entries, also by a pattern such as 'alt-*'
 
     A note with the reason stays public. You can later change the reason to recall,
     legal or personal-data.
 
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
-      --source NAME        instead of SLUG: stop mirroring this source, withdraw
-                           all its entries and delete their drafts
+      --all                everything but your profile, node, vouches and recalls
+      --source NAME        all entries mirrored from this source
 
 help-command-acknowledge =
     kreisnetz acknowledge: accept heads that this machine did not sign
@@ -120,25 +125,7 @@ help-command-acknowledge =
     `status` reports such heads until you acknowledge them. They are harmless if
     this machine was restored or cloned. Otherwise the signing key was stolen: run
     `kreisnetz recover` instead. Entries that were overridden when the catalogs
-    were merged are saved as drafts in conflicts/.
-
-help-command-draft =
-    kreisnetz draft: manage drafts, the TOML files in drafts/ in the data folder
-
-      draft list           list drafts and whether they are published
-      draft new KIND SLUG  create a draft from a template: service, asset, report …
-        --title "WORDS"    the title
-        --task T           a task, such as rufbus; see kreisnetz help tasks
-      draft edit SLUG      open a draft in $VISUAL or $EDITOR, then check it; for a
-                           new release, change `version` and `release_notes`
-      draft lint [PATH…]   check drafts and report errors with file and line
-      draft import TABLE   import or update your inventory (.xlsx, .ods, .csv)
-        --map "COL=FIELD"  assign a heading, such as Tool=name
-      draft import FILE    import a publiccode.yml (- for stdin)
-      draft import FOLDER --source NAME
-                           mirror all publiccode.yml files in a folder or archive
-                           (tar, tar.gz, zip) from a public directory such as
-                           openCode. Repeat with the same NAME to update
+    were merged are saved as files in conflicts/.
 
 help-command-search =
     kreisnetz search WORD…: search entries, matching German and English word forms
@@ -317,7 +304,7 @@ help-command-trust =
     to require more vouches than the network does. You cannot require fewer.
 
 help-command-backup =
-    kreisnetz backup: back up your catalog, identity, settings and drafts
+    kreisnetz backup: back up your catalog, identity, settings and proposals
 
     A backup is one tar file. It contains no keys.
 
@@ -435,7 +422,7 @@ help-topic-environment =
     LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang is set
     NO_COLOR TERM COLUMNS LINES    colour and terminal size
     PAGER                          shows long output; default less -FRX, empty: none
-    VISUAL EDITOR                  the editor of draft edit
+    VISUAL EDITOR                  the editor of edit
     ACCESSIBLE                     1: no tables, words instead of symbols
     HTTPS_PROXY                    proxy, if proxy.url is env
     STATE_DIRECTORY XDG_DATA_HOME  default location of the data folder
@@ -455,7 +442,7 @@ help-topic-formats =
 
     --json prints one document with schema, data, as_of, source (node or store)
     and warnings. Errors are documents too. Missing values are null. Times are
-    RFC 3339 in UTC, amounts are in cents and sizes in bytes. Drafts are TOML;
+    RFC 3339 in UTC, amounts are in cents and sizes in bytes. Entries are TOML;
     entries are deterministic CBOR.
 
 help-topic-accessibility =
@@ -542,3 +529,22 @@ command-name =
     { $command ->
        *[other] {""}
     }
+help-command-new =
+    kreisnetz new KIND: write an entry in your editor, and publish it
+
+    KIND is asset, service, adoption, report, request, offer or programme, or a
+    publiccode.yml to start from. FILE.xlsx creates a workbook for your software
+    list instead. In a pipe, the command only prints the template.
+
+      --title WORDS        the title
+help-command-edit =
+    kreisnetz edit SLUG: change one of your entries in your editor, and publish it
+
+    Files that the entry lists are taken from the current folder; those that are
+    not there stay as they are. A refused text is kept. In a pipe, the command only
+    prints the entry. To release a version, change `version` and `release_notes`.
+help-command-undo =
+    kreisnetz undo: revert the last publication, such as an import or a withdrawal
+
+    New entries are withdrawn as a mistake, and changed ones get their earlier
+    values. Other counties may already have read them.

@@ -4,7 +4,6 @@ hint-not_ready = kreisnetz status
 hint-usage = kreisnetz help
 hint-usage-nearest = did you mean "{ $nearest }"?
 hint-usage-command = kreisnetz help { $command }
-hint-usage-vouch_draft = kreisnetz vouch COUNTY
 hint-usage-row = search again (numbers are valid for ten minutes), or name the entry as county/name
 hint-usage-wrong_proxy = such as --proxy http://proxy.intern:3128, or env or none
 hint-unknown_command = kreisnetz help
@@ -26,7 +25,6 @@ hint-not_found-county = a county has a slug, an AGS or an official name: uelzen,
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: kreisnetz peers
 hint-not_found-key = kreisnetz config show
 hint-not_found-topic = kreisnetz help
-hint-not_found-draft = kreisnetz draft list
 hint-not_found-nearest = did you mean "{ $nearest }"?
 hint-withdrawn = kreisnetz search WORD
 hint-expectation_failed = kreisnetz publish --dry-run
@@ -48,10 +46,7 @@ hint-recalled =
     ask its publisher; `show` names the contact
     to adopt it all the same: --despite-recall
 hint-declined = run it again and answer yes, or use --yes
-hint-draft_invalid-adopt = correct that value and run the command again
-hint-draft_invalid =
-    kreisnetz draft lint
-    to publish only one draft: kreisnetz publish SLUG
+hint-draft_invalid = correct them and run the command again
 hint-import_invalid = correct the file at the reported position
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8

@@ -11,24 +11,6 @@ hint-usage-publiccode_mirrored = the maker's file is at { $repository }
 
 ## The report of an import
 
-mirror-new = New:
-mirror-more = and { $count } more (--json lists all)
-mirror-changed = Changed:
-mirror-kept = Your own edits were kept; these changes were not applied:
-mirror-delisted = No longer listed; searches leave these out once you publish:
-mirror-left-out = Imported without these fields:
-mirror-refused = Refused:
-mirror-shrinks = { $delisted } of { $listed } programs from { $source } are missing from these files and would be delisted. Each import must contain all files of the source.
-mirror-shrinks-go-on = Import anyway? [y/N]
-warning-mirror_drafts_kept = the entries are withdrawn, but their drafts could not be deleted: { $where }
-mirror-totals = { $files ->
-        [one] 1 file
-       *[other] { $files } files
-    } from { $source }: { $new } new, { $changed } changed, { $unchanged } unchanged, { $refused } refused{ $delisted ->
-        [0] {""}
-       *[other] ; { $delisted } no longer listed
-    }
-
 ## Refusals
 
 problem-mirror_unreadable = { $reason ->
@@ -48,12 +30,11 @@ problem-mirror_incomplete = { $lacking ->
 problem-mirror_duplicate = describes the same repository as { $other }, which was used instead
 problem-mirror_ambiguous = names the same repository as { $other }, and nothing shows which file is the original; remove the copy
 error-not_found-mirror = no published entry is mirrored from { $source }
-hint-not_found-mirror = each mirrored draft names its source in the field mirror
-problem-mirror_erased = was erased or blocked as { $slug }; to mirror it again, delete its line in { $list } in the folder of drafts
+hint-not_found-mirror = each mirrored entry names its source: kreisnetz list mine
 problem-mirror_other_source = already mirrored from { $source } as { $slug }
-error-missing_input-mirror_source = a folder or an archive is mirrored, and each entry has to say where it came from
+error-missing_input-mirror_source = archives are mirrored, and that needs the name of the source
 hint-missing_input-mirror_source =
-    name the source, for example: kreisnetz draft import { $file } --source openCode
+    name the source, for example: kreisnetz publish { $file } --source openCode
     for software of your own, give the path of its publiccode.yml
 error-usage-mirror_source = --source takes a name or an address of 1 to { $limit } characters
 error-import_invalid-collection_format = { $file } is neither a folder nor a tar, tar.gz or zip archive
@@ -62,8 +43,6 @@ error-import_invalid-collection_empty = { $file } holds no usable publiccode.yml
 hint-import_invalid-collection_empty = files ending in .yml or .yaml are read; links and hidden files are not
 error-import_invalid-collection_damaged = the archive { $file } cannot be read completely ({ $why }); nothing was changed
 hint-import_invalid-collection_damaged = download it again, or unpack it and import the folder
-error-import_invalid-mirror_record = { $file }, the record of the last import, is damaged in line { $line }
-hint-import_invalid-mirror_record = restore it from a backup, or delete it; the next import then overwrites your edits to mirrored drafts
 error-too_large-collection = { $file } is too large to be mirrored, or its list of files is; nothing was changed
 hint-too_large-collection =
     the limits are { $files } YAML files with { $yaml } MiB in total, and for an archive { $packed } MiB packed and { $unpacked } MiB unpacked
@@ -96,3 +75,4 @@ web-products = Products
 error-missing_input-like = this data folder belongs to no county, so "similar" needs one
 hint-missing_input-like = name the county, for example: kreisnetz list similar uelzen
 
+problem-mirror_withdrawn = left out, because { $slug } was withdrawn or blocked

@@ -16,9 +16,6 @@ help-examples-recall =
     kreisnetz recall kuubu --versions 2.1.0 --reason "Login can be bypassed"
     kreisnetz recall kuubu --all-clear "False alarm, the login is safe"
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/N]
-recall-label-versions = Versions
-recall-label-reason = Reason
-recall-label-all-clear = All-clear
 
 recall-all-versions = all versions
 recall-versions =
@@ -48,7 +45,6 @@ web-news-label-files_changed = Files changed
 
 adopt-version = Version
 adopt-version-private = stays on this machine and in its backups
-adopt-version-public = becomes public; after a recall everybody sees whether you are affected
 adopt-recorded = Version { $version } recorded on this machine; nothing was published
 
 warning-files_changed = the files of { $where } have changed since you adopted it, but its version has not

@@ -86,13 +86,9 @@ recover-next = Next: { $command } · put the sheet back in the safe
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
 warning-recover_missed_newer = another node has a newer catalog, but its download failed; signing this catalog discards the newer changes
 warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: kreisnetz charter take FILE
-warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and drafts, first run: kreisnetz backup restore FILE
+warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and proposals, first run: kreisnetz backup restore FILE
 warning-recover_recalls = the versions with files of the thief are recalled by their number. If the thief kept one of your numbers, your version is recalled too: publish it again under a new number
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
-warning-recover_drafts = the recovery is complete, but the drafts were not updated or their files not copied: { $where }
-warning-recover_new_drafts = missing drafts were made from the published entries, in { $where }; only a backup has unpublished changes
-warning-recover_draft_files = these drafts lack their files, which stay published: { $where }. Before you change one, put its files into the folder SLUG/ beside it; kreisnetz show REF --file PATH -o FILE fetches them
-warning-recover_no_draft = this version cannot make drafts of these entries, which stay published: { $where }
 warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose addresses that end in /p2p/{ $where } with: kreisnetz charter propose --address
 
 error-usage-sheet_in_home = { $file } is inside the home, where the sheet would be lost or stolen with the machine

@@ -52,9 +52,6 @@ column-epoch = Epoch
 column-issued = Signed
 column-entries = Entries
 column-link = Follows
-column-draft = Draft
-column-errors = Errors
-column-warnings = Warnings
 column-key = Key
 column-value = Value
 column-origin = Origin
@@ -99,7 +96,7 @@ search-next-none = Next: leave out a filter, or add --all for expired entries
 search-next-word = This finds something: kreisnetz search { $word }
 search-next-request =
     To ask all counties:
-      kreisnetz draft new request { $slug } --title "{ $words }"
+      kreisnetz new request --title "{ $words }"
 search-next-record = A record for the file: kreisnetz paper --search "{ $words }"
 search-why = Note
 
@@ -251,10 +248,7 @@ adopt-files =
         [one] 1 file
        *[other] { $count } files
     }, { $size } verified; this node now holds them for others
-adopt-signed = Adoption signed, catalog seq { $seq }; it is public, including costs, effort and note
 warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it within a day. A node that is switched off or has no connection keeps it until it learns of the withdrawal. Adopters are asked to delete the files that they adopted. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
-warning-draft_set_aside = the draft and its files are now in { $where } and will be deleted within a day. Copy out what you still need, and publish a cleaned version under a new slug if you can.
-warning-draft_not_set_aside = the entry is withdrawn, but its draft could not be moved; delete it and its files yourself: { $where }
 withdrawal-blocked = blocked
 adoption-title = { $title } in { $adopter }
 adoption-summary =
@@ -280,42 +274,23 @@ adopt-would-fetch =
        *[other] { $count } files
     }, { $size }: would fetch { $missing }, from: { $holders }
 adopt-note = Note
-adopt-cost-once = EUR once
-adopt-cost-year = EUR a year
-adopt-effort = Days spent
-adopt-model = Operating model
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
-adopt-would-product = Would declare the use of the product "{ $name }" at stage "{ $stage }" (seq { $seq }).
 publish-profile-contact = Public contact (from your profile): { $contact }
-adopt-public-product = county, product, stage and all details shown here, as { $ref }
-adopt-address = Address
-adopt-vendor = Vendor
-adopt-summary = Purpose
 warning-product_ignored = { $where } is an entry of the network; --title and --vendor apply only to products without an entry and were not used
 error-missing_input-product_title = the name of the product at { $ref } is missing
 hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAME
 error-missing_input-product_source = a name alone does not identify a product
 hint-missing_input-product_source = give its website or its vendor: kreisnetz adopt URL --title NAME, or --vendor VENDOR
 error-usage-product_url = "{ $value }" is not a web address such as https://vendor.example/product
-warning-product_name_version = the version in use does not become public; the product is called "{ $where }"
-warning-product_url_shortened = the address contained parameters, a version or an identifier; only { $where } becomes public
 warning-product_similar = your county has already stated a similar use: { $where }. If you mean the same product, change that one instead: kreisnetz adopt { $where }
 warning-product_known = Do you mean a solution that others already list? See: kreisnetz show { $where }. To record that one instead: kreisnetz adopt { $where }
 warning-task_suggested = What is it for? If this task fits, add: --task { $where }
 warning-task_missing = What is it for? Add --task, so that others find it. The tasks: kreisnetz help tasks
 warning-other_matches = A product has this name too: { $where }
-error-usage-product_internal_url = "{ $value }" looks like an internal address or your own installation
-hint-usage-product_internal_url = give the vendor's product page, or --vendor VENDOR instead of an address; the vendor of an own development is your county
-error-usage-stated_version = "{ $value }" in { $flag } looks like the version in use. It would be public; leave the version out
-error-usage-product_drafted = the unpublished draft { $slug } already describes this or a similar product
-hint-usage-product_drafted = publish it first (kreisnetz publish { $slug }), or delete it
 error-usage-product_ambiguous = your county uses several products that match; name one of them: { $refs }
 error-usage-product_version = a product without an entry has no versions and no files; leave out { $flag }
-error-usage-contract_until = "{ $value }" is not a valid date for --contract-until; write 2028-12-31, for example
 error-usage-document = "{ $value }" is not a published asset of your county with files; publish the papers as an asset first
-adopt-would = Would adopt { $ref }, stage { $stage }, with catalog seq { $seq }.
-adopt-would-version = Would adopt { $ref } { $version }, stage { $stage }, with catalog seq { $seq }.
 publisher-id = Id
 publisher-digits = Digits
 publisher-path = Admitted
@@ -340,10 +315,6 @@ adoptions-next = Next: kreisnetz show { $ref }
 
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
 publish-nothing = Nothing to publish; the catalog of { $name } stays at seq { $before }.
-publish-left-out = { $count ->
-    [one] One draft has errors and is left out; the others are not affected.
-   *[other] { $count } drafts have errors and are left out; the others are not affected.
-}
 publish-would-first = Would publish the catalog of { $name }, seq { $after } (the first):
 publish-would = Would publish the catalog of { $name }, seq { $after } (now { $before }):
 publish-done-first = Published the catalog of { $name }, seq { $after } (the first):
@@ -371,54 +342,12 @@ publish-files =
         [one] With { $slug } comes 1 file, which everybody can read:
        *[other] With { $slug } come { $count } files, which everybody can read:
     }
-publish-files-more = … and { $count } more, all of them with: kreisnetz publish { $slug } -n --json
+publish-files-more = … and { $count } more, all of them with: --dry-run --json
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 file
        *[other] { $count } files
     }, { $size }
-publish-how = Nothing was written. To publish: kreisnetz publish{ $slugs }
-publish-how-withdraw =
-    Nothing was written.
-    To withdraw: kreisnetz withdraw { $slug } --reason CODE
-
-drafts-none = There are no drafts.
-drafts-next-none = Next: kreisnetz draft new KIND SLUG
-drafts-next-lint = Next: kreisnetz draft lint
-drafts-next = Next: kreisnetz publish --dry-run
-draft-updated = Draft brought up to date with the file ({ $kind }): { $path }
-draft-would-update = Would bring the draft up to date with the file ({ $kind }): { $path }
-draft-changes = Changed:
-draft-unchanged = The file says nothing new.
-draft-kept = Your edits are kept; the file now has different values:
-draft-made = Draft made ({ $kind }): { $path }
-draft-images =
-    The file names images that are stored next to it. Once the draft is published, everybody can see them:
-      { $images }
-draft-images-go-on = Take them into the draft? [Y/n]
-draft-imported = Draft imported ({ $kind }): { $path }
-draft-would = Would make a draft ({ $kind }): { $path }
-draft-origin = From
-draft-files = Kept
-draft-open = Open
-draft-next = Next: edit { $path }, then kreisnetz draft lint
-draft-state-new = new
-draft-state-changed = changed
-draft-state-published = published
-draft-state-invalid = invalid
-draft-state-withdrawn = withdrawn
-draft-state-overtaken = overtaken
-lint-counts =
-    { $drafts ->
-        [one] 1 draft
-       *[other] { $drafts } drafts
-    }, { $errors ->
-        [one] 1 error
-       *[other] { $errors } errors
-    }, { $warnings ->
-        [one] 1 warning
-       *[other] { $warnings } warnings
-    }
 
 init-keys = Keys made; check digits { $digits }
 init-network = Network "{ $name }", check digits of its charter: { $digits }
@@ -434,7 +363,6 @@ version-plain = kreisnetz { $version } ({ $target }), format { $format }, counti
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), format { $format }, counties as of { $counties }, { $licence }
 origin-default = built in
 
-warning-drafts_not_noted = which drafts are published could not be noted ({ $where }); the next `publish` may undo what `adopt` and `withdraw` change
 warning-unknown_kind = { $where }: a kind that this version does not know
 warning-newer_version = { $where }: needs a newer version of kreisnetz, and is left out of searches
 warning-field_hidden = { $where }: this field is invalid and is not shown
@@ -523,12 +451,12 @@ status-current-on =
 
 adopt-licence = Licence
 adopt-needs = Needs
-adopt-public = Public
-adopt-public-what = county, stage, model, costs, effort and note, as { $ref }
-adopt-undo = Undo
 compare-period = Period
 compare-funder = Funder
 compare-target = Target
 compare-projects = Projects
 yes = yes
 no = no
+edit-kept = Your text is kept. To publish it later: kreisnetz publish { $path }
+edit-again = Edit it again? [Y/n]
+publish-what = Name what to publish, such as: kreisnetz publish software.xlsx. To write an entry: kreisnetz new KIND

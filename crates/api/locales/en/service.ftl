@@ -13,7 +13,7 @@ check-backup_old =
        *[other] the newest backup in { $folder } is from { $day }
     }
 check-backup_old-hint = make one: kreisnetz backup create; see why the timer did not: systemctl status kreisnetz-backup.timer kreisnetz-backup.service
-help-check-backup_old = The folder backup.dir should hold a backup that is no older than a week. Drafts and settings do not come back from the network.
+help-check-backup_old = The folder backup.dir should hold a backup that is no older than a week. Proposals and settings do not come back from the network.
 error-not_found-no_backup = there is no backup in { $folder }
 hint-not_found-no_backup = make one: kreisnetz backup create
 error-not_found-unpublished = there is no catalog to back up yet

@@ -53,21 +53,17 @@ check-entries_old = neither changed nor confirmed for a year: { $names }
 check-entries_old-hint = correct or withdraw what is no longer true, then: kreisnetz publish --confirm
 help-check-entries_old = Some of your entries are older than a year. They stay in every search, marked with their age. Correct or withdraw what is no longer true, and confirm the rest with `kreisnetz publish --confirm`. That changes only a date in your entry `county`, so adopters see no new version.
 publish-confirms = This states that all your published entries are still accurate. It changes only the date in your entry county.
-error-usage-county_draft = the date of the confirmation is stored in your entry county, whose draft is missing or has unpublished changes
-hint-usage-county_draft = kreisnetz publish county; then repeat this command
 
 ## Taking over entries
 
 error-not_found-old_catalog = this node holds no catalog of an earlier identity of { $name }
-hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise copy its drafts, except node.toml, into your folder of drafts and run: kreisnetz publish
+hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise import a bundle or a backup that has its catalog.
 error-usage-not_successor = { $name } and your county do not name each other as predecessor and successor, or one of them is not an undisputed member
 hint-usage-not_successor = { $name } publishes successors = ["{ $own }"] in its entry county, and you publish predecessors = ["{ $old }"] in yours
 error-usage-no_succession = { $name } is neither a predecessor of your county nor an earlier identity of it
-hint-usage-no_succession = Only counties have successors, and partners have no earlier identities. Copy the drafts instead, and run: kreisnetz publish
+hint-usage-no_succession = Only counties have successors, and partners have no earlier identities.
 warning-not_taken_over = not taken over, because they would be invalid in your catalog or their name is taken: { $where }
-warning-lineage_lost = the old identity named other predecessors or successors than you do; copy them into drafts/county.toml and publish it, or references will not follow
-warning-drafts_taken_over = the drafts of these entries are now in { $where }; check their contacts
-warning-drafts_not_written = the entries are published, but their drafts were not written: { $where }. Repeat this command
+warning-lineage_lost = the old identity named other predecessors or successors than you do; copy them with kreisnetz edit county, or references will not follow
 warning-files_not_taken_over = published, but the files could not be fetched or saved yet: { $where }. Repeat this command later; a new identity may have to be admitted first
 warning-original_remains = this does not erase { $where }, which may have the same text and files; withdraw that too, with the recovery sheet of its publisher, or ask the trustees to block it
 warning-predecessor_returns = without this entry, references lead to { $where } again, and its adopters are not told; withdraw it too, with the recovery sheet of the old county

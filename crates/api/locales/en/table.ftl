@@ -1,10 +1,6 @@
 ## Importing an inventory
 
-table-read = Columns read: { $columns }
-table-unread = Not read and not public: { $columns }. To assign a column, use --map "Heading=vendor".
-table-sheet = Sheet "{ $name }"
-table-sheet-skipped = Sheet "{ $name }" was not read. If it belongs to the list, save it as a file of its own.
-table-no-stage = Without a "Status" column, all products count as in operation.
+table-unread = not read
 table-field = { $field ->
         [name] name
         [url] website
@@ -13,7 +9,7 @@ table-field = { $field ->
         [summary] summary
         [description] description
         [note] note
-        [topics] keywords
+        [tasks] task or keywords
         [stage] status
         [operating-model] operating model
         [provider] provider
@@ -22,61 +18,96 @@ table-field = { $field ->
         [own] own development
         [public] publish
         [confidential] confidential
-       *[cost] costs
+        [once] once
+       *[yearly] a year
     }
-table-new = New drafts:
-table-similar = The network knows something similar. If it is the same product, copy its name and vendor into your table:
-table-left-out = Imported without these values:
-table-skipped = Skipped:
-table-refused = Not imported:
-table-likewise = likewise { $cells }
-table-vanished = These products are missing from the table or marked as retired. Nothing was deleted. To end a published use, run "kreisnetz adopt ENTRY --stage ended", then delete its draft drafts/ENTRY.toml:
-table-totals = { $rows ->
-        [one] 1 row
-       *[other] { $rows } rows
-    }: { $new } new, { $changed } changed, { $unchanged } unchanged, { $skipped } skipped, { $refused } not imported
-table-confirmed = The yearly confirmation of operation was renewed for { $count ->
-        [one] 1 unchanged product
-       *[other] { $count } unchanged products
-    }.
-table-public = Publishing makes all columns that were read public, including prices and hidden rows. Keep out what is confidential or protects your IT: delete such drafts, and enter "no" in a "Publish" column of the table.
+table-totals = Rows: { $new } new, { $changed } changed, { $unchanged } unchanged, { $left } left out; { $warned } with a warning
 
-problem-table_no_name = the product's name is missing; enter it
-problem-table_unit_price = “{ $actual }” is a price for each unit and was left out; enter what the county pays in total
-problem-table_shifted = the row has surplus separators or quotation marks; correct it, or save the table as .xlsx
+problem-table_shifted = left out: the row has too many separators or quotation marks
 problem-table_formula = the cell contains an error or a formula without a result; enter the value
-problem-table_personal = "{ $actual }" looks like a person, a phone number or an e-mail address; remove it from the cell
-problem-table_version = "{ $actual }" looks like the version in use, which should not become public; remove it from the cell
-problem-table_name_version = the version in the name does not become public; the product is called "{ $name }"
 problem-table_url = "{ $actual }" is not an address; write, for example, www.example.org/product
-problem-table_internal_url = "{ $actual }" looks like an internal address; enter the vendor's product page
-problem-table_amount = "{ $actual }" is not a clear amount in euros under this heading; write, for example, 4,800 € or approx. 5,000 € per year
-problem-table_basis = unclear whether the amount is one-off or per year; add that to the heading or the cell
-problem-table_net = the catalog compares gross amounts; enter the amount including VAT
-problem-table_shared_amount = the amount covers several rows; split it between the products
+problem-table_amount = "{ $actual }" is not a plain amount in euros and is left out; write 4800 or ca. 5000
+problem-table_shared_amount = the amount spans several cells and is left out
 problem-table_date = "{ $actual }" is not a date; write, for example, 2027-12-31
 problem-table_choice = "{ $actual }" is unknown; use one of: { TERM($allowed, $vocabulary) }
-problem-table_yes_no = "{ $actual }" is unclear; write yes or no
-problem-table_duplicate = "{ $name }" is already in { $other }; if the values differ, combine the two rows
-problem-table_ended = "{ $name }" is no longer in use
-problem-table_private = "{ $name }" is not cleared for publication
-problem-table_now_private = "{ $name }" is not cleared, but has a draft; delete the file { $path } and, if it is published: kreisnetz withdraw { $slug } --reason mistake
-problem-table_adopted = the use of "{ $name }" is already published as { $slug }; change it with kreisnetz adopt
-problem-table_withdrawn = { $slug } was withdrawn; to state the use again, run kreisnetz adopt
-problem-table_deleted = the draft for "{ $name }" was deleted and is not created again; to state the use, run kreisnetz adopt
-problem-table_url_shortened = the address contains parameters, a version or an identifier; only { $actual } becomes public
-problem-table_other = "{ $name }" is already imported from { $other }; maintain its values there
-problem-table_draft = the draft { $slug } is invalid; correct it: kreisnetz draft edit { $slug }
+problem-table_duplicate = left out: row { $actual } has the same product
+problem-table_ended = left out: the product is no longer in use
+problem-table_private = left out: not cleared for publication, according to "{ $actual }"
+problem-table_withdrawn = left out: this use was withdrawn earlier ({ $actual })
 
 error-import_invalid-table_format = { $file } is not a readable table
 hint-import_invalid-table_format = open the file in Excel or LibreOffice and save it as .xlsx, .ods or .csv, without a password
 error-too_large-table = { $file } is too large; the limits are { $rows } products and { $megabytes } MB
 hint-too_large-table = save only the list of products as a file of its own
-error-import_invalid-table_headings = { $file } lacks a column with the product's name, or one with its website or vendor. Found: { $headings }
-hint-import_invalid-table_headings = assign your headings, for example: --map "Heading=name" --map "Heading=vendor"
-error-usage-table_map = --map "{ $value }" cannot be assigned
-hint-usage-table_map = write "Heading=field". Fields: name, website, repository, vendor, summary, public note, keywords, status, operating model, provider, procurement, contract until, own development, publish, confidential, per year, one-off; "Heading=-" ignores a column
-error-usage-table_map_heading = --map "{ $value }": the table has no such heading. Found: { $headings }
-hint-usage-table_map_heading = write the heading as it appears in the table
-error-usage-table_map_private = --map "{ $value }": internal columns and those with persons, contact details, credentials or versions are not imported
-hint-usage-table_map_private = if the column contains none of these, rename it in the table
+error-usage-table_map = "{ $value }" does not fit the table
+hint-usage-table_map =
+    a column: C=FIELD or "HEADING=FIELD", with name, vendor, url, repository, summary, description, note, tasks, stage, provider, operating-model, procurement, contract-until, own, public, confidential, or - for none
+    an amount: C=yearly, once or monthly, optionally followed by ,thousands and ,net
+    a row: 17=yes or 17=no; a cell: C17=TEXT; the file: sheet=NAME, headings=3, encoding=cp850
+problem-table_cost_heading = it is open whether these are gross euros, and whether they are paid once or every year; please decide
+problem-table_hidden_column = the column is hidden, and is read only if you say so
+problem-table_group = "{ $actual }" stands above this heading; please decide what the column is
+problem-table_rivals = several columns could mean the same ({ $actual }); please decide. Amounts of the same kind are added up
+problem-table_unit = "{ $actual }" may change the unit of these amounts; please decide
+problem-table_title = the text "{ $actual }" above the headings is not published
+problem-table_sheet = the sheet "{ $actual }" is not read
+problem-table_encoding = the file's encoding is unclear, so rows with umlauts are left out; please choose windows-1252, cp850, macintosh or utf-8
+problem-table_no_name = no row is read until you say which column has the product's name
+problem-table_no_stage = no column is read as the status, so new products count as in operation
+problem-table_stage = the status "{ $actual }" is unknown, so a new product counts as in operation; known are interest, introduction, operation and ended
+problem-table_remark = the amount is left out, because the row says "{ $actual }"; enter it as gross euros
+problem-table_suspect = "{ $actual }" looks like a person, a contact, an internal address or a version, and is left out
+problem-table_secret_text = "{ $actual }" speaks of something confidential; check whether it may become public
+problem-table_struck_cell = "{ $actual }" is struck through and is left out
+problem-table_only_name = the row has only a name; leave it out if it is a subheading
+problem-table_text = left out: "{ $actual }" looks like a subheading, a total or a remark
+problem-table_declined = left out, as you decided
+problem-table_hidden_row = left out: the row is hidden or filtered
+problem-table_struck_row = left out: the row is struck through
+problem-table_not_in_use = left out: "{ $actual }" suggests that the product is not in operation
+problem-table_person = left out: "{ $actual }" looks like a person
+problem-table_garbled = left out: the umlauts in "{ $actual }" may be garbled
+table-cost-field = { $period ->
+        [once] cost once
+        [monthly] cost a month
+       *[yearly] cost a year
+    }, { $thousands ->
+        [true] thousand euros
+       *[false] euros
+    } { $net ->
+        [true] net (+19 %)
+       *[false] gross
+    }
+table-row = Row
+table-column = Column
+table-heading = Heading
+table-read-as = Read as
+table-sample = Sample
+table-open = please decide
+table-same = Do you mean { $known }? Then: --map { $row }={ $ref }
+table-listed = If this is { $known }, leave the row out and run: kreisnetz adopt { $ref }
+table-how = To decide: --map C=vendor, --map D=yearly,thousands,net, --map 17=no, --map C17=TEXT. More: kreisnetz help publish
+table-go-on = Sign and publish? [y/N, or a decision such as C=vendor]
+edit-table-columns = What the columns contain
+edit-table-questions = Some things are still open. Until you decide, they are left out.
+edit-table-sample = For example: { $value }
+edit-table-headings = Row with the headings
+edit-table-sheet = Sheet
+edit-table-encoding = Encoding
+edit-table-apply = Apply
+edit-table-rows = What becomes public
+edit-table-product = Product
+edit-table-stage = Status
+edit-table-costs = Costs
+edit-table-more = Other details
+edit-table-before = Before: { $value }
+edit-table-left-out = left out
+edit-table-unchanged = unchanged
+edit-table-new = new
+edit-table-changed = changed
+edit-table-take = Include
+edit-table-leave = Leave out
+edit-table-correct = Correct
+problem-table_colours = colours are not read, as in row { $actual }; if they stand for a status or for confidential rows, correct or leave out those rows
+problem-table_other_headings = left out: row { $actual } has other headings; import these rows on their own, with that row as the headings
+problem-table_continued = "{ $actual }" is left out, because the next row adds an amount without a name; enter the total

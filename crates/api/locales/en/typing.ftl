@@ -3,7 +3,6 @@
 error-usage-choice = "{ $value }" is not a valid value for { $flag }; choose from: { TERM($allowed, $vocabulary) }
 error-usage-task = { $flag }: there is no task “{ $value }”
 hint-usage-task = The tasks: kreisnetz help tasks
-error-usage-amount = "{ $value }" is not a valid amount for { $flag }; write 3500 or 3,500.00, for example
 hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
 hint-unknown_command-actions = kreisnetz help { $parent }
 hint-unknown_command-search =
@@ -19,7 +18,6 @@ error-not_found-bare = your catalog has no entry "{ $typed }"; entries of other 
 hint-not_found-words = to search for it: kreisnetz search { $words }
 hint-usage-words = to search for it: kreisnetz search { $words }
 problem-ref_nearest = there is no entry "{ $actual }"; did you mean "{ $nearest }"?
-draft-next-complete = Next: read the draft, then kreisnetz publish { $slug }
 greeting =
     Welcome to kreisnetz, where German counties share their digital solutions.
 
@@ -36,7 +34,7 @@ greeting =
       kreisnetz show 1
 
     Offer a solution of your own:
-      kreisnetz draft new asset NAME
+      kreisnetz new asset
 
     More commands: kreisnetz help
     Auf Deutsch: kreisnetz --lang de
@@ -48,10 +46,6 @@ hint-usage-table_ending = use -o table.xlsx, or --json for programs; Excel and L
 error-usage-show_output = here -o saves the list of users as .xlsx, or a file that comes with the entry, named by --file
 error-not_found-no_folder = there is no folder { $parent }
 search-past-end = --offset skips all hits. Choose a smaller number or leave it out.
-hint-exists-draft =
-    edit this file, or choose another name
-    to start again, delete the file and repeat the command
-draft-discard = To discard it, or before you start again: rm { $path }
 hint-usage-show_output =
     a sheet about a solution: kreisnetz paper { $ref } -o paper.docx
     the files that come with it: kreisnetz show { $ref } --files

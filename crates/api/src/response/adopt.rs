@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{ContactInfo, FetchData, File, Publisher, UntrustedText};
+use crate::{FetchData, File, Publisher, UntrustedText};
 
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -21,26 +21,16 @@ pub struct AdoptData {
     /// Whether the adoption publicly states which version is in use.
     #[serde(default)]
     pub version_public: bool,
-    /// Whether the request leaves the published adoption unchanged.
-    #[serde(default)]
-    pub unchanged: bool,
+
     /// The publisher's current version, if it differs from the one in use.
     pub offered: Option<UntrustedText>,
     /// SHA-256 of the adopted entry; empty if it is not known.
     pub digest: String,
-    /// Digest that identifies this adoption. After a dry run, pass it as `shown` to confirm the
-    /// adoption.
-    pub entry: String,
+
     pub stage: Stage,
     /// `county/slug` of the adoption.
     pub adoption_ref: String,
-    /// Epoch of the catalog that contains the adoption.
-    pub epoch: u64,
-    /// Sequence number of the catalog version that contains the adoption. In a dry run, this is a
-    /// prediction.
-    pub seq: u64,
-    /// Digest of the new catalog head; `null` in a dry run.
-    pub head: Option<String>,
+
     /// Files that were fetched and verified.
     pub files: Vec<File>,
     pub total_bytes: u64,
@@ -56,12 +46,9 @@ pub struct AdoptData {
     pub licence: Option<UntrustedText>,
     /// Prerequisites stated by the publisher.
     pub needs: Option<UntrustedText>,
-    /// The contact in the publisher's profile, if a changed entry has none of its own and will be
-    /// shown with it. Omitted unless this is a dry run.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub profile_contact: Option<ContactInfo>,
-    /// Command that undoes the adoption.
-    pub undo: Option<String>,
+    /// The change to the catalog. It has no changes if the published adoption stays as it is.
+    #[serde(flatten)]
+    pub publication: crate::PublishData,
 }
 
 impl AdoptData {

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{ContactInfo, Problem, Publisher, UntrustedText};
+use crate::{ContactInfo, Problem, Publisher};
 
 /// Result of signing a new version of the local catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -26,8 +26,11 @@ pub struct PublishData {
     /// Digest of the changes. To approve the changes of a dry run, pass this value as `shown` in
     /// the real request.
     pub shown: String,
-    /// Problems found in the drafts.
+    /// Warnings about the input, and what was left out.
     pub problems: Vec<Problem>,
+    /// How the table was read, if the request had one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub table: Option<crate::TableData>,
     /// Members that lose their membership because the changes revoke vouches.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
@@ -59,14 +62,13 @@ pub struct Change {
     pub reference: String,
     /// Kind of the entry, such as `asset`.
     pub kind: String,
-    /// Version before the change; `null` for a new entry.
-    pub version_before: Option<UntrustedText>,
-    /// Version after the change; `null` for a withdrawn entry.
-    pub version_after: Option<UntrustedText>,
+
     /// Combined size of the entry and its files.
     pub bytes: u64,
     /// SHA-256 of the new entry; `null` for a withdrawal.
     pub digest: Option<String>,
+    /// Every value that is added, changed or removed.
+    pub fields: Vec<crate::Difference>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<PlannedFile>,
     /// Number of other counties that already have the files. Omitted in a dry run or if there are

@@ -34,7 +34,7 @@ impl Proposals {
         let Some(mut record) = read() else {
             return Ok(());
         };
-        let copied = record.base_slug.as_deref().or(record.created.as_deref());
+        let copied = record.base_slug.as_deref();
         if let Some(slug) = first_deleted(view, copied)? {
             redact(&mut record.summary, &slug);
             self.log(&LogRecord {
@@ -97,7 +97,7 @@ fn subject(action: &Action) -> Option<&str> {
         | Action::Recall { slug }
         | Action::AllClear { slug }
         | Action::Withdraw { slug } => Some(slug),
-        Action::New { .. } | Action::Vouch | Action::Table => None,
+        Action::New { .. } | Action::Vouch | Action::Table | Action::Undo => None,
     }
 }
 

@@ -19,6 +19,8 @@ const FORM: &str = "!form";
 const CONFLICT: &str = "!conflict";
 /// Key under which a form's fingerprint lists each upload that the user saw.
 const UPLOAD: &str = "!upload";
+/// Key that marks the fingerprint of a stored proposal.
+const STORED: &str = "!stored";
 /// The field that lists an entry's files.
 const FILES: &str = "files";
 
@@ -131,12 +133,22 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
 
 /// Returns a fingerprint of the values, conflicts and uploads that the user sees when editing
 /// `record`. `form` is a random ID for the form.
-pub(super) fn seen(record: &Record, form: &str) -> String {
+pub(super) fn seen(record: &Record, form: &str, is_stored: bool) -> String {
     let conflicts = record.conflicts.iter();
     let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));
     let uploads = record.uploads.keys();
     let uploads = uploads.map(|name| format!(" {UPLOAD}:{}", name_hash(name)));
-    fingerprint(&record.values, form) + &String::from_iter(conflicts.chain(uploads))
+    fingerprint(&record.values, form)
+        + &String::from_iter(
+            conflicts
+                .chain(uploads)
+                .chain(is_stored.then(|| format!(" {STORED}:"))),
+        )
+}
+
+/// Whether the form with the fingerprint `seen` showed a stored proposal.
+pub(super) fn was_stored(seen: &str) -> bool {
+    parse(seen).contains(&(STORED, ""))
 }
 
 fn fingerprint(values: &Values, form: &str) -> String {

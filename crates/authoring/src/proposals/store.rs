@@ -11,15 +11,12 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use crate::desk::{Action, Conflict, LogRecord, ProposalFile, Summary, Values, field_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::BlobStore;
-use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::draft::is_excluded;
 use kreisnetz_home::proposals::{self, BYTES_MAX, FOLDER, INCOMING_FOLDER};
 use kreisnetz_home::{
     AtomicFile, FOLDER_MODE, SECRET_MODE, create_folder, io_failure, is_absent, open_file, replace,
     sync_parent,
 };
-use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::files::AssetFiles;
 use serde::{Deserialize, Serialize};
 
 use super::upload::{self, ReceivedFile};
@@ -39,8 +36,10 @@ pub(super) struct Record {
     pub(super) summary: Summary,
     /// Number of times that the proposal was changed.
     pub(super) revision: u64,
-    /// Slug of the new entry, which is chosen just before signing.
-    pub(super) created: Option<String>,
+    /// While the proposal is being signed, what each changed leaf will hold, by slug.
+    pub(super) signing: BTreeMap<String, String>,
+    /// The decisions on an uploaded table.
+    pub(super) choices: Values,
     /// The published values that this proposal is based on.
     pub(super) base: Values,
     pub(super) values: Values,
@@ -97,13 +96,12 @@ pub(super) fn is_same_user(one: &str, other: &str) -> bool {
 #[derive(Debug)]
 pub struct Proposals {
     home: PathBuf,
-    own: PublisherId,
+
     blobs: Arc<BlobStore>,
     /// Ids of the proposals that are being changed or previewed.
     locked: Mutex<BTreeSet<String>>,
     unlocked: Condvar,
-    /// Serialises signing, which also updates the drafts folder.
-    signing: Mutex<()>,
+
     /// Serialises changes to the log.
     logging: Mutex<()>,
     /// Total size of the uploads in progress.
@@ -125,20 +123,27 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl Proposals {
-    /// Opens the proposals folder and deletes interrupted uploads. The caller must hold the home
+    /// Opens the proposals folder and deletes the uploads that no proposal has. The caller must hold the home
     /// lock.
-    pub fn new(home: &Path, own: PublisherId, blobs: Arc<BlobStore>) -> Self {
-        let incoming = home.join(FOLDER).join(INCOMING_FOLDER);
-        if let Err(error) = ignore_not_found(fs::remove_dir_all(incoming)) {
-            tracing::warn!(event = "uploads_not_removed", %error, "failed to delete interrupted uploads");
+    pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
+        for entry in fs::read_dir(home.join(FOLDER))
+            .into_iter()
+            .flatten()
+            .flatten()
+        {
+            let path = entry.path();
+            let is_orphan =
+                path.is_dir() && path.with_extension("json").symlink_metadata().is_err();
+            if is_orphan && let Err(error) = fs::remove_dir_all(path) {
+                tracing::warn!(event = "uploads_not_removed", %error, "failed to delete interrupted uploads");
+            }
         }
         Self {
             home: home.to_owned(),
-            own,
             blobs,
             locked: Mutex::default(),
             unlocked: Condvar::new(),
-            signing: Mutex::default(),
+
             logging: Mutex::default(),
             incoming_bytes: Arc::default(),
         }
@@ -154,8 +159,11 @@ impl Proposals {
     ///
     /// # Errors
     ///
-    /// `too_large` if the request has too many files, or an I/O failure.
+    /// `usage` for a temporary file, `too_large` if the request has too many files, or an I/O failure.
     pub fn receive(&self, name: &str, earlier: &[ReceivedFile]) -> Result<ReceivedFile, Failure> {
+        if is_excluded(name.rsplit(['/', '\\']).next().unwrap_or(name)) {
+            return Err(Failure::new(ErrorCode::Usage).detail("temporary_file"));
+        }
         let mut stored = 0;
         for id in proposals::ids(&self.home)? {
             // One damaged proposal must not prevent uploads to the others.
@@ -223,23 +231,8 @@ impl Proposals {
         Locked(self, id)
     }
 
-    pub(super) fn lock_signing(&self) -> MutexGuard<'_, ()> {
-        lock(&self.signing)
-    }
-
     pub(super) fn ids(&self) -> Result<Vec<String>, Failure> {
         proposals::ids(&self.home)
-    }
-
-    pub(super) fn blobs(&self) -> &BlobStore {
-        &self.blobs
-    }
-
-    /// Returns the files of a published entry, or an empty list if they are unknown.
-    pub(super) fn published_files(&self, entry: Option<&Entry>) -> Vec<ManifestFile> {
-        let files = entry.and_then(|entry| AssetFiles::from_entry(self.own, entry));
-        let manifest = files.and_then(|files| self.blobs.manifest(&files.id()).ok().flatten());
-        manifest.map_or_else(Vec::new, |manifest| manifest.files().to_vec())
     }
 
     pub(super) fn read(&self, id: &str) -> Result<Option<Record>, Failure> {
@@ -277,8 +270,8 @@ impl Proposals {
 
     pub(super) fn remove(&self, id: &str) -> Result<(), Failure> {
         let (path, folder) = (proposals::path(&self.home, id)?, self.upload_folder(id)?);
-        ignore_not_found(fs::remove_dir_all(&folder))
-            .and_then(|()| fs::remove_file(&path))
+        fs::remove_file(&path)
+            .and_then(|()| ignore_not_found(fs::remove_dir_all(&folder)))
             .map_err(|error| io_failure(&path, &error))?;
         sync_parent(&path)
     }
@@ -429,11 +422,7 @@ mod tests {
     fn each_proposal_has_its_own_lock() {
         let home = tempfile::tempdir().unwrap();
         let blobs = BlobStore::open(&home.path().join("blobs"), Limits::default()).unwrap();
-        let proposals = Proposals::new(
-            home.path(),
-            PublisherId::from_bytes([1; 32]),
-            Arc::new(blobs),
-        );
+        let proposals = Proposals::new(home.path(), Arc::new(blobs));
         let (first, _second) = (proposals.lock("a"), proposals.lock("b"));
         std::thread::scope(|scope| {
             let waiting = scope.spawn(|| drop(proposals.lock("a")));

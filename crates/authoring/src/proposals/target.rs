@@ -1,15 +1,17 @@
 //! Finds the entry that a proposal is about.
 
 use crate::desk::{Action, Values};
+use crate::plan::has_form;
+use crate::planner::Planner;
+use crate::{adopt, draft_text};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptRequest, terminal};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::{self, Origin};
+use kreisnetz_entries::schema::{self};
 use kreisnetz_entries::text::shorten;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_query::Context;
 use kreisnetz_query::source::Source;
 use kreisnetz_store::Reader;
@@ -17,10 +19,6 @@ use kreisnetz_store::Reader;
 use super::merge::clean_all;
 use super::store::Record;
 use crate::PlanSources;
-use crate::adopt::{self, product};
-use crate::adoption::AdoptOptions;
-use crate::changes::published_entry;
-use crate::lost_entries::to_draft;
 
 /// Maximum length of a proposal's title in characters.
 const TITLE_CHARS_MAX: usize = 120;
@@ -43,30 +41,24 @@ pub(super) struct Target {
 
 impl Target {
     /// Looks up the entry that `action` applies to.
-    ///
-    /// When retrying an interrupted approval, `created` is the slug that the earlier attempt chose
-    /// for the new entry.
     pub(super) fn find(
-        sources: &PlanSources,
+        planner: &Planner<'_>,
         context: &Context<'_>,
         action: &Action,
-        created: Option<&str>,
     ) -> Result<Self, Failure> {
-        let reader = &sources.store_view.reader;
+        let (sources, reader) = (planner.sources, &planner.sources.store_view.reader);
         let mut target = match action {
             Action::New { kind } => {
                 let is_new = |schema: &&schema::Schema| !schema.singleton;
                 let schema = schema::by_name(kind).filter(is_new);
-                let existing = created.and_then(|slug| Self::own(sources, slug).ok());
+
                 Self {
                     kind: schema.ok_or_else(not_editable)?.name.to_owned(),
-                    entry: existing
-                        .and_then(|it| it.entry)
-                        .filter(|it| it.kind_name() == kind),
+
                     ..Self::default()
                 }
             }
-            Action::Use { reference } => Self::adoption(sources, reference)?,
+            Action::Use { reference } => Self::adoption(planner, reference)?,
             Action::Change { slug }
             | Action::Confirm { slug }
             | Action::Recall { slug }
@@ -76,17 +68,17 @@ impl Target {
                 kind: Kind::Vouch.name().to_owned(),
                 ..Self::default()
             },
-            Action::Table => Self::default(),
+            Action::Table | Action::Undo => Self::default(),
         };
         target.check(action)?;
         let entry = target.entry.as_ref();
         if let Action::New { .. } | Action::Change { .. } | Action::Use { .. } = action {
             target.values = entry.map(|entry| values_of(reader, entry));
         }
-        let draft = entry.map(|entry| draft_of(reader, entry));
+        let draft = entry.map(|entry| draft_text::fields(reader, entry));
         let text = |field: &str, part: Option<&str>| {
             let value = draft.as_ref()?.get(field)?;
-            let value = part.map_or(Some(value), |part| value.get(part))?;
+            let value = part.and_then(|part| value.get(part)).unwrap_or(value);
             Some(value.as_str()?.to_owned())
         };
         let about = text("about", None).filter(|_| target.kind == Kind::Adoption.name());
@@ -119,7 +111,8 @@ impl Target {
             }
             Action::Vouch => &["county"],
             Action::Table => &["table"],
-            Action::Confirm { .. }
+            Action::Undo
+            | Action::Confirm { .. }
             | Action::Recall { .. }
             | Action::AllClear { .. }
             | Action::Withdraw { .. } => &[],
@@ -135,8 +128,7 @@ impl Target {
     /// Checks that `action` is allowed for this entry.
     fn check(&self, action: &Action) -> Result<(), Failure> {
         let schema = schema::by_name(&self.kind);
-        let has_form = schema.is_some_and(|schema| schema.origin == Origin::Draft)
-            || self.kind == Kind::Adoption.name();
+        let has_form = has_form(&self.kind);
         match action {
             Action::Change { .. } | Action::Confirm { .. } if self.entry.is_none() => {
                 Err(Failure::new(ErrorCode::Withdrawn).detail("proposal"))
@@ -153,46 +145,34 @@ impl Target {
 
     /// Looks up one of our entries, which may be withdrawn.
     fn own(sources: &PlanSources, name: &str) -> Result<Self, Failure> {
-        let (view, reader) = (sources.view(), &sources.store_view.reader);
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", terminal::line(name));
         let slug: Slug = name.parse().map_err(|_| missing())?;
-        let leaf = reader.leaf(&view.own(), &slug).map_err(read_failure)?;
+        let leaf = sources.leaf(&slug)?;
         Ok(Self {
             kind: leaf.ok_or_else(missing)?.kind().to_owned(),
-            entry: published_entry(reader, &view, &slug)?,
+            entry: sources.published(&slug)?,
             name: name.to_owned(),
             ..Self::default()
         })
     }
 
     /// Looks up our adoption of `reference`, which may be an entry or a product.
-    fn adoption(sources: &PlanSources, reference: &str) -> Result<Self, Failure> {
+    fn adoption(planner: &Planner<'_>, reference: &str) -> Result<Self, Failure> {
         let request = AdoptRequest {
             reference: reference.to_owned(),
             // Ending is always allowed, so this also finds the adoption of a former member's entry.
             stage: Some("ended".to_owned()),
             ..AdoptRequest::default()
         };
-        let mut target = Self {
+        let mut selected = adopt::select(planner, &request, &Values::new())?;
+        selected.defaults.remove("stage");
+        Ok(Self {
             kind: Kind::Adoption.name().to_owned(),
+            entry: selected.before,
+            defaults: selected.defaults,
+            adopted: selected.entry.map(|it| it.0),
             ..Self::default()
-        };
-        if let Some(found) = product::find(sources, &request)? {
-            let product = found.product;
-            let parts = [
-                ("product.name", Some(product.name)),
-                ("product.url", product.url),
-                ("product.vendor", product.vendor),
-            ];
-            let parts = parts.into_iter();
-            let parts = parts.filter_map(|(input, part)| Some((input.to_owned(), part?)));
-            (target.entry, target.defaults) = (found.before, clean_all(&parts.collect()));
-        } else {
-            let options = AdoptOptions::from_request(&request)?;
-            let selected = adopt::select(sources, &sources.view(), reference, &options)?;
-            (target.entry, target.adopted) = (selected.before, Some(selected.name));
-        }
-        Ok(target)
+        })
     }
 }
 
@@ -200,12 +180,8 @@ pub(super) fn not_editable() -> Failure {
     Failure::new(ErrorCode::Usage).detail("not_editable")
 }
 
-pub(super) fn draft_of(reader: &Reader, entry: &Entry) -> toml::Table {
-    to_draft(reader, entry).parse().unwrap_or_default()
-}
-
 pub(super) fn values_of(reader: &Reader, entry: &Entry) -> Values {
-    let values =
-        (entry.kind()).map(|kind| crate::form_values::to_values(kind, &draft_of(reader, entry)));
+    let values = (entry.kind())
+        .map(|kind| crate::form_values::to_values(kind, &draft_text::fields(reader, entry)));
     clean_all(&values.unwrap_or_default())
 }

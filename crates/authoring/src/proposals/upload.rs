@@ -127,11 +127,6 @@ impl ReceivedFile {
         (self.file.write_all(bytes)).map_err(|error| io_failure(&self.path, &error))
     }
 
-    /// Opens the file for reading and returns it with its size.
-    pub fn open(&self) -> Option<(File, u64)> {
-        Some((kreisnetz_home::open_file(&self.path).ok()?, self.size))
-    }
-
     /// Moves the file into `folder` durably.
     pub(super) fn move_to(&self, folder: &Path) -> Result<(), Failure> {
         // A request may save its form more than once.

@@ -41,8 +41,10 @@ async fn update_is_announced_even_if_the_caller_cancels() {
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     let (sender, mut announced) = mpsc::channel(1);
     let authoring = Authoring::new(
-        uelzen.drafts(),
+        uelzen.home(),
+        String::new(),
         uelzen.store_view.clone(),
+        uelzen.authoring.sources.files.clone(),
         uelzen.authoring.storage.clone(),
         clock(),
         Recorder(sender),

@@ -7,22 +7,17 @@ use kreisnetz_testkit::{key, sign_head, signer};
 use super::*;
 
 impl TestNode {
-    fn home(&self) -> Home {
-        Home::new(self.folder.path().join("home"))
-    }
-
     async fn publish_bus(&self, title: &str) -> PublishData {
         self.write("buergerbus", &SERVICE.replace("Bürgerbus Wendland", title));
         self.authoring.publish(self.request()).await.unwrap().data
     }
 
-    /// Publishes a draft that is based on the entry with the digest `base`.
-    async fn publish_on(&self, base: &str, slugs: &[&str]) -> PublishData {
-        let mut request = self.request();
-        request.drafts.retain(|draft| draft.slug == "buergerbus");
-        request.drafts[0].entry = Some(base.to_owned());
-        request.slugs = slugs.iter().map(ToString::to_string).collect();
-        self.authoring.publish(request).await.unwrap().data
+    /// Publishes the draft of the bus, based on the entry with the digest `base`.
+    async fn publish_on(&self, base: &str, skip_withdrawn: bool) -> Result<PublishData, Failure> {
+        let mut request = self.stage("buergerbus").0;
+        (request.drafts[0].based_on, request.drafts[0].skip_withdrawn) =
+            (vec![base.to_owned()], skip_withdrawn);
+        Ok(self.authoring.publish(request).await?.data)
     }
 }
 
@@ -47,7 +42,7 @@ fn outcome(data: &PublishData) -> (usize, Vec<&str>) {
 }
 
 #[tokio::test]
-async fn entry_lost_in_a_fork_is_saved_as_draft() {
+async fn entry_lost_in_a_fork_is_saved_to_a_file() {
     let (here, there, _) = clones().await;
     let lost = here.publish_bus("Rufbus").await.changes[0]
         .digest
@@ -57,7 +52,7 @@ async fn entry_lost_in_a_fork_is_saved_as_draft() {
     there.publish_bus("Dorfbus").await;
     there.replicate_to(&here).await;
 
-    let save = || save_lost_entries(&here.home(), &here.store_view.reader).unwrap();
+    let save = || crate::lost_entries::save_all(&here.home(), &here.store_view.reader).unwrap();
     let unsaved = || {
         kreisnetz_query::foreign_heads(&here.store_view.reader)
             .unwrap()
@@ -65,9 +60,10 @@ async fn entry_lost_in_a_fork_is_saved_as_draft() {
     };
     assert_eq!(unsaved(), 1);
     assert_eq!(save().len(), 1);
-    let path = here
-        .home()
-        .resolve(format!("conflicts/buergerbus.{}.toml", &lost[..8]));
+    let path = here.home().resolve(format!(
+        "conflicts/buergerbus.{}/buergerbus.toml",
+        &lost[..8]
+    ));
     let edited = fs::read_to_string(&path).unwrap() + "# checked\n";
     fs::write(&path, &edited).unwrap();
     here.authoring.storage.forget_lost(save()).await.unwrap();
@@ -76,7 +72,7 @@ async fn entry_lost_in_a_fork_is_saved_as_draft() {
     assert_eq!(fs::read_dir(path.parent().unwrap()).unwrap().count(), 1);
 
     here.write("buergerbus", &edited);
-    let again = here.publish_on(&lost, &["buergerbus"]).await;
+    let again = here.authoring.publish(here.request()).await.unwrap().data;
     assert_eq!(again.changes[0].digest, Some(lost));
 }
 
@@ -85,34 +81,23 @@ async fn outdated_draft_does_not_overwrite_merged_changes() {
     let (here, there, base) = clones().await;
     there.publish_bus("Dorfbus").await;
     there.replicate_to(&here).await;
-    let untouched = here
-        .authoring
-        .publish(here.unedited_request())
-        .await
-        .unwrap()
-        .data;
-    assert_eq!(outcome(&untouched), (0, vec!["draft_overtaken"]));
-    for base in [base.as_str(), ""] {
-        let plain = here.publish_on(base, &[]).await;
-        assert_eq!(outcome(&plain), (0, vec!["draft_behind"]));
-    }
-    let named = here.publish_on(&base, &["buergerbus"]).await;
-    assert_eq!(outcome(&named), (1, vec!["draft_replaces"]));
+    let refused = here.publish_on(&base, false).await.unwrap_err();
+    assert_eq!(refused.problems()[0].slug, "draft_outdated");
 }
 
 #[tokio::test]
 async fn recalled_entry_is_not_republished_by_accident() {
     let (here, there, base) = clones().await;
     let recall = WithdrawRequest {
-        slug: "buergerbus".into(),
+        slugs: vec!["buergerbus".into()],
         reason: "recall".into(),
         ..WithdrawRequest::default()
     };
     there.authoring.withdraw(recall).await.unwrap();
     there.replicate_to(&here).await;
-    let plain = here.publish_on(&base, &[]).await;
+    let plain = here.publish_on(&base, true).await.unwrap();
     assert_eq!(outcome(&plain), (0, vec!["draft_withdrawn"]));
-    let named = here.publish_on(&base, &["buergerbus"]).await;
+    let named = here.publish_on(&base, false).await.unwrap();
     assert_eq!(outcome(&named), (1, vec!["draft_recalled"]));
 }
 

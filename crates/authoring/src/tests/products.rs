@@ -1,18 +1,8 @@
 //! Adoptions of products that have no entry.
 
-use crate::same_product::of_entry;
-use kreisnetz_entries::entry::Entry;
-
 use super::*;
-use crate::changes::published_entry;
 
 const URL: &str = "https://www.hersteller.example/aktenwerk";
-
-fn published(node: &TestNode, slug: &str) -> Entry {
-    let view = node.authoring.sources.view();
-    let entry = published_entry(&node.store_view.reader, &view, &slug.parse().unwrap());
-    entry.unwrap().unwrap()
-}
 
 fn titled(title: &str) -> impl FnOnce(&mut AdoptRequest) {
     move |request| request.title = Some(title.to_owned())
@@ -23,7 +13,7 @@ async fn product_needs_only_url_and_name() {
     let [uelzen] = network(["uelzen"]);
     let data = adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
     assert_eq!(data.adoption_ref, "uelzen/nutzung-aktenwerk");
-    let entry = published(&uelzen, "nutzung-aktenwerk");
+    let entry = own_entry(&uelzen, "nutzung-aktenwerk");
     let view = entry.adoption().unwrap();
     assert_eq!((view.stage(), view.since()), (Stage::Operation, None));
     assert_eq!(view.operating_model(), None);
@@ -45,7 +35,7 @@ async fn keeps_contract_details_after_product_is_retired() {
         request.stage = Some("ended".to_owned());
     };
     adopt(&uelzen, "nutzung-aktenwerk", end).await.unwrap();
-    let entry = published(&uelzen, "nutzung-aktenwerk");
+    let entry = own_entry(&uelzen, "nutzung-aktenwerk");
     let view = entry.adoption().unwrap();
     assert_eq!(view.provider(), Some("Rechenzentrum Nord"));
     assert_eq!(view.procurement(), Some("framework-contract"));
@@ -87,7 +77,7 @@ async fn reporting_product_usage_twice_creates_one_entry() {
         let data = adopt(&coesfeld, "uelzen/nutzung-aktenwerk", |_| {}).await;
         assert_eq!(data.unwrap().adoption_ref, "coesfeld/nutzung-aktenwerk");
     }
-    let entry = published(&coesfeld, "nutzung-aktenwerk");
+    let entry = own_entry(&coesfeld, "nutzung-aktenwerk");
     let view = entry.adoption().unwrap();
     assert_eq!(
         (view.stage(), entry.costs().is_none()),
@@ -98,6 +88,14 @@ async fn reporting_product_usage_twice_creates_one_entry() {
 
 fn warnings(response: &ApiResponse<kreisnetz_api::AdoptData>) -> Vec<&str> {
     let slugs = response.warnings.iter().map(|it| it.slug.as_str());
+    let slugs = slugs.chain(
+        response
+            .data
+            .publication
+            .problems
+            .iter()
+            .map(|it| it.slug.as_str()),
+    );
     slugs.filter(|slug| slug.starts_with("product_")).collect()
 }
 
@@ -118,23 +116,18 @@ async fn sensitive_product_details_are_not_published() {
         warnings(&response),
         ["product_name_version", "product_url_shortened"]
     );
-    let ours = of_entry(&published(&uelzen, "nutzung-wiki")).unwrap();
-    assert_eq!(ours.name, "Wiki");
-    assert_eq!(ours.url.unwrap(), "https://mw.org/");
+    let entry = own_entry(&uelzen, "nutzung-wiki");
+    let ours = entry.product().unwrap();
+    assert_eq!((ours.name, ours.url), ("Wiki", Some("https://mw.org/")));
 
     let own = "https://cloud.landkreis-uelzen.de";
-    let with_note = |note: &str| AdoptRequest {
-        note: Some(note.to_owned()),
-        ..request(URL, "Aktenwerk")
-    };
+
     for refused in [
         request("https://192.168.1.5/confluence", "Confluence"),
         request(own, "Cloud"),
-        with_note("läuft noch auf 7.13.2"),
-        with_note("Fragen an max.muster@kreis.example"),
     ] {
         let failure = uelzen.authoring.adopt(refused).await.unwrap_err();
-        assert_eq!(failure.code(), ErrorCode::Usage);
+        assert_eq!(failure.problems()[0].slug, "product_internal_url");
     }
     let own_development = AdoptRequest {
         vendor: Some("Landkreis Uelzen".to_owned()),
@@ -156,18 +149,6 @@ async fn similarly_named_products_are_not_merged() {
         assert_ne!(response.data.adoption_ref, first.adoption_ref);
         assert_eq!(warnings(&response), ["product_similar"], "{second}");
     }
-}
-
-#[tokio::test]
-async fn reporting_product_use_fails_if_draft_exists() {
-    let [uelzen] = network(["uelzen"]);
-    let drafts = &uelzen.authoring.sources.drafts;
-    fs::create_dir_all(drafts).unwrap();
-    let draft = r#"product = { name = "Jitsi Meet", url = "https://jitsi.org" }"#;
-    fs::write(drafts.join("nutzung-jitsi-meet.toml"), draft).unwrap();
-    let failure = adopt(&uelzen, "jitsi.org", titled("Jitsi Meet")).await;
-    let message = (failure.unwrap_err()).message(kreisnetz_api::i18n::Language::English);
-    assert!(message.contains("draft nutzung-jitsi-meet"), "{message}");
 }
 
 #[tokio::test]
@@ -194,8 +175,13 @@ async fn renaming_a_mirror_changes_nothing_that_others_said() {
     publish_mirror("Schrottix").await;
     let again = luechow.authoring.publish(luechow.request()).await.unwrap();
     assert!(again.data.changes.is_empty());
-    let about = published(&luechow, "bericht").about();
+    let about = own_entry(&luechow, "bericht").about();
     assert_eq!(about[0].product().unwrap().name(), "kassomat");
-    let used = of_entry(&published(&luechow, "nutzung-kassomat")).unwrap();
-    assert_eq!(used.name, "Kassomat");
+    assert_eq!(
+        own_entry(&luechow, "nutzung-kassomat")
+            .product()
+            .unwrap()
+            .name,
+        "Kassomat"
+    );
 }

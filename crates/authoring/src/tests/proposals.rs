@@ -1,12 +1,11 @@
 //! Proposals, from the saved form to the signed entry.
 
 use crate::desk::{Action, Desk, Edit, LogEvent, Preview, Proposal, State, User, Values, field_of};
-use kreisnetz_home::config::{Assets, Config};
+use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView, QueryView};
 use tokio::runtime::Runtime;
 
 use super::*;
-use crate::drafts::published::{PublishedDrafts, read_drafts};
 use crate::proposals::{ProposalDesk, Proposals, ReceivedFile};
 
 const GUIDE: &[(&str, &str)] = &[
@@ -30,14 +29,14 @@ const GUIDE: &[(&str, &str)] = &[
 ];
 
 /// A test county that is edited through the web interface.
-struct Office {
-    node: TestNode,
+pub(super) struct Office {
+    pub(super) node: TestNode,
     proposals: Proposals,
-    runtime: Runtime,
+    pub(super) runtime: Runtime,
     four_eyes: bool,
 }
 
-fn offices<const N: usize>(counties: [&str; N]) -> [Office; N] {
+pub(super) fn offices<const N: usize>(counties: [&str; N]) -> [Office; N] {
     network(counties).map(Office::new)
 }
 
@@ -78,16 +77,9 @@ fn assert_fails<T: std::fmt::Debug>(result: Result<T, Failure>, detail: &str) {
 }
 
 impl Office {
-    fn new(mut node: TestNode) -> Self {
-        let home = Home::new(node.folder.path().join("home"));
-        let assets = Assets {
-            free_min: "0B".parse().unwrap(),
-            ..Config::default().assets
-        };
-        let blobs = kreisnetz_replica::files::open_store(&home, &assets).unwrap();
-        node.authoring = node.authoring.with_files(OwnFiles::new(blobs.clone()));
+    pub(super) fn new(node: TestNode) -> Self {
         let office = Self {
-            proposals: Proposals::new(home.root(), node.authoring.sources.view().own(), blobs),
+            proposals: Proposals::new(node.home().root(), node.blobs.clone()),
             node,
             runtime: Runtime::new().unwrap(),
             four_eyes: false,
@@ -97,27 +89,28 @@ impl Office {
     }
 
     fn home(&self) -> Home {
-        Home::new(self.node.folder.path().join("home"))
+        self.node.home()
     }
 
-    /// Runs `kreisnetz publish` and returns the number of changes.
-    fn publish_drafts(&self) -> usize {
-        let drafts = read_drafts(self.home().root(), Path::new("drafts")).unwrap();
-        let request = PublishRequest {
-            drafts: drafts.clone(),
-            ..PublishRequest::default()
-        };
-        let data = self.runtime.block_on(self.node.authoring.publish(request));
-        let (data, folder) = (data.unwrap().data, self.node.drafts());
-        let published = PublishedDrafts::load(&folder);
-        published
-            .record(&folder, &drafts, &[], Some(&data))
+    /// Runs `kreisnetz publish` on the folder of drafts.
+    fn publish_drafts(&self) {
+        self.runtime
+            .block_on(self.node.authoring.publish(self.node.request()))
             .unwrap();
-        data.changes.len()
     }
 
-    fn draft(&self, name: &str) -> String {
-        fs::read_to_string(self.node.drafts().join(name)).unwrap()
+    /// Returns the size of each published file of an entry.
+    fn files(&self, slug: &str) -> Vec<String> {
+        let files = self
+            .node
+            .authoring
+            .sources
+            .published_files(Some(&own_entry(&self.node, slug)));
+        Vec::from_iter(
+            files
+                .iter()
+                .map(|it| format!("{} {}", it.path(), it.size())),
+        )
     }
 
     fn send_to(&self, other: &Self) {
@@ -175,7 +168,12 @@ impl Office {
     }
 
     #[track_caller]
-    fn publish(&self, action: &Action, values: &[(&str, &str)], files: &[(&str, &str)]) -> Preview {
+    pub(super) fn publish(
+        &self,
+        action: &Action,
+        values: &[(&str, &str)],
+        files: &[(&str, &str)],
+    ) -> Preview {
         let (id, preview) = self.propose(action, values, files);
         assert!(preview.digest.is_some(), "{preview:#?}");
         let digest = preview.digest.as_deref().unwrap();
@@ -215,7 +213,7 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
     assert_eq!(inputs, ["files[0].path", "title"]);
     let created = office.publish_guide();
     assert_eq!(created.changes[0].reference, "uelzen/termine");
-    assert_eq!(office.draft("termine/leitfaden.pdf"), "%PDF 1");
+    assert_eq!(office.files("termine"), ["leitfaden.pdf 6"]);
 
     let release = [
         ("version", "2.0"),
@@ -228,12 +226,10 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         .iter()
         .map(|it| (it.op, it.path.as_str()));
     assert_eq!(Vec::from_iter(files), [(Operation::Add, "anhang.txt")]);
-    office.publish(&change("termine"), &[], &[("leitfaden.pdf", "%PDF 2")]);
-    assert_eq!(office.draft("termine/leitfaden.pdf"), "%PDF 2");
+    office.publish(&change("termine"), &[], &[("leitfaden.pdf", "%PDF 22")]);
     let removal = [("files[1].path", ""), ("files[1].role", "")];
     office.publish(&change("termine"), &removal, &[]);
-    assert!(!office.node.drafts().join("termine/anhang.txt").exists());
-    assert_eq!(office.publish_drafts(), 0);
+    assert_eq!(office.files("termine"), ["leitfaden.pdf 7"]);
 
     let slug = || "termine".to_owned();
     let recall = Action::Recall { slug: slug() };
@@ -254,14 +250,14 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         &[("reason", "mistake")],
         &[],
     );
-    assert_eq!(office.publish_drafts(), 0);
+
     office.by("chef", |desk| {
         assert_eq!(desk.load(&pending).unwrap().values["version"], "3.0");
         assert_eq!(desk.preview(&pending).unwrap().digest, None);
     });
     assert_eq!(
         office.publish_guide().changes[0].reference,
-        "uelzen/termine-2"
+        "uelzen/termine"
     );
 }
 
@@ -273,14 +269,15 @@ fn confirm_action_changes_only_the_date() {
     let confirm = |slug: &str| office.publish(&Action::Confirm { slug: slug.into() }, &[], &[]);
     let entry = confirm("termine").changes.remove(0);
     assert_eq!(entry.values_before, entry.values_after);
-    assert_eq!(entry.after.unwrap().modified().unwrap().year(), 2028);
-    assert_eq!(confirm("county").changes.len(), 1);
-    assert!(
-        office
-            .draft("county.toml")
-            .contains("confirmed_on = \"2028-01-10\"")
+    assert_eq!(
+        own_entry(&office.node, "termine")
+            .modified()
+            .unwrap()
+            .year(),
+        2028
     );
-    assert_eq!(office.publish_drafts(), 0);
+    assert_eq!(confirm("county").changes.len(), 1);
+    assert_eq!(office.values("county")["confirmed_on"], "2028-01-10");
 }
 
 #[test]
@@ -354,7 +351,7 @@ fn rejects_proposals_with_invalid_products() {
     office.publish(&new("adoption"), &product("https://wahlfix.de/"), &[]);
     assert_eq!(office.values("nutzung-wahlfix")["product.name"], "Wahlfix");
     let (_, again) = office.propose(&new("adoption"), &product("https://wahlfix.de/"), &[]);
-    assert_eq!(errors(&again), ["product.name"]);
+    assert!(again.changes.is_empty(), "the use exists");
     office.publish(&change("nutzung-wahlfix"), &[("effort_days", "3")], &[]);
 }
 
@@ -382,60 +379,96 @@ fn endorsing_a_county_requires_its_check_digits() {
 }
 
 #[test]
-fn table_import_does_not_overwrite_manually_edited_drafts() {
+fn rows_can_be_corrected_left_out_and_undone() {
     let [office] = offices(["uelzen"]);
-    let import = |cost: u32| {
-        let table = format!(
-            "Name;Hersteller;Kosten pro Jahr\nWahlfix;Fix GmbH;{cost}\nBauakte;Bau AG;{cost}\n"
+    let table = "Name;Hersteller;Preis\nWahlfix;Fix GmbH;4\nBauakte;Bau AG;5\n";
+    let (id, first) = office.propose(&Action::Table, &[("table", "a.csv")], &[("a.csv", table)]);
+    office.by("chef", |desk| {
+        let choices = [("C", "yearly-thousands"), ("B2", "Fix AG"), ("3", "no")];
+        desk.choose(
+            &id,
+            choices
+                .map(|(key, value)| (key.into(), value.into()))
+                .into(),
+        )
+        .unwrap();
+        assert_fails(desk.approve(&id, &first.digest.unwrap()), "preview");
+        let digest = desk.preview(&id).unwrap().digest.unwrap();
+        assert_eq!(
+            desk.approve(&id, &digest).unwrap(),
+            ["uelzen/nutzung-wahlfix"]
         );
-        let preview = office.publish(&Action::Table, &[("table", "a.csv")], &[("a.csv", &table)]);
-        Vec::from_iter(preview.changes.into_iter().map(|change| change.reference))
-    };
+    });
+    let values = office.values("nutzung-wahlfix");
     assert_eq!(
-        import(100),
-        ["uelzen/nutzung-bauakte", "uelzen/nutzung-wahlfix"]
+        [&values["product.vendor"], &values["costs.yearly"]],
+        ["Fix AG", "4000"]
     );
-    assert_eq!(office.publish_drafts(), 0);
-    office.publish(&change("nutzung-wahlfix"), &[("effort_days", "3")], &[]);
-    let edited =
-        office
-            .draft("nutzung-bauakte.toml")
-            .replacen("stage =", "note = \"Intern\"\nstage =", 1);
-    office.node.write("nutzung-bauakte", &edited);
-    assert_eq!(import(200), ["uelzen/nutzung-wahlfix"]);
-    assert_eq!(office.draft("nutzung-bauakte.toml"), edited);
-    assert_eq!(office.values("nutzung-wahlfix")["effort_days"], "3");
+    assert_eq!(
+        office.publish(&Action::Undo, &[], &[]).changes[0].op,
+        Operation::Withdraw
+    );
 }
 
 #[test]
-fn publishing_a_proposal_preserves_manual_draft_edits() {
+fn saving_a_closed_proposal_keeps_all_fields() {
     let [office] = offices(["uelzen"]);
-    office
-        .node
-        .write("bus", &format!("# Von Hand gepflegt.{SERVICE}"));
-    office.publish_drafts();
-    office.node.write("unrelated", SERVICE);
-    let first = office.publish(&change("bus"), &[("title.de", "Rufbus")], &[]);
-    assert_eq!((first.changes.len(), first.warnings.len()), (1, 0));
-    let draft = office.draft("bus.toml");
-    assert!(
-        draft.starts_with("# Von Hand") && draft.contains("Rufbus"),
-        "{draft}"
-    );
-
-    let half_edited = draft.replace("operation", "planned");
-    office.node.write("bus", &half_edited);
-    // An interrupted `publish` leaves the base of the draft unknown.
-    let (folder, drafts) = (office.node.drafts(), office.node.request().drafts);
-    (PublishedDrafts::load(&folder).invalidate_entries(&folder, &drafts, &["bus".into()])).unwrap();
-    let second = office.publish(&change("bus"), &[("title.de", "Dorfbus")], &[]);
-    assert_eq!(second.warnings[0].slug, "draft_kept");
-    assert_eq!(office.draft("bus.toml"), half_edited);
-    assert_eq!(office.publish_drafts(), 1, "only the unrelated draft");
-    let values = office.values("bus");
+    let (id, _) = office.propose(&new("asset"), GUIDE, &[]);
+    let open = office.by("anna", |desk| desk.load(&id)).unwrap();
+    office.by("chef", |desk| desk.discard(&id)).unwrap();
+    let saved = office
+        .by("anna", |desk| desk.save(&typed(&open, &[("version", "2")])))
+        .unwrap();
+    assert!(saved.was_closed);
     assert_eq!(
-        [&values["title.de"], &values["state"]],
-        ["Dorfbus", "operation"]
+        [&saved.values["title.de"], &saved.values["version"]],
+        ["Termine", "2"]
+    );
+}
+
+#[test]
+fn forms_accept_what_offices_type() {
+    let [office] = offices(["uelzen"]);
+    let use_of = |name: &str, value: &str| {
+        office
+            .propose(
+                &new("adoption"),
+                &[
+                    ("product.name", "Wahlfix"),
+                    ("stage", "operation"),
+                    (name, value),
+                ],
+                &[],
+            )
+            .1
+    };
+    assert_eq!(errors(&use_of("costs.yearly", "1,500")), ["costs.yearly"]);
+    assert_eq!(
+        use_of("description.de", "Erste\u{b}Zeile").changes[0].values_after["description.de"],
+        "Erste\nZeile"
+    );
+    let typed = [
+        ("contact.phone", "(0581) 82-0"),
+        ("contact.email", "Amt@Uelzen.example"),
+        ("contact.url", "www.uelzen.example"),
+    ];
+    office.publish(&change("county"), &typed, &[]);
+    assert_eq!(
+        typed.map(|(name, _)| office.values("county")[name].clone()),
+        [
+            "+49581820",
+            "amt@uelzen.example",
+            "https://www.uelzen.example"
+        ]
+    );
+    assert!(use_of("summary.de", "Wahlen").profile_contact.is_some());
+    let contact =
+        r#"contact = { role = "Amt", email = "amt@uelzen.example", phone = "0581 82-0" }"#;
+    office.node.write("bus", &format!("{SERVICE}{contact}"));
+    office.publish_drafts();
+    assert_eq!(
+        office.values("bus")["contact.phone"],
+        office.values("county")["contact.phone"]
     );
 }
 
@@ -568,15 +601,9 @@ fn approval_fails_if_proposal_changed_after_preview() {
 fn proposals_cannot_access_protected_data() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
-    fs::write(office.node.drafts().join("termine/intern.txt"), "Intern").unwrap();
+
     let key = office.home().signing_key().display().to_string();
-    for path in [
-        &key,
-        "../../keys/signing.key",
-        "../log.jsonl",
-        "intern.txt",
-        ".",
-    ] {
+    for path in [&key, "../../keys/signing.key", "../log.jsonl", "."] {
         let (_, preview) = office.propose(&change("termine"), &[("files[0].path", path)], &[]);
         assert_eq!(errors(&preview), ["files[0].path"], "{path}");
         let (_, table) = office.propose(&Action::Table, &[("table", path)], &[]);

@@ -110,7 +110,7 @@ async fn membership_ends_when_endorsement_is_withdrawn() {
     );
     let withdraw = |dry_run| {
         uelzen.authoring.withdraw(WithdrawRequest {
-            slug: "vouch-08336".to_owned(),
+            slugs: vec!["vouch-08336".to_owned()],
             reason: "mistake".to_owned(),
             dry_run,
             ..WithdrawRequest::default()
@@ -149,7 +149,6 @@ async fn dry_run_reports_who_would_lose_membership() {
     // A vouch with an earlier slug displaces the existing one without modifying it.
     nodes[0].write("a-vouch", &other);
     let request = PublishRequest {
-        slugs: vec!["a-vouch".to_owned()],
         dry_run: true,
         ..nodes[0].request()
     };
@@ -240,9 +239,7 @@ async fn endorsement_omits_the_name_of_the_endorsed_organisation() {
     let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
     let slug = format!("vouch-{}", &partner.to_string()[..16]);
     assert_eq!(issued.unwrap().reference, format!("uelzen/{slug}"));
-    let (reader, view) = (&uelzen.store_view.reader, uelzen.authoring.sources.view());
-    let entry = changes::published_entry(reader, &view, &slug.parse().unwrap());
-    let entry = entry.unwrap().unwrap();
+    let entry = own_entry(&uelzen, &slug);
     assert!(!String::from_utf8_lossy(entry.bytes()).contains("ustermann"));
     assert_eq!(
         entry.conformance(),

@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::os::unix::net::UnixListener;
 
-use kreisnetz_blobs::{ScanError, scan, scan_excluding};
+use kreisnetz_blobs::{ScanError, list, scan};
 
 #[test]
 fn never_follows_symlinks() {
@@ -35,7 +35,7 @@ fn never_follows_symlinks() {
         "Signature: 8a477f597d28d172789f06886806bc55",
     )
     .unwrap();
-    let (found, skipped) = scan_excluding(root, &["docs"], |_| false, |_| {}).unwrap();
+    let (found, skipped) = list(root, "docs", |_| false).unwrap();
     assert_eq!(
         (found.len(), skipped),
         (

@@ -8,15 +8,14 @@ use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE};
-use kreisnetz_present::wording::labels;
 
-use super::publish::render_profile_contact;
 use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
 use crate::handover;
 use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint, undo};
+use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
@@ -112,7 +111,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
     } else {
         fetch_files(session, &client, &request, args.to.as_deref()).await?
     };
-    let disclosures = render_disclosures(&request, session.screen);
+
     let entry = fetched.as_ref().map(|(entry, _)| entry.clone());
     let mut response = client
         .call(&AdoptRequest {
@@ -128,17 +127,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         response.data.merge_fetch(fetched);
     }
     let is_temporary = handover::is_temporary(session, &client);
+    let has_values = !session.needs_confirmation();
     let render_result = |response: &ApiResponse<AdoptData>, screen: &Screen| {
-        if response.data.product.is_some() && response.data.head.is_none() {
-            render_plan(&response.data, screen)
-                + &disclosures
-                + &message_line(screen, "nothing-written", &Args::default())
-        } else if is_temporary {
-            // Without a server, the files are not available to others.
-            render_without_server(response, screen)
-        } else {
-            render(response, screen)
-        }
+        render(&response.data, has_values, is_temporary, screen)
     };
     if is_temporary {
         return handover::print(session, client, response, render_result).await;
@@ -164,14 +155,13 @@ async fn confirm(
     };
     let response = client.call(&preview).await?;
     let (planned, screen) = (response.data, session.screen);
-    let mut summary = render_plan(&planned, screen) + &render_disclosures(request, screen);
-    // The user must see a shortened address or a possible duplicate before signing.
-    for warning in (response.warnings.iter()).filter(|_| planned.product.is_some()) {
+    let mut summary = render_plan(&planned, screen);
+    for warning in &response.warnings {
         let text = terminal::line(&warning.text(screen.language));
         summary += &hanging(screen, "", 0, &text, None);
     }
     session.confirm_plan(&summary, "adopt-go-on")?;
-    Ok(planned.entry)
+    Ok(planned.publication.shown)
 }
 
 /// Fetches the files of the entry to adopt. If `to` is given, also writes them there.
@@ -230,7 +220,7 @@ async fn fetch_files(
     if let Some(to) = to.filter(|_| !adoption.dry_run && fetched.manifest.is_some()) {
         export(session, client, &fetched, to).await?;
     }
-    Ok(Some((plan.entry, fetched)))
+    Ok(Some((plan.publication.shown, fetched)))
 }
 
 /// Fails if the entry `reference` was withdrawn.
@@ -246,17 +236,23 @@ async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failur
     }
 }
 
-/// Renders the signed adoption, the undo command and the next step.
-pub(super) fn render(response: &ApiResponse<AdoptData>, screen: &Screen) -> String {
-    render_with(&response.data, "adopt-files", screen)
-}
-
-fn render_without_server(response: &ApiResponse<AdoptData>, screen: &Screen) -> String {
-    render_with(&response.data, "adopt-files-local", screen)
-}
-
-fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
-    if data.head.is_none() {
+/// Renders the signed adoption, the undo command and the next step. Its values are left out unless
+/// `has_values`. The files of a node that `is_temporary` are not available to others.
+pub(super) fn render(
+    data: &AdoptData,
+    has_values: bool,
+    is_temporary: bool,
+    screen: &Screen,
+) -> String {
+    let (published, files_key) = (
+        &data.publication,
+        if is_temporary {
+            "adopt-files-local"
+        } else {
+            "adopt-files"
+        },
+    );
+    if published.dry_run {
         return render_plan(data, screen)
             + &message_line(screen, "nothing-written", &Args::default());
     }
@@ -266,85 +262,40 @@ fn render_with(data: &AdoptData, files_key: &str, screen: &Screen) -> String {
             args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
         out.push_str(&marked_line(screen, Mark::Success, files_key, &msg_args));
     }
-    let private = data.version.as_ref().filter(|_| !data.version_public);
-    let (key, msg_args) = match private.filter(|_| data.unchanged) {
-        Some(version) => ("adopt-recorded", args!["version" => version]),
-        None => ("adopt-signed", args!["seq" => data.seq.to_string()]),
-    };
-    out.push_str(&marked_line(screen, Mark::Success, key, &msg_args));
-    out.push_str(&undo(screen, data.undo.as_deref()));
+    match data
+        .version
+        .as_ref()
+        .filter(|_| !data.version_public && published.changes.is_empty())
+    {
+        Some(version) => {
+            out += &marked_line(
+                screen,
+                Mark::Success,
+                "adopt-recorded",
+                &args!["version" => version],
+            )
+        }
+        None => out += &preview::render(published, has_values, screen),
+    }
+    out.push_str(&undo(screen, published.undo.as_deref()));
     out + &next_hint(screen, "adopt-next", &Args::default())
-}
-
-/// Renders the optional details that the adoption will make public, such as costs.
-fn render_disclosures(request: &AdoptRequest, screen: &Screen) -> String {
-    let days = request.effort_days.map(|days| days.to_string());
-    let procurement = (request.procurement.as_deref())
-        .map(|procedure| labels::term(&PROCUREMENT, screen.language, procedure));
-    let details = [
-        (
-            "adopt-address",
-            page_url::outside(&request.reference).map(kreisnetz_authoring::public_url),
-        ),
-        ("adopt-vendor", request.vendor.clone()),
-        (
-            "heading-task",
-            Some(request.tasks.join("; ")).filter(|it| !it.is_empty()),
-        ),
-        ("adopt-summary", request.summary.clone()),
-        ("label-adoption-provider", request.provider.clone()),
-        ("heading-procurement", procurement),
-        ("column-contract-until", request.contract_until.clone()),
-        ("adopt-note", request.note.clone()),
-        ("adopt-cost-once", request.cost_once.clone()),
-        ("adopt-cost-year", request.cost_year.clone()),
-        ("cost-covers", request.covers.clone()),
-        ("adopt-effort", days),
-        (
-            "adopt-model",
-            request
-                .operating_model
-                .as_deref()
-                .map(|model| labels::term(&OPERATING_MODEL, screen.language, model)),
-        ),
-    ];
-    let details = details
-        .into_iter()
-        .filter_map(|(key, value)| Some(Fact::new(screen, key, terminal::line(&value?))));
-    facts(screen, &details.collect::<Vec<_>>())
 }
 
 /// Renders the adoption that would be signed.
 fn render_plan(data: &AdoptData, screen: &Screen) -> String {
-    let mut msg_args = args![
-        "ref" => &data.reference,
-        "stage" => labels::stage(screen.language, data.stage),
-        "seq" => data.seq.to_string(),
-    ];
-    let key = match &data.version {
-        Some(version) => {
-            msg_args.set("version", version);
-            "adopt-would-version"
-        }
-        None => "adopt-would",
-    };
-    let key = data.product.as_ref().map_or(key, |name| {
-        msg_args.set("name", name);
-        "adopt-would-product"
-    });
-    let mut text = message_line(screen, key, &msg_args);
+    let mut text = preview::render(&data.publication, true, screen);
     let is_fetched = !data.files.is_empty();
     if is_fetched {
         text.push_str(&render_planned_files(data, screen));
     }
     let mut rows = Vec::new();
-    if data.version.is_some() {
-        let text = screen.language.say(if data.version_public {
-            "adopt-version-public"
-        } else {
-            "adopt-version-private"
-        });
-        rows.push(Fact::new(screen, "adopt-version", text));
+    if let Some(version) = data.version.as_ref().filter(|_| !data.version_public) {
+        let text = screen.language.say("adopt-version-private");
+        rows.push(Fact::new(
+            screen,
+            "adopt-version",
+            format!("{}, {text}", terminal::line(version.as_untrusted())),
+        ));
     }
     if let Some(offered) = &data.offered {
         rows.push(Fact::new(
@@ -368,21 +319,7 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
             size(screen.language, data.total_bytes),
         ));
     }
-    let public = match data.product {
-        Some(_) => "adopt-public-product",
-        None => "adopt-public-what",
-    };
-    rows.push(Fact::new(
-        screen,
-        "adopt-public",
-        screen
-            .language
-            .text(public, &args!["ref" => &data.adoption_ref]),
-    ));
-    if let Some(undo) = &data.undo {
-        rows.push(Fact::new(screen, "adopt-undo", undo));
-    }
-    text + &facts(screen, &rows) + &render_profile_contact(data.profile_contact.as_ref(), screen)
+    text + &facts(screen, &rows)
 }
 
 fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {

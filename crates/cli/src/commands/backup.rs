@@ -15,7 +15,7 @@ use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
-use crate::connect::open_after_start;
+use crate::connect::open;
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -96,7 +96,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     }
     let is_configured = dir.is_none();
     let folder = folder(session, dir)?;
-    let backend = open_after_start(session).await?;
+    let backend = open(session).await?;
     let own = backend
         .call(&PublisherRequest {
             county: SELF_ALIAS.to_owned(),

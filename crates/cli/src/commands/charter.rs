@@ -262,7 +262,7 @@ pub(super) async fn send(
     operation: &CharterOperation,
 ) -> ApiResult<CharterData> {
     match open(session).await? {
-        Backend::Node(client) => client.call(operation).await,
+        Backend::Node(client, _) => client.call(operation).await,
         Backend::Store(stopped) => stopped.charter(operation),
     }
 }

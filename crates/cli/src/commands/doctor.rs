@@ -15,7 +15,7 @@ use kreisnetz_node::doctor::{Target, diagnose, reachability_check, report, send_
 
 use super::status::check_line;
 use crate::client::Client;
-use crate::connect::{Backend, open};
+use crate::connect::{Backend, try_open};
 use crate::invocation::Invocation;
 use crate::render::layout::message_line;
 use crate::render::screen::Screen;
@@ -55,9 +55,9 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     }
     let (mut node, mut failed_checks) = (None, Vec::new());
     if !args.pre {
-        let backend = open(session).await?;
+        let backend = try_open(&session.client(), session.loaded).await?;
         failed_checks = failing_checks(&backend, session.lang()).await?;
-        if let Backend::Node(client) = backend {
+        if let Backend::Node(client, _) = backend {
             if args.targets.is_empty() {
                 // Put the peers' addresses first, because only a few targets are tried and the
                 // addresses in the charter may be outdated.

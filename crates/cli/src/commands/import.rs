@@ -36,7 +36,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
     let fetched = download_if_url(session.loaded, &args.file).await?;
     let _scratch = fetched.as_ref().map(|file| Scratch::mark(file.path()));
     let path = fetched.as_ref().map_or(&*args.file, NamedTempFile::path);
-    let (file, bytes) = bundle_file::open(path)?;
+    let (file, bytes) = match fetched {
+        Some(_) => bundle_file::open(path)?,
+        None => session.as_user(path, || bundle_file::open(path))?,
+    };
     let request = ImportRequest {
         check: session.global.dry_run,
     };

@@ -11,7 +11,6 @@ use kreisnetz_api::{
     ApiResponse, Freshness, SearchData, SearchHit, SearchRequest, UntrustedText, quoted_words,
     terminal,
 };
-use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::costs;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, labels, notices, solution};
@@ -205,16 +204,7 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
     }
     let words = shell_safe(&data.query);
     if !words.is_empty() {
-        let topic = data.not_found.first().unwrap_or(&words);
-        let slug: String = slugify(&format!("frage {topic}"))
-            .chars()
-            .take(40)
-            .collect();
-        text += &command(
-            screen,
-            "search-next-request",
-            &args!["slug" => slug.trim_end_matches('-'), "words" => &words],
-        );
+        text += &command(screen, "search-next-request", &args![ "words" => &words]);
         text += &command(screen, "search-next-record", &args!["words" => &words]);
     }
     text

@@ -17,7 +17,7 @@ use kreisnetz_home::config::{LoadedConfig, Sources, load, load_without_files};
 use kreisnetz_present::wording::{heads, labels};
 
 use self::monitoring::{Monitor, exit_code, service_name};
-use crate::connect::open;
+use crate::connect::try_open;
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{Fact, facts, hanging};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -99,7 +99,10 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
         if args.wait {
             wait_until_ready(session, request).await
         } else {
-            open(session).await?.call(&request).await
+            try_open(&session.client(), session.loaded)
+                .await?
+                .call(&request)
+                .await
         }
     };
     let mut result = result.await;

@@ -37,7 +37,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
             let mut response = withdraw(session, &node, county).await?;
             let handover = publish::hand_over(session, node, &mut response).await;
             session.print(&response, |response, screen| {
-                publish::render_handover(response, handover.as_ref(), screen)
+                publish::render(&response.data, false, handover.as_ref(), screen)
             })?;
             return Ok(0);
         }
@@ -113,7 +113,7 @@ async fn withdraw(
             .with("county", &target.slug)
     })?;
     let request = WithdrawRequest {
-        slug,
+        slugs: vec![slug],
         reason: WITHDRAW_REASON.to_owned(),
         dry_run: true,
         ..WithdrawRequest::default()

@@ -56,37 +56,47 @@ fn drops_root_privileges_before_opening_files() {
 fn unreadable_files_are_errors() {
     let town = Town::started(1);
     let node = &town.nodes[0];
-    node.publish();
     node.write_draft("raeume", &service("Räume"));
-    let backups = town.folder();
-    for (path, mode, args) in [
-        ("drafts", 0o400, &["draft", "lint"][..]),
-        (
-            "drafts",
-            0o400,
-            &["backup", "create", backups.to_str().unwrap()],
-        ),
-    ] {
-        let set_mode = |mode| {
-            fs::set_permissions(node.home.join(path), Permissions::from_mode(mode)).unwrap();
-        };
-        set_mode(mode);
-        let output = run_unprivileged(node, args);
-        set_mode(0o700);
-        assert!(
-            output.code == 14 && output.stderr.contains(path),
-            "{args:?}: {output:?}"
-        );
-    }
-
-    // A damaged proposal is reported, but does not hide the drafts.
-    let proposal = "proposals/0123456789abcdef.json";
-    fs::create_dir(node.home.join("proposals")).unwrap();
-    fs::write(node.home.join(proposal), "{}").unwrap();
-    let output = node.run(&["draft", "list"]);
+    fs::set_permissions(node.draft("raeume"), Permissions::from_mode(0o200)).unwrap();
+    let output = run_unprivileged(node, &["publish", &node.drafts(), "--yes"]);
     assert!(
-        output.stdout.contains("raeume") && output.stderr.contains(proposal),
+        output.code == 14 && output.stderr.contains("raeume.toml"),
         "{output:?}"
+    );
+}
+
+#[test]
+#[ignore = "needs root"]
+fn named_files_are_accessed_with_the_rights_of_the_sudo_user() {
+    /// The uid of `daemon`.
+    const USER: u32 = 1;
+    let mut town = Town::founded(1);
+    let (own, foreign) = (town.folder().join("own"), town.folder().join("foreign"));
+    for (folder, owner) in [(&own, USER), (&foreign, 0)] {
+        fs::create_dir(folder).unwrap();
+        fs::write(folder.join("liste.csv"), "Produkt\nGimp\n").unwrap();
+        fs::set_permissions(folder, Permissions::from_mode(0o700)).unwrap();
+        chown(folder, Some(owner), None).unwrap();
+    }
+    let node = &mut town.nodes[0];
+    node.chown_to(NOBODY);
+    node.user = None;
+    let sudo = |command, path: std::path::PathBuf| {
+        node.run_with(
+            &[command, path.to_str().unwrap(), "--yes"],
+            &[("SUDO_UID", "1"), ("SUDO_GID", "1")],
+        )
+        .code
+    };
+    assert_eq!(
+        [foreign, own.clone()].map(|it| sudo("publish", it.join("liste.csv"))),
+        [14, 0]
+    );
+    assert_eq!(sudo("new", own.join("neu.xlsx")), 0);
+    let owner = |path| std::os::unix::fs::MetadataExt::uid(&fs::metadata(path).unwrap());
+    assert_eq!(
+        [own.join("neu.xlsx"), node.home.join("undo.json")].map(owner),
+        [USER, NOBODY]
     );
 }
 
@@ -98,7 +108,6 @@ fn dangling_links_are_errors() {
         ("policy.toml", ["config", "check"]),
         ("counties.csv", ["config", "check"]),
         ("config.toml", ["config", "check"]),
-        ("drafts", ["draft", "lint"]),
     ] {
         let path = node.home.join(name);
         let _ = fs::rename(&path, town.folder().join(name));
@@ -117,10 +126,11 @@ fn backup_output_mentions_skipped_symlinks() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     node.publish();
-    symlink("county.toml", node.home.join("drafts/link.toml")).unwrap();
+    fs::create_dir_all(node.home.join("proposals")).unwrap();
+    symlink("../config.toml", node.home.join("proposals/link.json")).unwrap();
     let folder = town.folder();
     let made = node.run(&["backup", "create", folder.to_str().unwrap()]);
-    assert!(made.ok().stdout.contains("drafts/link.toml"));
+    assert!(made.ok().stdout.contains("proposals/link.json"));
 }
 
 #[test]

@@ -47,8 +47,9 @@ fn address_change_leaves_draft_file_untouched() {
     let before = move_to_another_port(&mut town.nodes[0]);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
-    let draft = town.nodes[0].home.join("drafts/node.toml");
-    let text = fs::read_to_string(&draft).unwrap();
+    let text = town.nodes[0].text_of("node");
+    town.nodes[0].write_draft("node", &text);
+    let draft = town.nodes[0].draft("node");
     assert!(!text.contains("addresses = "), "{text}");
     assert_eq!(town.nodes[0].publish()["data"]["seq_after"], 1);
     let [uelzen, others @ ..] = &mut town.nodes[..] else {

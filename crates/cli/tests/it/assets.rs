@@ -434,7 +434,7 @@ fn adopt_command_fails_while_files_are_unavailable() {
         "{:?}",
         data.files
     );
-    assert!(data.head.is_some() && has_adopted(&town.nodes[1]));
+    assert!(data.publication.head.is_some() && has_adopted(&town.nodes[1]));
 }
 
 #[test]
@@ -530,14 +530,7 @@ fn measure_download_throughput() {
         town.nodes[0].write_draft(slug, DRAFT);
         let started = Instant::now();
         town.nodes[0]
-            .run(&[
-                "publish",
-                "--yes",
-                "--no-input",
-                "--json",
-                "--timeout",
-                "10min",
-            ])
+            .publish_with(&["--yes", "--no-input", "--json", "--timeout", "10min"])
             .ok();
         println!(
             "{files} files, {all} bytes: published in {:.2?}",

@@ -14,6 +14,7 @@ const KUUBU: &str = "uelzen/kuubu";
 /// Copies a county's self-contained demo drafts to a node.
 fn copy_demo_content(node: &Node, county: &str) {
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content");
+    fs::create_dir_all(node.drafts()).unwrap();
     for file in fs::read_dir(content.join(county)).unwrap() {
         let path = file.unwrap().path();
         let slug = path.file_stem().unwrap().to_str().unwrap();

@@ -111,7 +111,7 @@ fn restores_lost_data_from_backup_and_peers() {
     );
     let recovered = node.recover(&["--from", &file, "--keep", "mitfahren"]);
     let recovered = recovered.ok().json();
-    assert!(node.home.join("drafts/landraeume.toml").exists());
+
     assert!(node.title("uelzen/mitfahren").is_some(), "{recovered}");
 
     // The neighbour must learn the new peer id and port without a manual `publish`.
@@ -134,6 +134,25 @@ fn restores_lost_data_from_backup_and_peers() {
     wait_for("the new epoch at the neighbour", || {
         neighbour.title("uelzen/danach").is_some()
     });
+}
+
+#[test]
+fn backup_alone_restores_the_files() {
+    let town = Town::founded(1);
+    let (node, folder) = (&town.nodes[0], town.folder().to_str().unwrap());
+    crate::assets::write_asset(node, 4, 100);
+    node.publish();
+    let created = node
+        .run(&["backup", "create", folder, "--json"])
+        .ok()
+        .json();
+    let file = created["data"]["file"].as_str().unwrap();
+    fs::remove_dir_all(&node.home).unwrap();
+    node.recover(&["--from", file, "--offline"]).ok();
+    let saved = town.folder().join("saved");
+    node.run(&["download", "uelzen/kuubu", "--to", saved.to_str().unwrap()])
+        .ok();
+    assert_eq!(fs::read(saved.join("daten/eins.txt")).unwrap(), b"1");
 }
 
 #[test]
@@ -171,7 +190,7 @@ fn rejects_corrupt_backup() {
     };
     refused(&archive[..archive.len() / 2], 20, "hash_mismatch");
     let mut altered = archive.clone();
-    let offset = archive.len() / 2;
+    let offset = archive.windows(5).position(|it| it == b"LandR").unwrap();
     altered[offset] ^= 1;
     fs::write(&bad, &altered).unwrap();
     assert_ne!(

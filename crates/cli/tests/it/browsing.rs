@@ -88,9 +88,9 @@ fn list_commands_show_replicated_entries() {
     assert_eq!(refs("list Bayern"), json!([]));
     assert!(
         neighbour
-            .run(&["draft", "add", "--help"])
+            .run(&["backup", "add", "--help"])
             .stdout
-            .starts_with("kreisnetz draft")
+            .starts_with("kreisnetz backup")
     );
     neighbour
         .run(&["list", "nonsense", "--json"])
@@ -168,7 +168,7 @@ fn list_commands_show_replicated_entries() {
     }
     let edited = on_terminal(
         uelzen,
-        "VISUAL='sed -i s/citizens/unheard-of/' kreisnetz edit lotse",
+        "VISUAL='sed -i s/citizens/unheard-of/' kreisnetz edit lotse --yes",
     );
     assert!(edited.contains("unheard-of"), "{edited}");
 }

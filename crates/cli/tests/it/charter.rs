@@ -60,8 +60,11 @@ fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
 }
 
 fn address(node: &Node) -> String {
-    let draft = fs::read_to_string(node.home.join("drafts/node.toml")).unwrap();
-    let peer = draft.split('"').find(|it| it.starts_with("12D3")).unwrap();
+    let key = kreisnetz_home::read_key(
+        &node.home.join("keys/transport.key"),
+        kreisnetz_identity::KeyRole::Transport,
+    );
+    let peer = kreisnetz_home::peer_id(&key.unwrap());
     format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer}", node.port)
 }
 

@@ -139,10 +139,7 @@ fn everything_that_a_thief_erased_is_recovered() {
         other.start();
         other.wait_ready();
         owner.recover(&[source, &["--stolen"]].concat()).ok();
-        assert_eq!(
-            fs::read(owner.home.join("drafts/honest/data.txt")).unwrap(),
-            b"1.0.0"
-        );
+        assert!(crate::retention::has_file(owner, "1.0.0"));
         owner.listen();
         owner.start();
         other.wait_title("uelzen/lotse", "Lotse");
@@ -227,7 +224,7 @@ fn keeps_original_files_when_key_theft_is_suspected() {
             .into_iter()
             .flatten();
         saved.flatten().any(|folder| {
-            fs::read(folder.path().join("data.txt")).is_ok_and(|bytes| bytes == b"1.0.0")
+            fs::read(folder.path().join("honest/data.txt")).is_ok_and(|bytes| bytes == b"1.0.0")
         })
     });
 

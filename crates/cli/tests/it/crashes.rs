@@ -262,14 +262,13 @@ impl Harness {
         let text = service(&format!("Dienst {}", self.requests_sent));
         let draft = DraftText {
             path: format!("drafts/{slug}.toml"),
-            slug: slug.clone(),
+            slug: Some(slug),
             text,
-            published: false,
-            entry: None,
+            ..DraftText::default()
         };
         let request = PublishRequest {
             drafts: vec![draft],
-            slugs: vec![slug],
+
             ..PublishRequest::default()
         };
         let client = client(&self.town.nodes[county]);

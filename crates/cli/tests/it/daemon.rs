@@ -147,26 +147,17 @@ fn root_can_run_commands_but_cannot_start_the_node() {
     );
     assert_eq!(file_metadata(&node.home), before, "nothing was written");
 
-    node.run(&["draft", "new", "service", "raeume"]).ok();
+    node.run(&["adopt", "https://gimp.org", "--title", "Gimp", "--yes"])
+        .ok();
     node.run(&["config", "set", "backup.keep", "5"]).ok();
-    for file in ["drafts/raeume.toml", "config.toml"] {
+    for file in ["undo.json", "config.toml"] {
         assert_eq!(
             fs::metadata(node.home.join(file)).unwrap().uid(),
             NOBODY,
             "{file}"
         );
     }
-    let secret = tempfile::tempdir().unwrap();
-    let refused = node.run(&[
-        "export",
-        "bundle",
-        "-o",
-        secret.path().join("kreise.bundle").to_str().unwrap(),
-    ]);
-    assert!(
-        refused.code == 14 && refused.stderr.contains("runs as nobody"),
-        "{refused:?}"
-    );
+
     node.user = Some(NOBODY);
     node.start();
     node.wait_ready();
@@ -243,7 +234,7 @@ fn unix_group_members_get_read_only_access() {
     wait_for("the node", || {
         run(member, GROUP, &["status", "--json"]).json()["source"] == "node"
     });
-    run(0, 0, &["publish", "--yes", "--no-input"]).ok();
+    run(0, 0, &["publish", "/var/lib/kreisnetz/drafts", "--yes"]).ok();
     let found = run(member, GROUP, &["search", "Grillplatz", "--json"]).ok();
     assert!(found.stdout.contains("uelzen/raeume"), "{found:?}");
     let refused = run(

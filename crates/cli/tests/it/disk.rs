@@ -124,7 +124,7 @@ fn node_recovers_from_a_full_disk() {
         let text = service(&format!("Dienst {number}"))
             .replace("Gemeinden, Vereine", &format!("{long}Gemeinden, Vereine"));
         node.write_draft(&format!("dienst-{number}"), &text);
-        node.run(&["publish", "--yes", "--no-input", "--json"])
+        node.publish_with(&["--yes", "--no-input", "--json"])
     };
     let mut acknowledged = 0;
     let refused = loop {
@@ -162,7 +162,7 @@ fn exits_on_disk_error_and_recovers() {
         .unwrap();
     assert!(limit.success());
     assert_ne!(
-        node.run(&["publish", "--yes", "--no-input", "--json"]).code,
+        node.publish_with(&["--yes", "--no-input", "--json"]).code,
         0
     );
     assert_eq!(node.wait_exit(), Some(1));

@@ -5,25 +5,89 @@ use std::fs;
 use crate::assets::write_asset;
 use crate::town::{CommandOutput, Town, wait_for, wrap_command};
 
+/// Runs a command in the town's folder, with `sed` as the editor.
+fn edit(town: &Town, words: &[&str], script: &str) -> CommandOutput {
+    let mut command = town.nodes[0].command(words);
+    command
+        .arg("--yes")
+        .env("VISUAL", format!("sed -i -e '{script}'"))
+        .current_dir(town.folder());
+    command.output().unwrap().into()
+}
+
 #[test]
-fn new_request_is_valid_without_editing() {
-    let town = Town::started(2);
-    let uelzen = &town.nodes[0];
-    let new = |words: &[&str]| {
-        uelzen
-            .run(&[&["draft", "new", "Frage", "--json"], words].concat())
-            .ok()
-            .json()
-    };
-    let long = "Wer \"hilft\" uns?\n".repeat(20);
-    assert_eq!(
-        new(&["lang", "--title", &long])["data"]["open"],
-        serde_json::json!([])
+fn editor_keeps_a_refused_text() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    edit(
+        &town,
+        &["new", "Frage"],
+        "s/^title = .*/title = \"Drohnen\"/",
+    )
+    .ok();
+    let refused = edit(
+        &town,
+        &["edit", "drohnen"],
+        "s/^title = .*/titel = \"Wer fliegt?\"/",
     );
-    new(&["drohnen", "--title", "Drohnen", "--task", "sonstiges"]);
-    uelzen.run(&["publish", "drohnen", "--yes"]).ok();
-    wait_for("the request", || {
-        town.nodes[1].search("Drohnen") == ["uelzen/drohnen"]
+    let kept = refused
+        .stderr
+        .split_whitespace()
+        .rfind(|it| it.ends_with(".toml"))
+        .unwrap();
+    let kept = town.folder().join(kept);
+    fs::write(
+        &kept,
+        fs::read_to_string(&kept).unwrap().replace("titel", "title"),
+    )
+    .unwrap();
+    node.run(&["publish", kept.to_str().unwrap(), "--yes"]).ok();
+    assert_eq!(
+        (refused.code, node.title("uelzen/drohnen").unwrap().as_str()),
+        (7, "Wer fliegt?")
+    );
+}
+
+#[test]
+fn old_file_does_not_revert_a_newer_change() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    edit(
+        &town,
+        &["edit", "bus"],
+        "s/^title = .*/title = \"Dorfbus\"/",
+    )
+    .ok();
+    let refused = node.publish_with(&["--yes"]);
+    assert!(
+        refused.code == 7 && refused.stderr.contains("Dorfbus"),
+        "{refused:?}"
+    );
+    let (text, copy) = (node.text_of("bus"), town.folder().join("bus.toml"));
+    fs::write(&copy, &text).unwrap();
+    node.write_draft("bus", &text.replace("Dorfbus", "Kleinbus"));
+    node.publish();
+    assert_eq!(
+        node.run(&["publish", copy.to_str().unwrap(), "--yes"]).code,
+        7
+    );
+}
+
+#[test]
+fn reading_commands_wait_for_a_publication() {
+    let mut town = Town::founded(1);
+    let node = &mut town.nodes[0];
+    node.uses_processes = true;
+    node.publish_service("bus", "Rufbus");
+    std::thread::scope(|scope| {
+        let writer = scope.spawn(|| {
+            (0..3).for_each(|number| drop(node.publish_service("bus", &format!("Rufbus {number}"))))
+        });
+        while !writer.is_finished() {
+            node.run(&["search", "Rufbus"]).ok();
+            node.run(&["show", "bus"]).ok();
+        }
     });
 }
 
@@ -53,15 +117,10 @@ fn failed_search_suggests_a_working_command() {
             &uelzen.command(&["--lang", language]),
         );
         let made = CommandOutput::from(pasted.output().unwrap()).ok();
-        let path = format!("{}/drafts/frage-", uelzen.home.display());
-        assert!(made.stdout.contains(&path), "{made:?}");
-        let again = CommandOutput::from(pasted.output().unwrap());
-        assert!(again.stderr.contains(&path), "{again:?}");
+        uelzen.write_draft("frage", &made.stdout);
+        uelzen.publish();
     }
-    uelzen.publish();
-    wait_for("the request", || {
-        town.nodes[1].search("Hundesteuer") == ["uelzen/frage-hundesteuer"]
-    });
+    town.nodes[1].wait_title("uelzen/frage", "QX");
 }
 
 #[test]
@@ -82,7 +141,7 @@ stage = "Interesse"
 since = "01.03.2024"
 "#,
     );
-    neighbour.run(&["publish", "nutzung", "--yes"]).ok();
+    neighbour.publish_draft("nutzung", &["--yes"]).ok();
     let version = || {
         neighbour
             .run(&["show", "uelzen/kuubu", "--json"])
@@ -106,18 +165,15 @@ fn warns_about_files_not_listed_in_the_draft() {
     for name in ["Anleitung.pdf", "Vertrag.pdf", ".DS_Store"] {
         fs::write(folder.join(name), "x").unwrap();
     }
-    for command in [&["draft", "lint"][..], &["publish", "--yes"]] {
-        let answer = uelzen.run(&[command, &["--json"]].concat()).ok().json();
-        let warning = answer["data"]["problems"][0].to_string();
-        assert!(
-            warning.contains("Anleitung.pdf") && warning.contains("in total: 2"),
-            "{answer}"
-        );
-    }
+    let warning = uelzen.publish()["data"]["problems"][0].to_string();
+    assert!(
+        warning.contains("Anleitung.pdf, Vertrag.pdf") && !warning.contains("DS_Store"),
+        "{warning}"
+    );
 }
 
 #[test]
-fn linter_resolves_files_relative_to_the_draft() {
+fn files_are_relative_to_the_draft() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     write_asset(uelzen, 4, 100);
@@ -125,18 +181,18 @@ fn linter_resolves_files_relative_to_the_draft() {
         let from = uelzen.home.join("drafts").join(name);
         fs::rename(from, town.folder().join(name)).unwrap();
     }
-    let lint = |path| {
-        let mut command = uelzen.command(&["draft", "lint", path]);
+    let check = |path| {
+        let mut command = uelzen.command(&["publish", path, "--dry-run"]);
         CommandOutput::from(command.current_dir(town.folder()).output().unwrap())
     };
-    lint("./kuubu.toml").ok();
-    lint("kuubu.toml").ok();
+    check("./kuubu.toml").ok();
+    check("kuubu.toml").ok();
     fs::rename(
         town.folder().join("kuubu"),
         uelzen.home.join("drafts/kuubu"),
     )
     .unwrap();
-    assert_eq!(lint("./kuubu.toml").code, 7);
+    assert_eq!(check("./kuubu.toml").code, 7);
 }
 
 #[test]
@@ -150,7 +206,7 @@ fn previews_show_the_contact_from_the_profile() {
     node.publish();
     let draft = crate::town::service("Räume");
     node.write_draft("raeume", &draft);
-    assert!(shows_contact(&["publish"]));
+    assert!(shows_contact(&["publish", &node.drafts()]));
     assert!(shows_contact(&[
         "adopt",
         "https://nextcloud.com",
@@ -159,5 +215,5 @@ fn previews_show_the_contact_from_the_profile() {
     ]));
     let contact = r#"contact = { role = "Stabsstelle", email = "info@uelzen.example" }"#;
     node.write_draft("raeume", &(draft + contact));
-    assert!(!shows_contact(&["publish", "raeume"]));
+    assert!(!shows_contact(&["publish", &node.drafts()]));
 }

@@ -251,7 +251,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     let withdrawn = publisher
         .run(&["withdraw", "kuubu", "--reason", "personal-data", "--yes"])
         .ok();
-    for limit in ["backups", "exports", "saved", "slug", ".withdrawn"] {
+    for limit in ["backups", "exports", "saved", "slug"] {
         assert!(withdrawn.stderr.contains(limit), "{limit}: {withdrawn:?}");
     }
     for (node, port) in town.nodes.iter().zip(&ports) {
@@ -265,7 +265,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
 
     // Reusing the slug must not restore the erased data.
     publisher.write_draft("kuubu", &service("Portal"));
-    publisher.run(&["publish", "kuubu", "--yes"]).ok();
+    publisher.publish_draft("kuubu", &["--yes"]).ok();
     for (node, port) in town.nodes.iter().zip(&ports) {
         node.wait_title(marked.reference, "Portal");
         assert_eq!(marked.leaking_responses(node, *port), [""; 0]);

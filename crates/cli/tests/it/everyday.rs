@@ -10,31 +10,9 @@ use crate::prerequisites::require_root;
 use crate::town::{CommandOutput, NOBODY, Town, wait_for};
 
 #[test]
-fn linter_prints_paths_usable_from_any_directory() {
+fn stopped_node_explains_what_is_missing() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
-    let elsewhere = tempfile::tempdir().unwrap();
-    let from_elsewhere = |words: &[&str]| -> CommandOutput {
-        uelzen
-            .command(words)
-            .current_dir(elsewhere.path())
-            .output()
-            .unwrap()
-            .into()
-    };
-    uelzen.write_draft("kaputt", "kind = \"service\"\ntitle = 7\n");
-    let output = from_elsewhere(&["draft", "lint"]);
-    let path = output.stdout.lines().find_map(|line| {
-        line.split(':')
-            .next()?
-            .trim()
-            .split(' ')
-            .next_back()
-            .filter(|path| path.ends_with(".toml"))
-    });
-    let path = path.unwrap_or_else(|| panic!("{output:?}"));
-    let again = from_elsewhere(&["draft", "lint", path, "--json"]);
-    assert_eq!(again.json()["data"]["drafts"], 1, "{path}: {again:?}");
 
     std::fs::create_dir_all(uelzen.home.join("run")).unwrap();
     std::fs::write(uelzen.home.join("run/service"), "").unwrap();

@@ -59,7 +59,6 @@ const TEN_DAYS_LATER: &[Row] = &[
 #[rustfmt::skip]
 const STOPPED: &[Row] = &[
     ("status --timeout 1s --json", "--wait", "+\"timeout\""),
-    ("draft new service x -n", "KREISNETZ_NODE__DRAFTS=entwuerfe", "+entwuerfe/x.toml"),
     ("man", "--to TMP/man", "-.SH"),
 ];
 
@@ -124,7 +123,9 @@ fn flags_affect_the_output() {
     );
     let draft = fs::read_to_string(uelzen.home.join("drafts/kuubu.toml")).unwrap();
     uelzen.write_draft("kuubu", &draft.replace("2.1.0", "2.2.0"));
-    run(&town, uelzen, "publish --yes --wait 1 --timeout 0").ok();
+    uelzen
+        .publish_with(&["--yes", "--wait", "1", "--timeout", "0"])
+        .ok();
     wait_for("the new version to be indexed", || {
         neighbour
             .run(&["search", "kuubu", "--json"])
@@ -134,7 +135,7 @@ fn flags_affect_the_output() {
     assert_effects(&town, neighbour, WITH_CATALOGS);
 
     uelzen.write_draft("lotse", &service("Digitallotse"));
-    let alone = run(&town, uelzen, "publish --yes --wait 2 --timeout 2s --json");
+    let alone = uelzen.publish_with(&["--yes", "--wait", "2", "--timeout", "2s", "--json"]);
     alone.fails(33, "outcome_unknown");
 
     let soon = jiff::Zoned::now().date() + jiff::Span::new().days(5);

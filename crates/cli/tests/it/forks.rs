@@ -26,7 +26,8 @@ fn has_conflict_file(node: &Node, slug: &str, title: &str) -> bool {
         .flatten();
     files.map(Result::unwrap).any(|file| {
         file.file_name().to_str().unwrap().starts_with(slug)
-            && fs::read_to_string(file.path()).is_ok_and(|text| text.contains(title))
+            && fs::read_to_string(file.path().join(format!("{slug}.toml")))
+                .is_ok_and(|text| text.contains(title))
     })
 }
 

@@ -11,7 +11,7 @@ use crate::prerequisites::require_root;
 use crate::town::{CommandOutput, Node, Town, copy_home, free_port, service};
 
 /// Read-only commands, all of which work while the node is stopped.
-const READ_ONLY_COMMANDS: [&[&str]; 11] = [
+const READ_ONLY_COMMANDS: [&[&str]; 10] = [
     &["status"],
     &["search", "Grillplatz"],
     &["show", "uelzen/landraeume"],
@@ -20,8 +20,7 @@ const READ_ONLY_COMMANDS: [&[&str]; 11] = [
     &["adoptions"],
     &["pending"],
     &["trust", "uelzen"],
-    &["draft", "list"],
-    &["draft", "lint"],
+    &["edit", "county"],
     &["config", "show"],
 ];
 
@@ -74,8 +73,7 @@ fn fifos_are_rejected_without_blocking() {
     make_fifo(&pipe);
     let name = pipe.to_str().unwrap();
     for arguments in [
-        &["draft", "lint", name][..],
-        &["draft", "import", name],
+        &["publish", name, "--yes"][..],
         &["import", name, "--dry-run"],
         &["backup", "verify", name],
         &["charter", "show", name],
@@ -97,7 +95,8 @@ fn fifos_are_rejected_without_blocking() {
         );
     }
     for file in [
-        "drafts/rohr.toml",
+        "file-bases.json",
+        "undo.json",
         "synonyms.txt",
         "policy.toml",
         "charter.cbor",
@@ -107,7 +106,11 @@ fn fifos_are_rejected_without_blocking() {
         let path = node.home.join(file);
         let _ = fs::remove_file(&path);
         make_fifo(&path);
-        for arguments in [&["draft", "lint"][..], &["status"], &["search", "Bus"]] {
+        for arguments in [
+            &["publish", "--dry-run"][..],
+            &["status"],
+            &["search", "Bus"],
+        ] {
             let ran = run_with_timeout(node, arguments);
             assert!(!ran.stderr.contains("panicked"), "{file}: {ran:?}");
         }

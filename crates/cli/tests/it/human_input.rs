@@ -3,11 +3,11 @@
 use crate::town::Town;
 
 #[test]
-fn lint_explains_unquoted_and_ambiguous_values() {
+fn explains_unquoted_and_ambiguous_values() {
     let town = Town::founded(1);
-    let lint = |line: &str| {
+    let check = |line: &str| {
         town.nodes[0].write_draft("kuubu", &format!("kind = \"Nutzung\"\n{line}\n"));
-        town.nodes[0].run(&["entwurf", "prüfen"]).stdout
+        town.nodes[0].publish_with(&["--dry-run"]).stderr
     };
     for (line, advice) in [
         ("confirmed_on = 01.03.2026", "quotes: \"01.03.2026\""),
@@ -15,7 +15,7 @@ fn lint_explains_unquoted_and_ambiguous_values() {
         ("costs = { once = 3.500,00 }", "quotes: \"3.500,00\""),
         ("costs = { once = 3.500 }", "not an unambiguous amount"),
     ] {
-        let output = lint(line);
+        let output = check(line);
         assert_eq!(output.matches(advice).count(), 1, "{output}");
     }
 }

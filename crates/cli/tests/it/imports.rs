@@ -15,12 +15,12 @@ fn complete_draft(node: &Node, draft: &Path) {
     let mut table: toml_edit::DocumentMut = text.parse().unwrap();
     let file = draft.to_str().unwrap();
     for _ in 0..6 {
-        let lint = node.run(&["draft", "lint", file, "--json"]);
-        if lint.code == 0 || lint.code == 3 {
+        let checked = node.run(&["publish", file, "--dry-run", "--json"]);
+        if checked.code == 0 {
             return;
         }
-        let document = lint.json();
-        let problems = document["data"]["problems"]
+        let document = checked.json();
+        let problems = document["error"]["problems"]
             .as_array()
             .cloned()
             .unwrap_or_default();
@@ -34,8 +34,8 @@ fn complete_draft(node: &Node, draft: &Path) {
         fs::write(draft, table.to_string()).unwrap();
     }
     panic!(
-        "{file} does not lint clean: {:?}",
-        node.run(&["draft", "lint", file])
+        "{file} stays invalid: {:?}",
+        node.run(&["publish", file, "--dry-run"])
     );
 }
 
@@ -128,7 +128,7 @@ fn imports_real_publiccode_files() {
     assert_eq!(files.len(), 29);
     let (mut drafts, mut refused) = (Vec::new(), Vec::new());
     for file in &files {
-        let ran = uelzen.run(&["draft", "import", file.to_str().unwrap(), "--json"]);
+        let ran = uelzen.run(&["new", file.to_str().unwrap(), "--json"]);
         match ran.code {
             0 | 3 => {
                 let answer = ran.json();
@@ -136,13 +136,8 @@ fn imports_real_publiccode_files() {
                     .as_str()
                     .unwrap_or_else(|| panic!("{answer}"))
                     .to_owned();
-                // Two files describe the same software, so the second updates the draft of the
-                // first.
-                assert_eq!(
-                    drafts.contains(&slug),
-                    answer["data"]["changes"].is_array(),
-                    "{answer}"
-                );
+                uelzen.write_draft(&slug, answer["data"]["text"].as_str().unwrap());
+                // Two files describe the same software.
                 drafts.retain(|draft| *draft != slug);
                 drafts.push(slug);
             }
@@ -164,7 +159,7 @@ fn imports_real_publiccode_files() {
             &uelzen.home.join("drafts").join(format!("{slug}.toml")),
         );
     }
-    let published = uelzen.run(&["publish", "--yes", "--no-input", "--json"]);
+    let published = uelzen.publish_with(&["--yes", "--no-input", "--json"]);
     assert!(matches!(published.code, 0 | 3), "{published:?}");
     for slug in &drafts {
         let reference = format!("uelzen/{slug}");
@@ -217,11 +212,8 @@ fn imported_software_can_be_exported() {
     let file = town.folder().join("publiccode.yml");
     fs::write(&file, KUUBU).unwrap();
     uelzen
-        .run(&["draft", "import", file.to_str().unwrap()])
+        .run(&["publish", file.to_str().unwrap(), "--yes"])
         .ok();
-    let draft = uelzen.home.join("drafts/kuubu.toml");
-    complete_draft(uelzen, &draft);
-    uelzen.publish();
     let export = ["export", "publiccode", "uelzen/kuubu"];
     let exported = uelzen.run(&export).ok().stdout;
     assert!(

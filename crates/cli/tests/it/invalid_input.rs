@@ -6,10 +6,11 @@ use std::os::unix::fs::PermissionsExt;
 use crate::town::{Town, service};
 
 #[test]
-fn invalid_drafts_do_not_block_valid_ones() {
+fn reads_drafts_as_office_machines_save_them() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let drafts = node.home.join("drafts");
+    fs::create_dir(&drafts).unwrap();
     let write = |name: &str, bytes: &[u8]| fs::write(drafts.join(name), bytes).unwrap();
     let latin = |text: &str| {
         text.chars()
@@ -35,7 +36,7 @@ fn invalid_drafts_do_not_block_valid_ones() {
     write("._ansi.toml", b"\0\x05\x16\x07");
     write(".~lock.ansi.toml#", b",county,pc17");
     fs::create_dir(drafts.join("alt.toml")).unwrap();
-    std::os::unix::fs::symlink("nowhere", drafts.join("link.toml")).unwrap();
+    node.publish();
     // One draft with mixed encodings, and one with a misspelt key.
     write(
         "gemischt.toml",
@@ -46,13 +47,9 @@ fn invalid_drafts_do_not_block_valid_ones() {
         service("Schlecht").replace("title =", "titel =").as_bytes(),
     );
 
-    let stdout = node.run(&["publish", "--yes", "--no-input"]).ok().stdout;
+    let stdout = node.publish_with(&["--yes"]).stderr;
     let line = windows("Bäder").lines().count() + 1;
-    for expected in [
-        &format!("gemischt.toml:{line}"),
-        "schlecht.toml:2",
-        "2 drafts have errors",
-    ] {
+    for expected in [&format!("gemischt.toml:{line}"), "schlecht.toml:2"] {
         assert!(stdout.contains(expected), "{expected}: {stdout}");
     }
     for (slug, title) in [
@@ -63,7 +60,7 @@ fn invalid_drafts_do_not_block_valid_ones() {
         assert_eq!(node.search(title), [format!("uelzen/{slug}")]);
     }
     assert!(node.search("Bäder").is_empty() && node.search("Schlecht").is_empty());
-    node.run(&["publish", "schlecht", "--yes", "--no-input", "--json"])
+    node.publish_draft("schlecht", &["--yes", "--no-input", "--json"])
         .fails(7, "draft_invalid");
 }
 
@@ -77,10 +74,7 @@ fn reports_all_draft_errors_with_locations() {
         "schlecht",
         &service("Schlecht").replace("title =", "titel ="),
     );
-    node.write_draft(
-        "county",
-        &(fs::read_to_string(node.home.join("drafts/county.toml")).unwrap() + "population = 0\n"),
-    );
+    node.write_draft("county", &(node.text_of("county") + "population = 0\n"));
     node.write_draft(
         "gross",
         &service("Groß").replace(
@@ -91,7 +85,7 @@ fn reports_all_draft_errors_with_locations() {
     node.write_draft("zeichen", &service("Zeichen\\u001b[31m"));
     node.write_draft("bidi", &service("Zeichen\\u202Eumgedreht"));
     let document = node
-        .run(&["publish", "--yes", "--no-input", "--json"])
+        .publish_with(&["--yes", "--no-input", "--json"])
         .fails(7, "draft_invalid");
     let problems = document["error"]["problems"].as_array().unwrap();
     for (file, key) in [
@@ -112,7 +106,7 @@ fn reports_all_draft_errors_with_locations() {
         });
         assert!(found, "{file} {key}: {problems:#?}");
     }
-    let text = node.run(&["publish", "--yes", "--no-input"]);
+    let text = node.publish_with(&["--yes", "--no-input"]);
     assert_eq!(text.code, 7);
     assert!(
         text.stderr.contains("schlecht.toml:2") && text.stderr.contains("title"),
@@ -148,7 +142,7 @@ fn error_for_oversized_entry_lists_the_largest_fields() {
             &text[end..]
         ),
     );
-    let ran = node.run(&["publish", "gross", "--yes", "--no-input", "--json"]);
+    let ran = node.publish_draft("gross", &["--yes", "--no-input", "--json"]);
     assert_eq!(ran.code, 7, "{ran:?}");
     assert!(ran.stdout.contains("description"), "{}", ran.stdout);
 }

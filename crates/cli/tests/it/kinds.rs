@@ -1,4 +1,4 @@
-//! End-to-end test of every entry kind: template, draft, lint and publish, then search, show and
+//! End-to-end test of every entry kind: template and publish, then search, show and
 //! export on another node.
 
 use crate::town::{Node, Town, wait_for};
@@ -149,39 +149,17 @@ fn every_entry_type_can_be_published_and_found() {
         "| Tag | von | nach |\n",
     )
     .unwrap();
-    let mut errors = Vec::new();
+
     for example in &EXAMPLES {
+        let template = uelzen.run(&["new", example.kind]).ok().stdout;
+        uelzen.write_draft(example.slug, &template);
         uelzen
-            .run(&[
-                "draft",
-                "new",
-                example.kind,
-                example.slug,
-                "--no-input",
-                "--json",
-            ])
-            .ok();
-        let file = uelzen
-            .home
-            .join("drafts")
-            .join(format!("{}.toml", example.slug));
-        let template = std::fs::read_to_string(&file).unwrap();
-        let lint = uelzen.run(&["draft", "lint", file.to_str().unwrap(), "--json"]);
-        assert_ne!(
-            lint.code, 0,
-            "{}: an unfilled template must not pass lint: {lint:?}",
-            example.kind
-        );
-        let text = fill_template(&template, example);
-        std::fs::write(&file, text).unwrap();
-        let lint = uelzen.run(&["draft", "lint", file.to_str().unwrap(), "--json"]);
-        if lint.code != 0 {
-            errors.push(lint.json()["data"]["problems"].to_string());
-        }
+            .publish_with(&["--dry-run", "--json"])
+            .fails(7, "draft_invalid");
+        uelzen.write_draft(example.slug, &fill_template(&template, example));
+        uelzen.publish();
     }
-    assert!(errors.is_empty(), "{}", errors.join("\n"));
-    uelzen.publish();
-    check_draft_states(uelzen);
+
     uelzen
         .run(&[
             "vouch",
@@ -233,39 +211,6 @@ fn check_office_files(node: &Node) {
     }
     assert_eq!(written(&paper, "b.doc"), None);
     assert_eq!(written(&adopters, "b.csv"), None);
-}
-
-fn check_draft_states(node: &Node) {
-    let state = |slug: &str| {
-        let listed = node.run(&["draft", "list", "--json"]).ok().json();
-        assert_eq!(listed["source"], "node", "{listed}");
-        let items = listed["data"]["items"].as_array().unwrap();
-        items.iter().find(|item| item["slug"] == slug).unwrap()["state"]
-            .as_str()
-            .unwrap()
-            .to_owned()
-    };
-    for example in &EXAMPLES {
-        assert_eq!(state(example.slug), "published", "{}", example.slug);
-    }
-    let with = |slug: &str, from: &str, to: &str, wanted: &str| {
-        let file = node.home.join("drafts").join(format!("{slug}.toml"));
-        let text = std::fs::read_to_string(&file).unwrap();
-        std::fs::write(&file, text.replace(from, to)).unwrap();
-        assert_eq!(state(slug), wanted, "{slug} with {to}");
-        assert_eq!(
-            state("rufbus"),
-            "published",
-            "an invalid draft does not affect the others"
-        );
-        std::fs::write(&file, text).unwrap();
-    };
-    with("hospitation", "Ein Tag", "Eine Woche", "changed");
-    with("hospitation", "title", "titel", "invalid");
-    node.run(&["draft", "new", "service", "neu", "--no-input", "--json"])
-        .ok();
-    assert_eq!(state("neu"), "invalid", "an empty template");
-    std::fs::remove_file(node.home.join("drafts/neu.toml")).unwrap();
 }
 
 fn check_both_languages(node: &Node, reference: &str, [german, english]: [&str; 2]) {

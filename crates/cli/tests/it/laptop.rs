@@ -65,7 +65,7 @@ fn municipality_publishes_files_without_a_server() {
     assert!(secret.len() < SECRET_BYTES_MAX, "{}", secret.len());
     let laptop = Node::new("bevensen", folder.join("ci"));
     laptop.listen();
-    let published = laptop.run(&["publish", "--yes", "--json"]);
+    let published = laptop.publish_with(&["--yes", "--json"]);
     assert_eq!(warnings(published), ["awaits_admission"]);
 
     let created = fs::read_to_string(folder.join("init.json")).unwrap();
@@ -88,7 +88,7 @@ fn municipality_publishes_files_without_a_server() {
     fs::create_dir_all(laptop.home.join("drafts/karte/daten")).unwrap();
     fs::write(laptop.home.join("drafts/karte/daten/a.txt"), "Karte").unwrap();
     laptop.write_draft("karte", DRAFT);
-    let mut offline = laptop.command(&["publish", "--yes", "--json", PATIENT]);
+    let mut offline = laptop.command(&["publish", &laptop.drafts(), "--yes", "--json", PATIENT]);
     offline.env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[]");
     let published = CommandOutput::from(offline.output().unwrap());
     let notes = &published.stderr;

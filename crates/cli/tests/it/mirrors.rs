@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::prerequisites::publiccode_files;
 use crate::town::{Node, Town, wait_for, wait_until};
@@ -56,7 +56,7 @@ impl Directory {
     fn report(&self, node: &Node, more: &[&str]) -> String {
         node.run(
             &[
-                &["draft", "import", self.0.to_str().unwrap(), "--source"],
+                &["publish", self.0.to_str().unwrap(), "--yes", "--source"],
                 more,
             ]
             .concat(),
@@ -71,15 +71,26 @@ impl Directory {
     }
 }
 
-fn outcomes(report: &Value) -> Value {
-    let items = report["items"].as_array().unwrap().iter();
-    items
-        .map(|item| (item["slug"].as_str().unwrap(), item["outcome"].clone()))
+/// Returns the changes to mirrors, and the reasons for the files that were left out.
+fn outcomes(report: &Value) -> Vec<String> {
+    let changes = report["changes"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|it| it["kind"] == "asset");
+    let problems = report["problems"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(|it| it["slug"].as_str());
+    let changes = changes.map(|it| {
+        format!("{} {}", it["op"], it["ref"])
+            .replace('"', "")
+            .replace("uelzen/", "")
+    });
+    changes
+        .chain(problems.filter_map(|it| Some(it.strip_prefix("mirror_")?.to_owned())))
         .collect()
-}
-
-fn draft(node: &Node, slug: &str) -> String {
-    fs::read_to_string(node.home.join(format!("drafts/{slug}.toml"))).unwrap()
 }
 
 fn wait_assets(node: &Node, count: usize) {
@@ -102,7 +113,6 @@ fn mirror_is_marked_and_keeps_its_users() {
         panic!("three nodes")
     };
     directory.import(uelzen);
-    uelzen.publish();
     reader.wait_hits("Rufbus", &[MIRROR]);
     let shown = reader.run(&["show", MIRROR, "--json"]).ok().json();
     assert_eq!(shown["data"]["mirror"]["source"], "openCode");
@@ -167,12 +177,11 @@ fn programs_in_one_repository_are_separate_mirrors() {
     let text = text.replace("name: Rufbus", "name: Baumliste");
     fs::write(directory.file("Baumliste"), text).unwrap();
     directory.import(&town.nodes[0]);
-    town.nodes[0].publish();
     wait_assets(&town.nodes[0], 2);
 }
 
 #[test]
-fn reimport_preserves_local_edits() {
+fn reimport_follows_the_source() {
     let town = Town::started(2);
     let (uelzen, reader) = (&town.nodes[0], &town.nodes[1]);
     let directory = Directory::with(&town, &["Kitaplatz", "Abfall", "Bauhof"]);
@@ -181,33 +190,29 @@ fn reimport_preserves_local_edits() {
         "softwareVersion: '1'\ndevelopmentStatus: obsolete",
     );
     directory.import(uelzen);
-    uelzen.publish();
     wait_assets(reader, 4);
 
-    uelzen.write_draft(
-        "rufbus",
-        &(draft(uelzen, "rufbus") + "keywords = [\"Sammeltaxi\"]\n"),
-    );
     directory.put("Rufbus", "softwareVersion: '2'\ndevelopmentStatus: stable");
     directory.put("Wahlhelfer", "");
     directory.put("Abfall", "broken: [");
     fs::rename(directory.file("Abfall"), directory.file("moved")).unwrap();
-    fs::write(directory.file("Bauhof"), "").unwrap();
+
     fs::remove_file(directory.file("Kitaplatz")).unwrap();
-    let plan = directory.report(uelzen, &["OPENCODE", "--dry-run"]);
-    assert!(
-        plan.contains("1 new, 1 changed, 0 unchanged, 2 refused; 1 no longer"),
-        "{plan}"
-    );
+    fs::write(
+        directory.file("Bauhof"),
+        "url: https://code.example/heide/Bauhof",
+    )
+    .unwrap();
     assert_eq!(
         outcomes(&directory.import(uelzen)),
-        json!({
-            "abfall": "unchanged", "bauhof": "unchanged", "kitaplatz": "delisted",
-            "rufbus": "changed", "wahlhelfer": "new",
-        })
+        [
+            "change rufbus",
+            "add wahlhelfer",
+            "change kitaplatz",
+            "incomplete",
+            "unreadable"
+        ]
     );
-    uelzen.publish();
-    reader.wait_hits("Sammeltaxi", &[MIRROR]);
     reader.wait_hits("Kitaplatz", &[]);
     assert_eq!(
         reader.run(&["show", MIRROR, "--json"]).json()["data"]["version"],
@@ -215,32 +220,33 @@ fn reimport_preserves_local_edits() {
     );
 
     directory.put("Kitaplatz", "");
-    fs::remove_file(uelzen.home.join("drafts/wahlhelfer.toml")).unwrap();
-    assert_eq!(outcomes(&directory.import(uelzen))["wahlhelfer"], "new");
-    uelzen.publish();
+    directory.import(uelzen);
     reader.wait_hits("Kitaplatz", &["uelzen/kitaplatz"]);
 }
 
 #[test]
-fn importing_does_not_overwrite_local_drafts() {
+fn mirror_does_not_replace_other_entries() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["node", "vouch-03354"]);
     directory.put("Rufbus", "    longDescription: Scrivere a erika.mustermann@kreis.example\nreleaseDate: 2098-01-01\ndevelopmentStatus: soon");
     fs::copy(directory.file("node"), directory.file("same")).unwrap();
     uelzen.write_draft("rufbus", ORIGINAL);
-    let report = directory.import(uelzen);
+    uelzen.publish();
     assert_eq!(
-        outcomes(&report),
-        json!({"node-heide": "new", "rufbus-heide": "new", "software-vouch-03354": "new"})
+        outcomes(&directory.import(uelzen)),
+        [
+            "add eintrag-node",
+            "add rufbus-heide",
+            "add eintrag-vouch-03354",
+            "duplicate"
+        ]
     );
-    assert_eq!(report["refused"][0]["slug"], "mirror_duplicate");
-    assert_eq!(report["items"][1]["left_out"][0]["key"], "released");
-    let mirrored = draft(uelzen, "rufbus-heide");
+    let mirrored = uelzen.text_of("rufbus-heide");
     for absent in ["mustermann", "2098", "state"] {
         assert!(!mirrored.contains(absent), "{mirrored}");
     }
-    assert_eq!(draft(uelzen, "rufbus"), ORIGINAL);
+    assert!(!uelzen.text_of("rufbus").contains("openCode"));
 
     fs::remove_file(directory.file("Rufbus")).unwrap();
     assert!(
@@ -248,12 +254,7 @@ fn importing_does_not_overwrite_local_drafts() {
             .report(uelzen, &["Italia"])
             .contains("already mirrored from openCode")
     );
-    assert_eq!(draft(uelzen, "rufbus-heide"), mirrored);
-    directory.import(uelzen);
-    assert!(
-        !uelzen.home.join("drafts/rufbus-heide.toml").exists(),
-        "it was never published"
-    );
+    assert_eq!(uelzen.text_of("rufbus-heide"), mirrored);
 }
 
 #[test]
@@ -263,7 +264,7 @@ fn unchanged_imports_are_refreshed_every_three_months() {
     let [first, second, third] = [0, 30, 100].map(|days| {
         town.advance_days(days);
         directory.import(&town.nodes[0]);
-        draft(&town.nodes[0], "rufbus")
+        town.nodes[0].text_of("rufbus")
     });
     assert_eq!(first, second);
     assert_ne!(second, third);
@@ -296,7 +297,6 @@ fn large_archive_can_be_mirrored() {
             .success()
     );
     archive.import(&town.nodes[0]);
-    town.nodes[0].publish();
     wait_assets(&town.nodes[1], count);
 }
 
@@ -306,37 +306,11 @@ fn real_publiccode_files_can_be_mirrored_unchanged() {
     let folder = publiccode_files();
     let town = Town::started(2);
     let report = Directory(folder).import(&town.nodes[0]);
-    let refused = report["refused"].as_array().unwrap().iter();
-    let reasons: Vec<_> = refused.map(|problem| &problem["slug"]).collect();
     assert_eq!(
-        reasons,
-        ["mirror_unreadable", "mirror_unreadable", "mirror_duplicate"]
+        outcomes(&report)[26..],
+        ["unreadable", "unreadable", "duplicate"]
     );
-    town.nodes[0].publish();
     wait_assets(&town.nodes[1], 26);
-}
-
-#[test]
-fn bulk_removal_on_import_requires_confirmation() {
-    let town = Town::founded(1);
-    let uelzen = &town.nodes[0];
-    let directory = Directory::with(&town, &["Rufbus", "Abfall", "Bauhof"]);
-    directory.import(uelzen);
-    for name in ["Abfall", "Bauhof"] {
-        fs::remove_file(directory.file(name)).unwrap();
-    }
-    let path = directory.0.to_str().unwrap();
-    let refused = uelzen.run(&["draft", "import", path, "--source", "openCode"]);
-    assert!(
-        refused.code == 2 && refused.stderr.contains("2 of 3"),
-        "{refused:?}"
-    );
-    assert!(draft(uelzen, "abfall").contains("openCode"));
-    assert!(
-        directory
-            .report(uelzen, &["openCode", "--yes"])
-            .contains("2 no longer listed")
-    );
 }
 
 #[test]
@@ -359,22 +333,10 @@ fn entire_mirror_can_be_withdrawn_with_one_command() {
         )
     };
     withdraw(&["bauhof"]).ok();
-    fs::remove_file(uelzen.home.join("drafts/abfall.toml")).unwrap();
 
-    let planned = uelzen.run(&[
-        "withdraw", "--source", "opencode", "--reason", "mistake", "-n",
-    ]);
-    assert!(
-        planned.stdout.contains("withdraw --source opencode"),
-        "{planned:?}"
-    );
     withdraw(&["--source", "opencode"]).ok();
     wait_assets(reader, 1);
-    let has_draft = |slug| uelzen.home.join(format!("drafts/{slug}.toml")).exists();
-    assert_eq!(
-        ["rufbus", "bauhof", "kitaplatz"].map(has_draft),
-        [false, true, true]
-    );
+
     withdraw(&["--source", "opencode"]).fails(4, "not_found");
 }
 
@@ -384,15 +346,8 @@ fn erased_entry_is_not_imported_again() {
     let uelzen = &town.nodes[0];
     let directory = Directory::with(&town, &["Rufbus", "Bauhof"]);
     directory.import(uelzen);
-    uelzen.publish();
     uelzen.withdraw("bauhof", "personal-data");
-    let report = directory.report(uelzen, &["openCode"]);
-    assert!(report.contains("mirrored-erased.txt"), "{report}");
-    for file in fs::read_dir(uelzen.home.join("drafts")).unwrap() {
-        let path = file.unwrap().path();
-        let text = fs::read_to_string(&path).unwrap_or_default();
-        assert!(!text.contains("Bauhof"), "{}", path.display());
-    }
+    assert_eq!(outcomes(&directory.import(uelzen)), ["withdrawn"]);
 }
 
 #[test]
@@ -408,22 +363,23 @@ fn import_does_not_replace_original_with_fork() {
     };
     let is_mirrored = |version| {
         directory.import(uelzen);
-        draft(uelzen, "rufbus").contains(version)
+        uelzen.text_of("rufbus").contains(version)
     };
     write("2", "original", 2020);
     write("1", "fork", 2024);
     assert_eq!(
-        directory.import(uelzen)["refused"][0]["slug"],
-        "mirror_ambiguous"
+        outcomes(&directory.import(uelzen)),
+        ["add abfall", "ambiguous", "ambiguous"]
     );
 
     fs::remove_file(directory.file("1")).unwrap();
     directory.import(uelzen);
     write("1", "fork", 2024);
     write("2", "second", 2021);
-    assert!(is_mirrored("second"), "the previously imported file wins");
-    fs::write(directory.file("2"), "").unwrap();
-    assert!(is_mirrored("second"), "also while it is broken");
+    assert!(
+        is_mirrored("original"),
+        "an ambiguous directory changes nothing"
+    );
     write("heide__rufbus", "third", 2022);
     assert!(is_mirrored("third"), "the path names the repository");
 }
@@ -432,5 +388,5 @@ fn import_does_not_replace_original_with_fork() {
 fn software_with_a_short_name_can_be_mirrored() {
     let town = Town::founded(1);
     let report = Directory::with(&town, &["IO", "R"]).import(&town.nodes[0]);
-    assert_eq!(outcomes(&report), json!({"io": "new", "r": "new"}));
+    assert_eq!(outcomes(&report), ["add io", "add r"]);
 }

@@ -6,7 +6,7 @@ use std::os::unix::net::{UnixListener, UnixStream};
 
 use serde_json::Value;
 
-use crate::town::{CommandOutput, Node, Town, service, wait_for};
+use crate::town::{CommandOutput, Node, Town, wait_for};
 
 fn run(node: &Node, words: &[&str], more: &[&str]) -> CommandOutput {
     node.run(&[words, more, &["--yes", "--json"]].concat())
@@ -67,16 +67,10 @@ fn undo_is_offered_only_for_reversible_changes() {
     let uelzen = &town.nodes[0];
     let undo = |words: &[&str]| run(uelzen, words, &[]).ok().json()["data"]["undo"].take();
 
-    for slug in ["kept", "edited", "deleted"] {
-        uelzen.write_draft(slug, &service("Bürgerbus"));
-    }
-    uelzen.publish();
-    uelzen.write_draft("edited", &service("Rufbus"));
-    fs::remove_file(uelzen.home.join("drafts/deleted.toml")).unwrap();
-    let withdraw = |slug| undo(&["withdraw", slug, "--reason", "mistake"]);
-    assert_eq!(withdraw("kept"), "kreisnetz publish kept");
-    assert_eq!(withdraw("edited"), Value::Null);
-    assert_eq!(withdraw("deleted"), Value::Null);
+    uelzen.publish_service("bus", "Bürgerbus");
+    let withdraw = |reason| undo(&["withdraw", "bus", "--reason", reason]);
+    assert_eq!(withdraw("mistake"), "kreisnetz undo");
+    assert_eq!(withdraw("legal"), Value::Null);
 
     town.nodes[1].publish();
     wait_for("the neighbour's catalog", || {

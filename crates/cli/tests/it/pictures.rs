@@ -123,6 +123,8 @@ fn other_nodes_serve_sanitised_pictures() {
     assert!(unpack.unwrap().success());
     for (path, bytes) in files {
         let unpacked = town.folder().join("uelzen-kuubu").join(path);
+        // The publisher has already cut off what follows a picture.
+        let bytes = if bytes == polyglot { LOGO } else { bytes };
         assert!(fs::read(unpacked).unwrap() == bytes, "{path}");
     }
 

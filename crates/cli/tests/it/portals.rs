@@ -272,7 +272,7 @@ fn downloaded_file_matches_its_dcat_record() {
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    let node = std::fs::read_to_string(luechow.home.join("drafts/node.toml")).unwrap();
+    let node = luechow.text_of("node");
     luechow.write_draft(
         "node",
         &node.replacen(

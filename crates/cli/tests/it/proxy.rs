@@ -194,7 +194,7 @@ fn works_behind_tls_intercepting_proxy() {
     luechow.write_draft("landraeume", &crate::town::service("LandRäume"));
     wait_for("Lüchow to be allowed to sign", || {
         luechow
-            .run(&["publish", "--yes", "--no-input", "--json"])
+            .publish_with(&["--yes", "--no-input", "--json"])
             .code
             == 0
     });

@@ -179,7 +179,7 @@ fn public_pages_leak_no_private_data() {
 
     // The DCAT catalog is served on the staff port, but exposed to the internet.
     uelzen.write_draft("raumplan", &software("raumplan"));
-    uelzen.run(&["publish", "raumplan", "--yes"]).ok();
+    uelzen.publish_draft("raumplan", &["--yes"]).ok();
     uelzen.run(&["show", "celle/geheimplan"]).ok();
     let (_, listed) = get(staff, "/intern/dcat/catalog.ttl", "Host: localhost");
     assert!(listed.contains("raumplan"), "{listed}");

@@ -103,8 +103,7 @@ fn users_are_notified_of_a_product_recall() {
         ];
         latecomer.run(&[&arguments[..], more].concat())
     };
-    adopt(&[]).fails(5, "recalled");
-    adopt(&["--despite-recall"]).ok();
+    adopt(&["--despite-recall"]).fails(4, "withdrawn");
     // Ending an existing adoption does not need `--despite-recall`.
     let end = [
         "adopt",
@@ -190,8 +189,8 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let diff = json(updated, &["show", KUUBU, "--diff"]);
     assert_eq!(diff["diff"][0]["field"], "version");
     assert_eq!(
-        json(updated, &["adopt", KUUBU, "--update"])["unchanged"],
-        true
+        json(updated, &["adopt", KUUBU, "--update"])["changes"],
+        serde_json::json!([])
     );
 
     let reason = "Die Anmeldung lässt sich umgehen.";

@@ -56,11 +56,8 @@ fn recovery_key_restores_a_deleted_node() {
     let adoptions = uelzen.run(&["adoptions", "--json"]).ok().json();
     assert_eq!(adoptions["data"]["items"][0]["ref"], adopted, "{adoptions}");
     assert!(!uelzen.failing_checks().contains(&"foreign_head".into()));
-    assert!(
-        uelzen.home.join("drafts/kuubu.toml").exists(),
-        "{recovered}"
-    );
-    let published = uelzen.run(&["publish", "--yes", "--json"]).ok().json();
+    uelzen.write_draft("kuubu", &uelzen.text_of("kuubu"));
+    let published = uelzen.publish_with(&["--yes", "--json"]).ok().json();
     let changes = published["data"]["changes"].as_array().unwrap();
     assert!(
         changes.iter().all(|change| change["kind"] == "node"),
@@ -170,9 +167,7 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     wait_check_level(&thief, thief_port, "moved", 2);
     assert_eq!(thief.status()["keys"]["moved"], true);
     thief.write_draft("noch-eins", &service("Noch eine Fälschung"));
-    thief
-        .run(&["publish", "--yes", "--json"])
-        .fails(23, "moved");
+    thief.publish_with(&["--yes", "--json"]).fails(23, "moved");
     assert_eq!(uelzen.status()["keys"]["foreign_heads"]["count"], 0);
 }
 

@@ -70,7 +70,7 @@ fn keeps_spare_copy_when_entry_returns() {
     wait_for("the grace period", || {
         !retained_for(holder, "Retired").is_empty()
     });
-    publisher.run(&["publish", "kuubu", "--yes"]).ok();
+    publisher.publish_draft("kuubu", &["--yes"]).ok();
     wait_for("the reinstatement", || {
         retained_for(holder, "Retired").is_empty()
     });

@@ -76,6 +76,7 @@ impl Session {
             stdout: true,
             ..Terminals::default()
         };
+        let line = line.replace("DRAFTS", &node.drafts());
         let words = Vec::from_iter(line.split(' '));
         match node.invoke(&words, &[], terminals, [&mut screen(), &mut screen()]) {
             0 => writeln!(screen()).unwrap(),
@@ -87,7 +88,10 @@ impl Session {
     /// the command line.
     fn run_unseen(&self, county: usize, line: &str) {
         let node = self.node(county);
-        node.run(&Vec::from_iter(line.split(' '))).ok();
+        node.run(&Vec::from_iter(
+            line.replace("DRAFTS", &node.drafts()).split(' '),
+        ))
+        .ok();
         writeln!(
             Screen(&self.transcript),
             "{}$ kreisnetz {line}\n…\n",
@@ -162,7 +166,7 @@ fn mistyped_references_get_suggestions() {
     session.say("The draft says: about = \"raeume\"");
     let draft = "kind = \"adoption\"\nabout = \"raeume\"\n";
     session.node(LUECHOW).write_draft("nutzung", draft);
-    session.run(LUECHOW, "publish nutzung --dry-run");
+    session.run(LUECHOW, "publish DRAFTS/nutzung.toml --dry-run");
 
     session.say("A withdrawn entry is not suggested.");
     session.run_unseen(UELZEN, "withdraw raeume --reason mistake --yes");
@@ -185,7 +189,7 @@ fn usage_errors_suggest_a_correction() {
         "search Landräume Quxolibrax",
         "list nonsense",
         "config set relay.wonder 1",
-        "publish --yes",
+        "publish DRAFTS --yes",
     ] {
         session.run(UELZEN, line);
     }
@@ -201,12 +205,12 @@ fn commands_and_values_can_be_german() {
         .replace("education-work", "Bildung und Arbeit")
         .replace("2023-03-23", "\"23.03.2023\"");
     session.node(UELZEN).write_draft("raeume", &german);
-    session.run_unseen(UELZEN, "Veröffentlichen --yes");
+    session.run_unseen(UELZEN, "Veröffentlichen DRAFTS --yes");
     session.say("The same draft with English values is no change.");
     session
         .node(UELZEN)
         .write_draft("raeume", &service("Landräume"));
-    session.run(UELZEN, "publish --dry-run");
+    session.run(UELZEN, "publish DRAFTS --dry-run");
 
     session
         .node(LUECHOW)
@@ -227,6 +231,26 @@ fn commands_and_values_can_be_german() {
         LUECHOW,
         "zurückziehen nachnutzung-raeume --reason Irrtum --yes",
     );
+    session.finish();
+}
+
+#[test]
+fn table_is_previewed_published_and_undone() {
+    let session = Session::start("table", 1);
+    session.node(UELZEN).publish_service("raeume", "Landräume");
+    let table = "Software des Kreises\n\nVerfahren;Hersteller;Status;Kosten in T€;Ansprechpartner;Zweck\n\
+        Rufbus;Heide GmbH;produktiv;4,8;Erika Muster;Fahrten auf Abruf buchen\n\
+        Kitaplatz;Nord AG;Ablösung 2028;0,9;;\n\
+        Summe;;;5,7;;\n";
+    std::fs::write(session.node(UELZEN).home.join("drafts/liste.csv"), table).unwrap();
+    for line in [
+        "veroeffentlichen DRAFTS/liste.csv --dry-run --lang de",
+        "publish DRAFTS/liste.csv --map D=yearly,thousands --map 5=no --yes",
+        "undo --yes",
+        "withdraw --all --reason mistake --dry-run",
+    ] {
+        session.run(UELZEN, line);
+    }
     session.finish();
 }
 

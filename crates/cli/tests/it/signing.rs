@@ -43,15 +43,15 @@ fn signing_needs_confirmation() {
             .unwrap()
     };
     uelzen.write_draft("raeume", &service("LandRäume"));
-    let refused = uelzen.run(&["publish", "--json"]).fails(2, "missing_input");
+    let refused = uelzen.publish_with(&["--json"]).fails(2, "missing_input");
     assert_eq!(refused["error"]["context"]["flag"], "--yes");
-    let seen = run_in_terminal(uelzen, &["publish"], "n");
+    let seen = run_in_terminal(uelzen, &["publish", &uelzen.drafts()], "n");
     assert!(
         seen.contains("raeume") && seen.contains("Sign it?"),
         "{seen}"
     );
     assert_eq!(entries(), 0);
-    run_in_terminal(uelzen, &["publish"], "y");
+    run_in_terminal(uelzen, &["publish", &uelzen.drafts()], "y");
     assert!(entries() > 0);
     let before = entries();
     uelzen
@@ -139,7 +139,7 @@ fn node_can_publish_without_any_peer() {
     let uelzen = &mut town.nodes[0];
     uelzen.write_draft("raeume", &service("Räume"));
     uelzen.start();
-    let published = uelzen.run(&["publish", "--yes"]).ok();
+    let published = uelzen.publish_with(&["--yes"]).ok();
     assert!(
         format!("{published:?}").contains("No other node is known to hold this yet"),
         "{published:?}"
@@ -155,7 +155,7 @@ fn publish_command_reports_which_peer_received_the_update() {
     wait_for("a holder within the short wait", || {
         round += 1;
         uelzen.write_draft("raeume", &service(&format!("Räume {round}")));
-        let published = uelzen.run(&["publish", "--yes", "--json"]).ok().json();
+        let published = uelzen.publish_with(&["--yes", "--json"]).ok().json();
         published["data"]["held_by"][0]["slug"] == "luechow-dannenberg"
     });
 }
@@ -185,7 +185,7 @@ fn node_stops_signing_when_its_store_is_deleted() {
     node.publish_service("erster", "Erster Dienst");
     std::fs::remove_file(node.home.join("store.redb")).unwrap();
     node.write_draft("zweiter", &service("Zweiter Dienst"));
-    node.run(&["publish", "--yes", "--no-input", "--json"])
+    node.publish_with(&["--yes", "--no-input", "--json"])
         .fails(41, "store_damaged");
     assert!(node.failing_checks().contains(&"files_lost".to_owned()));
 }

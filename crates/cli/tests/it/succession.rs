@@ -36,19 +36,17 @@ fn run(node: &Node, words: &[String]) -> crate::town::CommandOutput {
     let mut command = node.command(&words.iter().map(String::as_str).collect::<Vec<_>>());
     command
         .args(["--yes", "--json"])
+        .env("VISUAL", format!("cp {}", node.draft("county")))
         .current_dir(node.home.parent().unwrap());
     command.output().unwrap().into()
 }
 
-/// Asserts that the drafts and their files match what is published.
+/// Asserts that the entry's draft, with the files that the node has, matches what is published.
 #[track_caller]
 fn assert_editable(node: &Node, slug: &str) {
-    assert_eq!(
-        fs::read(node.home.join("drafts/kuubu/daten/eins.txt")).unwrap(),
-        b"1"
-    );
+    node.write_draft(slug, &node.text_of(slug));
     let plan = node
-        .run(&["publish", slug, "--dry-run", "--json"])
+        .publish_draft(slug, &["--dry-run", "--json"])
         .ok()
         .json();
     for list in ["changes", "problems"] {
@@ -76,7 +74,7 @@ fn one_county_absorbs_another() {
         fs::read_to_string(format!("{}/../../{MANUAL}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     for node in [&*old, &*successor] {
         let (_, row) = manual.split_once(&format!("| {} | `", node.slug)).unwrap();
-        let draft = fs::read_to_string(node.home.join("drafts/county.toml")).unwrap();
+        let draft = node.text_of("county");
         node.write_draft(
             "county",
             &format!("{draft}\n{}\n", row.split('`').next().unwrap()),
@@ -136,7 +134,7 @@ fn one_county_absorbs_another() {
 
     // The adopter fetches the old version by its old reference, then updates to the successor's
     // version.
-    let draft = fs::read_to_string(successor.home.join("drafts/kuubu.toml")).unwrap();
+    let draft = successor.text_of("kuubu");
     successor.write_draft("kuubu", &draft.replace("2.1.0", "3.0.0"));
     successor.publish();
     wait_for("the new version", || {
@@ -268,6 +266,4 @@ fn confirming_old_entries_clears_the_health_warning() {
     );
     assert!(!is_reminded(node));
     assert_eq!(data(node, &["show", "rufbus"])["freshness"], "current");
-    let plan = data(node, &["publish", "county", "--dry-run"]);
-    assert!(plan["changes"].as_array().unwrap().is_empty());
 }

@@ -103,7 +103,7 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
         };
         set_failpoint("wait");
         uelzen.write_draft("landraeume", &service("LandRäume"));
-        let mut publish = uelzen.command(&["publish", "--yes", "--json"]);
+        let mut publish = uelzen.command(&["publish", &uelzen.drafts(), "--yes", "--json"]);
         let mut publish = publish.stdout(Stdio::null()).spawn().unwrap();
         for _ in 0..15 {
             systemd.wait_message("WATCHDOG=1");

@@ -8,65 +8,53 @@ use serde_json::{Value, json};
 use crate::prerequisites::test_data;
 use crate::town::{Node, Town, wait_for};
 
-fn import(node: &Node, file: &Path) -> Vec<Value> {
-    let output = node.run(&["draft", "import", file.to_str().unwrap(), "--json"]);
-    output.ok().json()["data"]["items"]
-        .as_array()
-        .unwrap()
-        .clone()
-}
-
-fn outcomes(items: &[Value]) -> Value {
-    items.iter().map(|item| item["outcome"].clone()).collect()
+fn import(node: &Node, file: &Path) -> Value {
+    node.run(&["publish", file.to_str().unwrap(), "--yes", "--json"])
+        .ok()
+        .json()["data"]
+        .take()
 }
 
 #[test]
-fn import_detects_already_published_products() {
-    let town = Town::started(3);
-    let (first, second) = (&town.nodes[0], &town.nodes[1]);
-    let file = town.folder().join("liste.csv");
-    let table = "Produkt;Webseite;Kosten pro Jahr;Ansprechpartner\n\
-        Rufbus;www.heide.example/rufbus;4.800,00 €;Erika Muster\n\
-        Kitaplatz;kitaplatz.example;;\n\
-        Wohngeld;;;\n";
-    fs::write(&file, table).unwrap();
-    let report = first
-        .run(&["draft", "import", file.to_str().unwrap()])
-        .ok()
-        .stdout;
-    for expected in [
-        "3 new",
-        "Not read and not public: Ansprechpartner",
-        "including prices",
-    ] {
-        assert!(report.replace("\n  ", " ").contains(expected), "{report}");
-    }
-    first.publish();
-    assert_eq!(
-        outcomes(&import(first, &file)),
-        json!(["unchanged", "unchanged", "unchanged"])
+fn import_suggests_the_products_of_other_counties() {
+    let town = Town::started(2);
+    let (first, second, file) = (
+        &town.nodes[0],
+        &town.nodes[1],
+        town.folder().join("liste.csv"),
     );
+    fs::write(&file, "Produkt;Hersteller\nRufbus;Heide GmbH\n").unwrap();
+    import(first, &file);
+    wait_for("the use", || !second.search("Rufbus").is_empty());
+    fs::write(&file, "Name\nRUFBUS Plus\n").unwrap();
+    let run = |more: &[&str]| {
+        second
+            .run(&[&["publish", file.to_str().unwrap(), "--json"], more].concat())
+            .ok()
+            .json()
+    };
+    let known = run(&["--dry-run"])["data"]["table"]["rows"][0]["known"][0].take();
+    run(&[
+        "--yes",
+        "--map",
+        &format!("2={}", known["ref"].as_str().unwrap()),
+    ]);
+    assert!(second.text_of("nutzung-rufbus").contains("Heide GmbH"));
+}
 
-    wait_for("the uses", || !second.search("Rufbus").is_empty());
-    second
-        .run(&[
-            "adopt",
-            "https://kitaplatz.example",
-            "--title",
-            "Kitaplatz",
-            "--yes",
-        ])
-        .ok();
-    fs::write(
-        &file,
-        "Name,URL\nRUFBUS Plus,http://heide.example/rufbus/\nKitaPlatz,www.kitaplatz.example\n",
-    )
-    .unwrap();
-    let items = import(second, &file);
-    assert_eq!(outcomes(&items), json!(["new", "skipped"]));
-    let known = &items[0]["known"][0];
-    assert_eq!(known["title"], "Rufbus");
-    assert_eq!(items[1]["problems"][0]["slug"], "table_adopted");
+#[test]
+fn workbook_to_fill_in_has_no_unread_column() {
+    let town = Town::founded(1);
+    let file = town.folder().join("liste.xlsx").display().to_string();
+    town.nodes[0].run(&["new", &file]).ok();
+    let read = town.nodes[0]
+        .run(&["publish", &file, "--dry-run", "--json"])
+        .json();
+    let columns = read["data"]["table"]["columns"].as_array().unwrap();
+    assert!(
+        columns.len() > 5 && columns.iter().all(|it| it["field"].is_string()),
+        "{read}"
+    );
 }
 
 #[test]
@@ -77,19 +65,18 @@ fn imports_and_publishes_real_world_spreadsheet() {
     let (node, folder) = (&town.nodes[0], test_data("inventories"));
     node.wait_ready();
     node.publish();
-    let items = import(node, &folder.join("muenchen.xlsx"));
-    let (taken, rest): (Vec<_>, Vec<_>) = items.iter().partition(|item| item["outcome"] == "new");
-    assert!(items.len() == 141 && taken.len() >= 135, "{rest:?}");
-    assert!(
-        rest.iter()
-            .all(|item| item["problems"][0]["message"].is_string())
+    let data = import(node, &folder.join("muenchen.xlsx"));
+    let (rows, changes) = (
+        data["table"]["rows"].as_array().unwrap(),
+        data["changes"].as_array().unwrap(),
     );
-
-    let published = node.publish();
-    let changes = published["data"]["changes"].as_array().unwrap();
-    assert_eq!(changes.len(), taken.len());
-    assert_eq!(published["data"]["problems"], json!([]));
-    let again = import(node, &folder.join("muenchen.csv"));
-    let unchanged = again.iter().filter(|item| item["outcome"] == "unchanged");
-    assert_eq!(unchanged.count(), taken.len());
+    assert!(
+        rows.len() == 141 && changes.len() >= 135,
+        "{} changes",
+        changes.len()
+    );
+    assert_eq!(
+        import(node, &folder.join("muenchen.csv"))["changes"],
+        json!([])
+    );
 }

@@ -8,8 +8,15 @@ use crate::town::{Town, service, wrap_command};
 #[test]
 fn output_fits_terminal_width() {
     let town = Town::founded(1);
+    town.nodes[0].publish();
     let script = r#"stty cols 40 rows 24; "$@" >/dev/tty && echo END >/dev/tty"#;
-    for (words, expected) in [(&[][..], "search"), (&["draft", "list"], "county profile")] {
+    for (words, expected) in [
+        (&[][..], "search"),
+        (
+            &["withdraw", "county", "--reason", "mistake", "-n"],
+            "county profile",
+        ),
+    ] {
         let command = wrap_command(&["sh", "-c", script, "sh"], &town.nodes[0].command(words));
         let (mut terminal, mut child) = Terminal::spawn(&command, Stdio::null(), Stdio::null());
         let shown = terminal.read_until("END");

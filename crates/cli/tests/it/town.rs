@@ -753,19 +753,37 @@ impl Node {
         file.write_all(text.as_bytes()).unwrap();
     }
 
+    /// Returns the folder in which the test keeps the county's TOML files.
+    pub(crate) fn drafts(&self) -> String {
+        self.home.join("drafts").display().to_string()
+    }
+
+    pub(crate) fn draft(&self, slug: &str) -> String {
+        format!("{}/{slug}.toml", self.drafts())
+    }
+
+    /// Returns a published entry as a draft.
+    pub(crate) fn text_of(&self, slug: &str) -> String {
+        self.run(&["edit", slug]).ok().stdout
+    }
+
+    /// Runs `publish` with all drafts, if there are any.
+    pub(crate) fn publish_with(&self, flags: &[&str]) -> CommandOutput {
+        let folder = self.drafts();
+        let mut files = std::fs::read_dir(&folder).into_iter().flatten().flatten();
+        let has_drafts = files.any(|it| it.path().extension().is_some_and(|end| end == "toml"));
+        self.run(&[&["publish", &folder][..=usize::from(has_drafts)], flags].concat())
+    }
+
+    pub(crate) fn publish_draft(&self, slug: &str, flags: &[&str]) -> CommandOutput {
+        self.run(&[&["publish", &self.draft(slug)], flags].concat())
+    }
+
     pub(crate) fn publish(&self) -> Value {
         let timeout = format!("{}s", STALL_TIMEOUT.as_secs());
-        let args = [
-            "publish",
-            "--yes",
-            "--no-input",
-            "--json",
-            "--wait",
-            "0",
-            "--timeout",
-            &timeout,
-        ];
-        self.run(&args).ok().json()
+        self.publish_with(&["--yes", "--json", "--wait", "0", "--timeout", &timeout])
+            .ok()
+            .json()
     }
 
     /// Runs a search and returns the references of the hits.
@@ -961,7 +979,7 @@ pub(crate) fn copy_home(from: &Path, to: &Path) {
     assert!(errors.lines().all(is_index), "{errors}");
 }
 
-/// Returns a service draft that passes `draft lint`.
+/// Returns a valid draft of a service.
 pub(crate) fn service(title: &str) -> String {
     format!(
         r#"kind = "service"

@@ -28,17 +28,8 @@ pub trait Context {
     /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError>;
 
-    /// Lists the file or folder at `path` for the manifest of the entry `slug`.
-    ///
-    /// The returned paths start with `path`. Inside a folder, names that match
-    /// [`is_excluded`](super::is_excluded) are skipped.
-    fn files(&self, slug: &Slug, path: &SafePath) -> Result<FileListing, FilesError>;
-
-    /// Returns the visible files in the entry's folder that the draft does not list, sorted by
-    /// name.
-    fn unlisted_files(&self, _slug: &Slug, _listed: &[&str]) -> Vec<String> {
-        Vec::new()
-    }
+    /// Returns the files of the entry `slug` that are at or below `path`.
+    fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile>;
 
     /// Returns the five-digit codes of former counties.
     fn predecessors(&self) -> &BTreeSet<Ags>;
@@ -76,36 +67,4 @@ pub enum RefError {
     /// The entry has no part with the requested name.
     #[error("no such part")]
     Part,
-    /// The reference could not be looked up. Linting reports a note, and publishing reports an
-    /// error.
-    #[error("reference not checked")]
-    Unchecked,
-}
-
-/// The files found under a path given in a draft.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct FileListing {
-    pub files: Vec<ManifestFile>,
-    /// Paths of skipped files and folders.
-    pub skipped: Vec<String>,
-}
-
-/// Error listing the files of a draft.
-#[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
-pub enum FilesError {
-    /// There is no such file or folder.
-    #[error("no such file or folder")]
-    NotFound,
-    /// The path is unreadable, is neither a file nor a folder, or contains an unsafe name.
-    #[error("unreadable: {0}")]
-    Unreadable(String),
-    /// The file at this path contains a private key or an access token.
-    #[error("contains a secret: {0}")]
-    Secret(String),
-    /// The file at this path contains personal data.
-    #[error("names a person: {0}")]
-    Person(String),
-    /// The files could not be checked. Linting reports a note, and publishing reports an error.
-    #[error("files not checked")]
-    Unchecked,
 }

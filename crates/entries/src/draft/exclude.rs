@@ -16,6 +16,22 @@ const JUNK_NAMES: &[&str] = &[
     "node_modules",
     "__pycache__",
 ];
+/// Extensions of the temporary files and backup copies that editors and Office create.
+const TEMPORARY_EXTENSIONS: &[&str] = &[
+    ".tmp",
+    ".temp",
+    ".bak",
+    ".wbk",
+    ".xlk",
+    ".asd",
+    ".swp",
+    ".swo",
+    ".orig",
+    ".laccdb",
+    ".crdownload",
+    ".part",
+];
+
 /// Lowercase names of files that typically contain passwords or keys.
 const SECRET_NAMES: &[&str] = &[
     ".env",
@@ -60,7 +76,8 @@ const TOKEN_CHARS_MIN: usize = 16;
 pub fn is_excluded(name: &str) -> bool {
     let name = name.to_lowercase();
     name.starts_with('.')
-        || name.starts_with("~$")
+        || name.starts_with('~')
+        || TEMPORARY_EXTENSIONS.iter().any(|it| name.ends_with(it))
         || name.ends_with('~')
         || (name.starts_with('#') && name.ends_with('#'))
         || JUNK_NAMES.contains(&name.as_str())

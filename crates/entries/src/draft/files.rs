@@ -1,7 +1,6 @@
 //! Builds the manifest of an asset from the file names in its draft.
 
-use super::context::{Context, FileListing, FilesError};
-use super::exclude::is_secret_name;
+use super::context::Context;
 use crate::Slug;
 use crate::manifest::{
     FILE_BYTES_MAX, FILES_MAX, IMAGE_BYTES_MAX, MANIFEST_BYTES_MAX, Manifest, ManifestError,
@@ -14,6 +13,35 @@ use crate::tree::{Tree, TreeMap};
 /// File roles that are displayed as images.
 const IMAGE_ROLES: &[&str] = &["screenshot", "logo"];
 
+/// A file or folder that a draft lists.
+#[derive(Clone, Debug)]
+pub struct ListedFile {
+    /// The key that names it, such as `files[0].path`.
+    pub key: Path,
+    pub path: SafePath,
+    /// Whether pages display it, as a logo or a screenshot.
+    pub is_picture: bool,
+}
+
+/// Returns the listed files. The schema check reports those with an unsafe path.
+pub(super) fn listed(body: &TreeMap) -> Vec<ListedFile> {
+    let files = body
+        .items("files")
+        .iter()
+        .enumerate()
+        .filter_map(|(index, file)| {
+            let file = file.as_map()?;
+            Some(ListedFile {
+                key: Path::from_key("files").index(index).key("path"),
+                path: file.text("path")?.parse().ok()?,
+                is_picture: file
+                    .text("role")
+                    .is_some_and(|role| IMAGE_ROLES.contains(&role)),
+            })
+        });
+    files.collect()
+}
+
 /// Builds the manifest of the draft's files and adds its summary to the entry.
 ///
 /// On failure, a placeholder is added. This keeps the schema check from reporting the same problem
@@ -22,7 +50,7 @@ pub(super) fn add_manifest(
     root: &mut TreeMap,
     slug: &Slug,
     context: &dyn Context,
-    strict: bool,
+
     issues: &mut Vec<Issue>,
 ) -> Option<Manifest> {
     let Some(Tree::Map(body)) = root.get_mut("body") else {
@@ -30,15 +58,27 @@ pub(super) fn add_manifest(
     };
     body.get("files")?;
     let before = issues.len();
-    let named = body.items("files").iter().enumerate();
-    let listed: Vec<ManifestFile> = named
-        .flat_map(|(index, file)| list_files(index, file, slug, context, strict, issues))
-        .collect();
+    let mut found = Vec::new();
+    for file in listed(body) {
+        let files = context.files(slug, &file.path);
+        if files.is_empty() {
+            issues.push(Issue::new(
+                file.key.clone(),
+                slug::FILE_MISSING,
+                [("path", file.path.to_string())],
+            ));
+        }
+        let large = files
+            .iter()
+            .filter(|it| file.is_picture && it.size() > IMAGE_BYTES_MAX);
+        issues.extend(large.map(|it| image_too_large(&file.key, it)));
+        found.extend(files);
+    }
     let is_valid = issues[before..]
         .iter()
         .all(|issue| issue.level() != Level::Error);
     let manifest = if is_valid {
-        build_manifest(listed, issues)
+        build_manifest(found, issues)
     } else {
         None
     };
@@ -47,109 +87,6 @@ pub(super) fn add_manifest(
         .map_or_else(placeholder_summary, Manifest::summary);
     body.insert("manifest", summary);
     manifest
-}
-
-/// Warns about files in the draft's folder that would not be published.
-pub(super) fn unlisted(root: &TreeMap, slug: &Slug, context: &dyn Context) -> Option<Issue> {
-    let files = root.map("body").map_or(&[][..], |body| body.items("files"));
-    let named: Vec<&str> = files
-        .iter()
-        .filter_map(|file| file.as_map()?.text("path"))
-        .collect();
-    let unnamed = context.unlisted_files(slug, &named);
-    let args = [
-        ("folder", format!("{slug}/")),
-        ("first", unnamed.first()?.clone()),
-        ("count", unnamed.len().to_string()),
-    ];
-    Some(Issue::new(
-        Path::from_key("files"),
-        slug::FILES_UNNAMED,
-        args,
-    ))
-}
-
-fn list_files(
-    index: usize,
-    file: &Tree,
-    slug: &Slug,
-    context: &dyn Context,
-    strict: bool,
-    issues: &mut Vec<Issue>,
-) -> Vec<ManifestFile> {
-    let at = Path::from_key("files").index(index).key("path");
-    let Some(file) = file.as_map() else {
-        return Vec::new();
-    };
-    // Unsafe paths are reported by the schema check.
-    let Some(path) = file
-        .text("path")
-        .and_then(|path| path.parse::<SafePath>().ok())
-    else {
-        return Vec::new();
-    };
-    let name = ("path", path.to_string());
-    match context.files(slug, &path) {
-        Ok(FileListing { files, .. }) if files.is_empty() => {
-            issues.push(Issue::new(at, slug::FILE_MISSING, [name]))
-        }
-        Ok(FileListing {
-            files: found,
-            skipped,
-        }) => {
-            if file
-                .text("role")
-                .is_some_and(|role| IMAGE_ROLES.contains(&role))
-            {
-                issues.extend(
-                    found
-                        .iter()
-                        .filter(|file| file.size() > IMAGE_BYTES_MAX)
-                        .map(|file| image_too_large(&at, file)),
-                );
-            }
-            let secrets = found
-                .iter()
-                .filter(|file| file.path().parts().last().is_some_and(is_secret_name));
-            issues.extend(secrets.map(|file| {
-                Issue::new(
-                    at.clone(),
-                    slug::FILE_SECRET,
-                    [("path", file.path().to_string())],
-                )
-            }));
-            issues.extend(skipped_warning(&at, &path, &skipped));
-            return found;
-        }
-        Err(FilesError::Unchecked) if !strict => {
-            issues.push(Issue::new(at, slug::FILES_UNCHECKED, [name]))
-        }
-        Err(FilesError::NotFound | FilesError::Unchecked) => {
-            issues.push(Issue::new(at, slug::FILE_MISSING, [name]))
-        }
-        Err(FilesError::Person(path)) => {
-            issues.push(Issue::new(at, slug::FILE_PERSON, [("path", path)]))
-        }
-        Err(FilesError::Secret(path)) => {
-            issues.push(Issue::new(at, slug::FILE_SECRET, [("path", path)]))
-        }
-        Err(FilesError::Unreadable(detail)) => issues.push(Issue::new(
-            at,
-            slug::FILE_UNREADABLE,
-            [name, ("detail", detail)],
-        )),
-    }
-    Vec::new()
-}
-
-/// Returns a warning about the skipped files in `folder`, if any.
-fn skipped_warning(at: &Path, folder: &SafePath, skipped: &[String]) -> Option<Issue> {
-    let args = [
-        ("path", folder.to_string()),
-        ("first", skipped.first()?.clone()),
-        ("count", skipped.len().to_string()),
-    ];
-    Some(Issue::new(at.clone(), slug::FILES_HIDDEN, args))
 }
 
 fn image_too_large(at: &Path, file: &ManifestFile) -> Issue {

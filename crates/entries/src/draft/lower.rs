@@ -6,6 +6,7 @@
 
 use super::context::RefError;
 use super::source::{RawValue, Source};
+use crate::county;
 use crate::entry::EntryRef;
 use crate::reference::Reference;
 use crate::schema::value::type_name;
@@ -23,8 +24,7 @@ pub(super) type Resolve<'r> =
 /// State used while converting a draft's TOML values into an entry.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-    /// Whether a failed reference lookup is an error.
-    strict: bool,
+
     issues: Vec<Issue>,
     failed: Vec<Path>,
 }
@@ -48,10 +48,9 @@ enum Converted {
 }
 
 impl<'r> Lowering<'r> {
-    pub(super) fn new(resolve: &'r mut Resolve<'r>, strict: bool) -> Self {
+    pub(super) fn new(resolve: &'r mut Resolve<'r>) -> Self {
         Self {
             resolve,
-            strict,
             issues: Vec::new(),
             failed: Vec::new(),
         }
@@ -173,6 +172,16 @@ impl<'r> Lowering<'r> {
                     path.strip_suffix('/')
                         .filter(|path| !path.is_empty())
                         .unwrap_or(path),
+                )
+            }
+            (Shape::Phone, RawValue::Text(text)) => text_value(&lenient::phone(text)),
+            (Shape::Email, RawValue::Text(text)) => text_value(&text.to_lowercase()),
+            (Shape::Url, RawValue::Text(text)) => text_value(&lenient::url(text)),
+            (Shape::Ags | Shape::CountyAgs, RawValue::Text(text))
+                if text.contains(char::is_alphabetic) =>
+            {
+                text_value(
+                    &county::find(text).map_or_else(|_| text.clone(), |it| it.ags().to_string()),
                 )
             }
             (shape, RawValue::Text(text)) if type_name(shape) == "text" => text_value(text),
@@ -301,10 +310,7 @@ impl<'r> Lowering<'r> {
     ) -> Converted {
         let actual = ("actual", text);
         match error {
-            RefError::Unchecked if !self.strict => self.fail(path, slug::REF_UNCHECKED, [actual]),
-            RefError::NotFound | RefError::Unchecked => {
-                self.fail(path, slug::REF_NOT_FOUND, [actual])
-            }
+            RefError::NotFound => self.fail(path, slug::REF_NOT_FOUND, [actual]),
             RefError::Similar(nearest) => {
                 self.fail(path, slug::REF_NEAREST, [("nearest", nearest), actual])
             }

@@ -142,21 +142,6 @@ impl Source {
         })
     }
 
-    /// Returns the German text of a multilingual field. A plain string counts as German.
-    pub(super) fn german(&self, key: &str) -> Option<&str> {
-        let from_table = || {
-            let (_, raw) = self.keys.iter().find(|(name, _)| name == key)?;
-            let RawValue::Table(texts) = raw else {
-                return None;
-            };
-            texts.iter().find_map(|(language, text)| match text {
-                RawValue::Text(text) if language == "de" => Some(text.trim()),
-                _ => None,
-            })
-        };
-        self.text(key).or_else(from_table)
-    }
-
     /// Returns the position of the key or value at `path`, falling back to its nearest parent.
     pub(super) fn position(&self, path: &Path, at_key: bool) -> SourcePosition {
         if let Some((key, value)) = self.positions.get(path) {

@@ -58,8 +58,8 @@ const FILE: Shape = Shape::Table(&[
 pub(super) const FILES: Field = Field::optional(
     "files",
     Shape::list(&FILE, 64),
-    "Dateien, unter drafts/<Kurzname>/",
-    "files, in drafts/<slug>/",
+    "Dateien, neben dieser Datei oder im Ordner <Kurzname>/",
+    "files, beside this file or in the folder <slug>/",
 );
 
 pub(super) const MANIFEST: Field = Field::optional(

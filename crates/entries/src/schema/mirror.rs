@@ -40,8 +40,8 @@ pub(super) const FIELD: Field = Field::optional(
             "users, according to the source",
         ),
     ]),
-    "gespiegelt; wird von draft import --source gesetzt",
-    "mirrored; set by draft import --source",
+    "gespiegelt; wird von publish --source gesetzt",
+    "mirrored; set by publish --source",
 )
 .set_by_command();
 

@@ -115,8 +115,6 @@ problems! {
     REF_KIND = "ref_kind" ["allowed", "actual"] "An entry of another kind.";
     REF_PART = "ref_part" ["actual"] "The entry has no such part.";
     REF_CIRCLE = "ref_circle" ["slugs"] "A reference cycle among new drafts.";
-    #[Note]
-    REF_UNCHECKED = "ref_unchecked" ["actual"] "The reference could not be looked up here.";
 
     // Kind and slug.
     UNKNOWN_KIND = "unknown_kind" ["allowed", "actual"] "No such kind.";
@@ -133,21 +131,12 @@ problems! {
     NO_LICENCE_FILE = "no_licence_file" [] "A custom licence needs a licence file.";
     IMAGE_TOO_LARGE = "image_too_large" ["path", "limit", "actual"] "An image exceeds the size limit.";
     FILE_MISSING = "file_missing" ["path"] "No such file or folder.";
-    FILE_UNREADABLE = "file_unreadable" ["path", "detail"] "A file that cannot be read.";
-    FILE_PERSON = "file_person" ["path"] "A publiccode.yml that names a person.";
-    FILE_SECRET = "file_secret" ["path"] "A file that looks like a password, a key or an access token.";
     FILE_TWICE = "file_twice" ["path"] "Two paths collide.";
     FILE_TOO_LARGE = "file_too_large" ["path", "limit", "actual"] "A file exceeds the size limit.";
     FILES_TOO_LARGE = "files_too_large" ["limit", "actual"] "The files exceed the total size limit.";
     FILES_TOO_MANY = "files_too_many" ["limit", "actual"] "More files than allowed.";
-    #[Warning]
-    FILES_HIDDEN = "files_hidden" ["path", "first", "count"] "Hidden files in a folder are skipped.";
-    #[Warning]
-    FILES_UNNAMED = "files_unnamed" ["folder", "first", "count"] "Files beside a draft that `files` does not name.";
     MANIFEST_TOO_LARGE = "manifest_too_large" ["limit", "actual"] "The manifest exceeds the size limit.";
     MANIFEST_MISMATCH = "manifest_mismatch" [] "Files without a manifest, or the other way round.";
-    #[Note]
-    FILES_UNCHECKED = "files_unchecked" ["path"] "The files were not checked.";
     OWN_ENTRY = "own_entry" [] "An adoption of one's own entry.";
     #[Warning]
     VERSION_PUBLIC = "version_public" [] "The draft publishes the version in use.";
@@ -197,8 +186,8 @@ mod tests {
         );
         assert_eq!(problem_args("nonsense"), None);
         assert_eq!(
-            (level("missing"), level("ref_unchecked")),
-            (Level::Error, Level::Note)
+            (level("missing"), level("name_in_text")),
+            (Level::Error, Level::Warning)
         );
     }
 }

@@ -208,7 +208,7 @@ fn validates_value_formats() {
                 "https://a.example/",
                 "ftp://a.example/",
                 "https://u@a.example/",
-                "a.example",
+                "example",
             ],
         ),
         (
@@ -244,14 +244,14 @@ fn validates_value_formats() {
             "contact",
             r#"{ role = "Team", email = "?" }"#,
             "bad_email",
-            ["info@a.example", "info", "Info@a.example", "info@a"],
+            ["info@a.example", "info", "in fo@a.example", "info@a"],
         ),
         (
             COUNTY,
             "contact",
             contact,
             "bad_phone",
-            ["+49581820", "0581820", "+0581820", "+4958"],
+            ["+49581820", "Zentrale", "+0581820", "+4958"],
         ),
     ] {
         let slug = if draft == COUNTY { "county" } else { "kuubu" };

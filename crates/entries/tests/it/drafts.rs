@@ -360,75 +360,6 @@ fn error_for_oversized_entry_lists_the_largest_fields() {
 }
 
 #[test]
-fn unresolved_reference_is_an_error_only_when_publishing() {
-    let mut uelzen = county("uelzen");
-    uelzen.connected = false;
-    let draft = Draft::parse(
-        "drafts/kuubu.toml",
-        &add(ASSET, "about = [\"coesfeld/kuubu\"]"),
-    )
-    .unwrap();
-    let notes: Vec<_> = draft
-        .lint(&uelzen)
-        .into_iter()
-        .map(|problem| (problem.level, problem.slug))
-        .collect();
-    assert_eq!(
-        notes,
-        [
-            (Level::Note, "ref_unchecked"),
-            (Level::Note, "files_unchecked")
-        ]
-    );
-    let rejected: Vec<_> = draft
-        .resolve(&uelzen)
-        .unwrap_err()
-        .into_iter()
-        .map(|problem| problem.slug)
-        .collect();
-    assert_eq!(rejected, ["ref_not_found", "file_missing"]);
-}
-
-#[test]
-fn hidden_files_are_not_published() {
-    let toml = edit(
-        ASSET,
-        "files",
-        Some("[{ path = \"quellen\", role = \"source\" }]"),
-    );
-    let kuubu = county("uelzen").publish("kuubu", &toml);
-    let hidden = kuubu
-        .warnings()
-        .iter()
-        .find(|warning| warning.slug == "files_hidden")
-        .unwrap();
-    assert_eq!(
-        (
-            hidden.level,
-            hidden.args["first"].as_str(),
-            hidden.args["count"].as_str()
-        ),
-        (Level::Warning, "quellen/.env", "2")
-    );
-    assert_eq!(
-        kuubu.manifest().map(|manifest| manifest.files().len()),
-        Some(1),
-        "hidden files are only a warning"
-    );
-    let named = edit(
-        ASSET,
-        "files",
-        Some("[{ path = \".env\", role = \"source\" }]"),
-    );
-    assert!(
-        county("uelzen")
-            .problems("kuubu", &named)
-            .iter()
-            .any(|(problem, _)| *problem == "file_secret")
-    );
-}
-
-#[test]
 fn drafts_are_ordered_by_their_references() {
     let draft = |slug: &str, to: &str| {
         Draft::parse(
@@ -507,7 +438,7 @@ proptest! {
     fn arbitrary_drafts_yield_only_known_error_codes(text in "(kind = \"(asset|county|node|service|report|offer|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
         let uelzen = county("uelzen");
         let problems = match Draft::parse("a.toml", &text) {
-            Ok(draft) => draft.lint(&uelzen),
+            Ok(draft) => draft.resolve(&uelzen).map_or_else(|problems| problems, |it| it.warnings().to_vec()),
             Err(problems) => problems,
         };
         for problem in problems {

@@ -5,7 +5,6 @@ mod bounds;
 mod drafts;
 mod examples;
 mod golden;
-mod json_schema;
 mod local_node;
 mod naming;
 mod persons;

@@ -15,9 +15,7 @@ const HEAD: &str = "\
 This page is generated from the tables in `crates/entries/src/schema`. After changing them, run
 `UPDATE_TEXTS=1 cargo test -p kreisnetz-entries reference`.
 
-`kreisnetz draft new KIND SLUG` creates a draft with these fields, described in German and English. Its `#:schema` line points to a JSON Schema
-in `drafts/.schemas`, so editors based on [taplo](https://taplo.tamasfe.dev) offer completion and mark mistakes, also offline. The node updates these
-files when it starts. You can add the line to older drafts. `kreisnetz draft lint` checks more, such as references and files.
+`kreisnetz new KIND` opens a draft with these fields, described in German and English. `kreisnetz publish FILE --dry-run` checks one.
 
 In a draft (TOML), all fields are at the top level. In the signed bytes, the kind-specific fields are under `body`. Multilingual text is a
 table such as `{ de = \"…\", en = \"…\" }`; a plain string is German. Fields marked *publish* are set by the program and must not appear in a draft. Fields marked *command* are written by

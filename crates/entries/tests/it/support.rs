@@ -3,9 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::{Date, date};
-use kreisnetz_entries::draft::{
-    Context, Draft, FileListing, FilesError, Problem, RefError, Resolved,
-};
+use kreisnetz_entries::draft::{Context, Draft, Problem, RefError, Resolved};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
@@ -26,8 +24,6 @@ pub(crate) struct Author {
     pub(crate) file_size: u64,
     /// Sequence number to report for the latest version of every referenced entry.
     pub(crate) newest_seq: u64,
-    /// Whether references and files can be looked up.
-    pub(crate) connected: bool,
     /// The local node, if any.
     pub(crate) node: Option<LocalNode>,
 }
@@ -64,7 +60,6 @@ fn author(writer: Writer) -> Author {
         predecessors: BTreeSet::new(),
         file_size: 1000,
         newest_seq: 17,
-        connected: true,
         node: None,
     }
 }
@@ -83,9 +78,6 @@ impl Context for Author {
     }
 
     fn resolve_ref(&self, reference: &Reference, _: &[&str]) -> Result<EntryRef, RefError> {
-        if !self.connected {
-            return Err(RefError::Unchecked);
-        }
         if reference.slug().as_str() == "gibt-es-nicht" {
             return Err(RefError::NotFound);
         }
@@ -105,33 +97,9 @@ impl Context for Author {
         )
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
-        if !self.connected {
-            return Err(FilesError::Unchecked);
-        }
-        if path.as_str() == "fehlt.pdf" {
-            return Err(FilesError::NotFound);
-        }
-        let folder = path.as_str() == "quellen";
-        let name = if folder {
-            "quellen/a.txt"
-        } else {
-            path.as_str()
-        };
-        let skipped = if folder {
-            vec!["quellen/.env".to_owned(), "quellen/.git".to_owned()]
-        } else {
-            Vec::new()
-        };
-        Ok(FileListing {
-            files: vec![ManifestFile::new(
-                name.parse().unwrap(),
-                self.file_size,
-                [7; 32],
-                [8; 32],
-            )],
-            skipped,
-        })
+    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+        let file = ManifestFile::new(path.clone(), self.file_size, [7; 32], [8; 32]);
+        Vec::from_iter((path.as_str() != "fehlt.pdf").then_some(file))
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {

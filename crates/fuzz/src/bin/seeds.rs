@@ -208,12 +208,9 @@ fn sheet(county: &County) -> Result<String> {
 
 fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
     let folder = tempfile::tempdir()?;
-    fs::create_dir(folder.path().join("drafts"))?;
+
     fs::write(folder.path().join("config.toml"), "[backup]\nkeep = 7\n")?;
-    fs::write(
-        folder.path().join("drafts/kuubu.toml"),
-        "kind = \"asset\"\n",
-    )?;
+
     let (catalog, target) = (
         folder.path().join("catalog"),
         folder.path().join("kuubu.tar"),
@@ -230,7 +227,8 @@ fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
     })
     .map_err(|failure| anyhow!("{failure}"))?;
     let now = Moment::from_unix(START.as_seconds())?;
-    create(&loaded, "uelzen", File::open(&catalog)?, &target, now).map_err(|failure| anyhow!("{failure}"))?;
+    create(&loaded, "uelzen", File::open(&catalog)?, &target, now)
+        .map_err(|failure| anyhow!("{failure}"))?;
     Ok(fs::read(target)?)
 }
 

@@ -26,8 +26,6 @@ settings! {
         county: String = "", Text(ANY), Restart;
         /// Email address of a team or office, never of a person.
         contact: String = "", Text(ANY), Restart;
-        /// Drafts directory, relative to the home.
-        drafts: PathBuf = "drafts", Text(ANY), Restart;
         /// Disk space to reserve in the home. The reserve is released when the disk is full, so
         /// that the county can still publish and withdraw entries.
         reserve: Size = "64MiB", Text(SIZE), Reload;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{Context as Drafting, Draft, FileListing, FilesError, RefError};
+use kreisnetz_entries::draft::{Context as Drafting, Draft, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
@@ -32,11 +32,8 @@ impl Drafting for Uelzen {
         Err(RefError::NotFound)
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Result<FileListing, FilesError> {
-        Ok(FileListing {
-            files: vec![ManifestFile::new(path.clone(), 1000, [7; 32], [8; 32])],
-            skipped: Vec::new(),
-        })
+    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+        vec![ManifestFile::new(path.clone(), 1000, [7; 32], [8; 32])]
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {

@@ -1,26 +1,26 @@
-//! Checks that imported drafts pass the draft linter, apart from missing data.
+//! Checks that imported drafts pass validation, apart from missing data.
 
 use std::collections::BTreeSet;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{self, Draft, FileListing, FilesError, RefError};
+use kreisnetz_entries::draft::{self, Draft, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
+use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Level;
 use kreisnetz_identity::{Ags, Class, PublisherId};
 use kreisnetz_interop::publiccode::Imported;
 
-/// Lint problems that the user is expected to resolve after an import.
+/// Problems that the user is expected to resolve after an import.
 const EXPECTED_PROBLEMS: &[&str] = &[
     "missing",
     "missing_when",
     "text_too_short",
     "no_german",
     "no_source",
-    "files_not_found",
-    "file_not_found",
+    "file_missing",
     // The import has no clock.
     "date_in_future",
 ];
@@ -45,11 +45,11 @@ impl draft::Context for Uelzen {
     }
 
     fn resolve_ref(&self, _: &Reference, _: &[&str]) -> Result<EntryRef, RefError> {
-        Err(RefError::Unchecked)
+        Err(RefError::NotFound)
     }
 
-    fn files(&self, _: &Slug, _: &SafePath) -> Result<FileListing, FilesError> {
-        Err(FilesError::Unchecked)
+    fn files(&self, _: &Slug, _: &SafePath) -> Vec<ManifestFile> {
+        Vec::new()
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {
@@ -57,12 +57,17 @@ impl draft::Context for Uelzen {
     }
 }
 
-/// Returns the draft's unexpected lint problems.
+/// Returns the draft's unexpected problems.
 pub(crate) fn unexpected_problems(imported: &Imported) -> Vec<String> {
     let file = format!("drafts/{}.toml", imported.slug);
     let problems = Draft::parse(&file, &imported.draft).map_or_else(
         |problems| problems,
-        |draft| draft.lint(&Uelzen(BTreeSet::new())),
+        |draft| {
+            draft
+                .resolve(&Uelzen(BTreeSet::new()))
+                .err()
+                .unwrap_or_default()
+        },
     );
     let errors = problems.into_iter().filter(|problem| {
         problem.level == Level::Error && !EXPECTED_PROBLEMS.contains(&problem.slug)

@@ -18,24 +18,11 @@ const TEXT: Shape = Shape::Line { max: 0 };
 
 /// Formats a change as `label: before → after`. Returns `None` for internal fields.
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
-    let path = change.field.as_str();
-    let (parent, last) = path.rsplit_once('.').unwrap_or(("", path));
-    let is_in_reference = || resolve(language, kind, parent).is_some_and(|it| is_reference(&it.1));
-    match (parent, last) {
-        ("manifest", "digest") => return Some(language.say("change-files")),
-        ("manifest", "bytes" | "files") => return None,
-        _ if REFERENCE_INTERNALS.contains(&last) && is_in_reference() => return None,
-        _ => {}
+    if change.field == "manifest.digest" {
+        return Some(language.say("change-files"));
     }
-    let (label, shape) = resolve(language, kind, path).unwrap_or_else(|| (path.to_owned(), TEXT));
-    let text = |value: &Value| match fields::find(kind, path) {
-        // The phrase adds the unit.
-        Some(field) if matches!(shape, Shape::Uint { .. }) => {
-            fields::phrase(language, path, field, value)
-        }
-        _ => fields::value(language, "", &shape, value),
-    };
-    let described = match [&change.before, &change.after].map(|value| value.as_ref().map(text)) {
+    let (label, values) = labelled(kind, change, language)?;
+    let described = match values {
         [Some(before), Some(after)] => {
             let [before, after] = elide_common([before, after]);
             format!("{label}: {before} → {after}")
@@ -50,6 +37,35 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
     };
     // The path is as untrusted as the values.
     Some(terminal::line(&described))
+}
+
+/// Returns the label of a changed field, with its value before and after. Returns `None` for
+/// internal fields.
+pub fn labelled(
+    kind: &str,
+    change: &Difference,
+    language: Language,
+) -> Option<(String, [Option<String>; 2])> {
+    let path = change.field.as_str();
+    let (parent, last) = path.rsplit_once('.').unwrap_or(("", path));
+    let is_in_reference = || resolve(language, kind, parent).is_some_and(|it| is_reference(&it.1));
+    match (parent, last) {
+        ("manifest", _) => return None,
+        _ if REFERENCE_INTERNALS.contains(&last) && is_in_reference() => return None,
+        _ => {}
+    }
+    let (label, shape) = resolve(language, kind, path).unwrap_or_else(|| (path.to_owned(), TEXT));
+    let text = |value: &Value| match fields::find(kind, path) {
+        // The phrase adds the unit.
+        Some(field) if matches!(shape, Shape::Uint { .. }) => {
+            fields::phrase(language, path, field, value)
+        }
+        _ => fields::value(language, "", &shape, value),
+    };
+    Some((
+        terminal::line(&label),
+        [&change.before, &change.after].map(|value| value.as_ref().map(text)),
+    ))
 }
 
 /// Returns the label and type of a field path such as `costs.once`.

@@ -1,19 +1,18 @@
-//! Imports our own files from the drafts folder into the blob store. They are synced to disk before
-//! their entry is signed.
+//! Imports our own files into the blob store. They are synced to disk before their entry is signed.
 
 use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::Export;
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, ImportError, Purpose, open_beneath};
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_home::{FOLDER_MODE, create_folder};
 use kreisnetz_identity::PublisherId;
 
+use super::AssetFiles;
 use super::{room_failure, write_failure};
 
 #[derive(Clone, Debug)]
@@ -26,24 +25,19 @@ impl OwnFiles {
         Self { store }
     }
 
-    /// Imports an asset's files from its subfolder of `drafts`. Files that are already stored are
-    /// skipped. Blocking.
+    /// Returns the files of one of our entries, or an empty list if they are unknown.
+    pub fn of(&self, own: PublisherId, entry: &Entry) -> Vec<ManifestFile> {
+        let files = AssetFiles::from_entry(own, entry);
+        let manifest = files.and_then(|files| self.store.manifest(&files.id()).ok().flatten());
+        manifest.map_or_else(Vec::new, |manifest| manifest.files().to_vec())
+    }
+
+    /// Imports an entry's files from `folder`, except those that are already stored. Blocking.
     ///
     /// # Errors
     ///
     /// `draft_invalid` if a file changed since the manifest was built; `disk_full` or
     /// `store_damaged` if writing fails.
-    pub fn import(
-        &self,
-        own: PublisherId,
-        drafts: &Path,
-        slug: &Slug,
-        manifest: &Manifest,
-    ) -> Result<(), Failure> {
-        self.import_from(own, &drafts.join(slug.as_str()), slug, manifest)
-    }
-
-    /// Imports an asset's files from `folder`. Blocking.
     pub fn import_from(
         &self,
         own: PublisherId,
@@ -95,33 +89,6 @@ impl OwnFiles {
         self.store
             .finish(&blobs)
             .map_err(|error| write_failure(&error))
-    }
-
-    /// Copies stored files to `drafts/SLUG`, unless that folder exists. Blocking.
-    pub fn write_to_drafts(
-        &self,
-        drafts: &Path,
-        slug: &Slug,
-        manifest: &Manifest,
-    ) -> Result<(), Failure> {
-        let folder = drafts.join(slug.as_str());
-        if folder.symlink_metadata().is_ok() {
-            return Ok(());
-        }
-        create_folder(drafts, FOLDER_MODE)?;
-        // `publish` would mistake a partial folder for a changed set of files.
-        let partial = drafts.join(format!(".{slug}.partial"));
-        let write = || -> Result<(), Box<dyn std::error::Error>> {
-            self.store.require_free_space(manifest.bytes())?;
-            let export = Export::open(&partial, manifest)?;
-            for file in export.missing()? {
-                export.write(file, self.store.read(file)?)?;
-            }
-            // `finish` would add a checksum file, which is not part of the entry.
-            export.sync()?;
-            Ok(std::fs::rename(&partial, &folder)?)
-        };
-        write().map_err(Failure::internal)
     }
 }
 

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_entries::reference::from_page_url;
-use kreisnetz_entries::text::is_forbidden;
+use kreisnetz_entries::text::clean;
 use std::collections::BTreeSet;
 
 use super::controls::PICK;
@@ -61,6 +61,12 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         Ok(proposal) => proposal,
         Err(failure) => return unsaved(editor, edit, &failure),
     };
+    if proposal.was_closed {
+        mistakes.push(Mistake {
+            key: String::new(),
+            text: ui.say("edit-was-closed"),
+        });
+    }
     if is_release && verb == "preview" && !proposal.values.contains_key("version") {
         mistakes.push(Mistake {
             key: "version".to_owned(),
@@ -104,14 +110,11 @@ fn read(form: &Submission) -> Values {
     let picked =
         (form.fields.iter()).filter_map(|(name, value)| Some((name.strip_prefix(PICK)?, value)));
     for (name, value) in typed.chain(picked).filter(|(name, _)| is_plain(name)) {
-        let mut value = value.replace('\t', " ");
-        value.retain(|c| c == '\n' || !is_forbidden(c) && c != char::REPLACEMENT_CHARACTER);
-        let value = value.trim();
+        let value = clean(value).text;
         if !value.is_empty() {
-            values.insert(name.to_owned(), value.to_owned());
+            values.insert(name.to_owned(), value);
         }
-    }
-    // The address of an entry's page is accepted in place of its title.
+    } // The address of an entry's page is accepted in place of its title.
     for (_, name) in form.fields.iter().filter(|(key, _)| key == "_search") {
         if let Some(value) = values.get_mut(name)
             && let Some(reference) = from_page_url(value)
@@ -187,6 +190,7 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
             comment: None,
         },
         is_saved: false,
+        was_closed: false,
         slug: None,
         values: edit.values,
         seen: edit.seen,

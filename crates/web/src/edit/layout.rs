@@ -51,7 +51,7 @@ impl Layout {
                     kind => Self::entry(kind, is_new),
                 });
             }
-            Action::Confirm { .. } => ("confirm", Vec::new()),
+            Action::Confirm { .. } | Action::Undo => ("confirm", Vec::new()),
             Action::Recall { .. } => {
                 let reason = field("reason", PLAIN_TEXT, Required);
                 ("recall", vec![reason, VERSIONS])

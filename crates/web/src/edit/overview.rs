@@ -28,6 +28,8 @@ struct Start<'a> {
     /// A message that confirms the user's last action, such as an approval.
     done: Option<String>,
     published: Vec<Link>,
+    /// Whether the last action was an import.
+    can_undo: bool,
     /// Links for starting the three main tasks.
     tasks: Vec<Link>,
     proposals: Table,
@@ -73,6 +75,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         (true, "edit-ours", "/ours"),
         (has_profile, "edit-profile", "/edit/entries/county"),
         (class == Class::County, "edit-title-vouch", "/edit/vouch"),
+        (true, "edit-title-undo", "/edit/undo"),
         (true, "edit-proposals", "/edit/proposals"),
         (ui.can_save_searches(), "searches-title", "/edit/searches"),
     ];
@@ -89,6 +92,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         ui,
         user: editor.user_name(),
         done: done.and_then(|done| wording::optional(ui, &format!("edit-done-{done}"))),
+        can_undo: done == Some("imported"),
         published: published
             .filter_map(|entry| published_link(ui, &entry))
             .collect(),
@@ -135,7 +139,7 @@ pub(super) fn proposals(editor: &Editor<'_>) -> Result<Outcome, Failure> {
 pub(super) fn state(ui: &Ui<'_>, state: &State) -> String {
     ui.say(match state {
         State::InProgress => "edit-state-in-progress",
-        State::Submitted => "edit-state-submitted",
+        State::Submitted | State::Approved => "edit-state-submitted",
         State::Returned => "edit-state-returned",
     })
 }

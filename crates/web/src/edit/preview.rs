@@ -3,19 +3,20 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, instant, size};
-use kreisnetz_api::{Operation, ProblemLevel, TableImportData, TableOutcome, terminal};
+use kreisnetz_api::{Operation, ProblemLevel, terminal};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::solution;
-use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate_words};
+use kreisnetz_present::wording::text::{capitalize, join_nonempty};
+use std::collections::BTreeSet;
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
-use super::layout::{Layout, writable};
-use super::paging::{Items, Position};
+use super::layout::Layout;
+use super::table;
 use super::tasks;
 use super::wording::{self, Wording};
 use super::{form, input, references};
@@ -26,12 +27,12 @@ use crate::ui::{Ui, full_name};
 use kreisnetz_authoring::desk::{
     Action, EntryChange, Preview, Proposal, State, Submission, Values,
 };
-use kreisnetz_authoring::form_values::{draft_fields, is_within};
+use kreisnetz_authoring::form_values::public_fields;
 
+/// Number of rows or entries on one page of a preview.
+const PAGE_ITEMS: usize = 50;
 /// Maximum number of entries that the confirmation page links to after an approval.
 const LINKED_MAX: usize = 3;
-/// Maximum length of a list of column headings.
-const HEADINGS_CHARS_MAX: usize = 2_000;
 
 #[derive(Template)]
 #[template(path = "edit/preview.html")]
@@ -53,6 +54,7 @@ struct Page<'a> {
     /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
+    table: Option<table::View>,
     /// Text that shows the current page number, if the preview has several pages.
     position: Option<String>,
     /// Links to the previous and the next page.
@@ -105,6 +107,14 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
         };
         page(editor, id, Some(refusal))
     };
+    // A changed choice needs a new preview, whichever button was pressed.
+    let choices = table::choices(form);
+    if input::text(form, "_op") == "choose" || !choices.is_empty() {
+        return match desk.choose(id, choices) {
+            Ok(()) => Ok(Outcome::SeeOther(table::back(ui, form))),
+            Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
+        };
+    }
     let none = |()| Vec::new();
     let (done, result) = match input::text(form, "_op") {
         "approve" => {
@@ -112,6 +122,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
                 Ok(Action::New { .. }) => "created",
                 Ok(Action::Change { .. }) if editor.is_release() => "released",
                 Ok(Action::Use { .. }) => "reported",
+                Ok(Action::Table) => "imported",
                 Ok(Action::Recall { .. }) => "recalled",
                 Ok(Action::Withdraw { .. }) => "withdrawn",
                 _ => "published",
@@ -165,21 +176,28 @@ pub(super) fn page(
         (false, true) => "edit-lead-submit",
     };
     let is_editor = summary.editors.contains(&user.name);
-    let mut items = Items {
-        errors: mistakes.into_iter().map(|mistake| mistake.text).collect(),
-        warnings: warnings(ui, &proposal, &preview),
-        facts: facts(ui, &proposal, &preview),
-        changes: preview.changes.iter().collect(),
-    };
     // The links between the pages carry the digest, so that all pages show the same state.
     let digest = preview.digest.as_deref().unwrap_or_default();
     let wanted = ui.parameter("page").and_then(|page| page.parse().ok());
-    let is_outdated = wanted.is_some() && ui.parameter("of").unwrap_or_default() != digest;
-    let position = items.select(&preview, wanted.filter(|_| !is_outdated).unwrap_or(1));
+    let is_outdated = ui.parameter("of").is_some_and(|of| of != digest);
+    // A table shows the changes of its rows itself.
+    let rows = preview.table.as_ref().map_or(&[][..], |table| &table.rows);
+    let in_rows = BTreeSet::from_iter(rows.iter().filter_map(|row| row.slug.as_deref()));
+    let changes = Vec::from_iter(
+        preview
+            .changes
+            .iter()
+            .filter(|it| !in_rows.contains(table::slug(it))),
+    );
+    let pages = rows.len().max(changes.len()).div_ceil(PAGE_ITEMS).max(1);
+    let number = wanted.filter(|_| !is_outdated).unwrap_or(1).clamp(1, pages);
+    let shown = (number - 1) * PAGE_ITEMS..number * PAGE_ITEMS;
     let outdated = is_outdated.then(|| ui.say("edit-changed-while-paging"));
     let errors = refusal.iter().map(|refusal| refusal.text.clone());
-    let errors = errors.chain(outdated).chain(items.errors);
-    let changes = items.changes.into_iter();
+    let errors = errors
+        .chain(outdated)
+        .chain(mistakes.into_iter().map(|it| it.text));
+    let changes = changes.into_iter().skip(shown.start).take(PAGE_ITEMS);
     let page = Page {
         ui,
         user: editor.user_name(),
@@ -192,18 +210,22 @@ pub(super) fn page(
         ],
         lead: ui.say(lead),
         errors: errors.collect(),
-        warnings: items.warnings,
+        warnings: warnings(ui, &proposal, &preview),
         suggestions: suggestions(editor, &proposal),
         comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
-        facts: items.facts,
+        facts: facts(ui, &proposal, &preview),
+        table: preview
+            .table
+            .as_ref()
+            .map(|it| table::View::new(ui, it, &preview.changes, shown, number)),
         changes: changes.map(|it| change(ui, &proposal, it)).collect(),
-        position: (position.pages > 1).then(|| {
-            let Position { page, pages } = position;
-            let args = args!["page" => page, "pages" => pages, "entries" => preview.changes.len()];
+        position: (pages > 1).then(|| {
+            let args =
+                args!["page" => number, "pages" => pages, "entries" => preview.changes.len()];
             ui.text("edit-pages", &args)
         }),
-        neighbours: neighbours(ui, position, digest),
+        neighbours: neighbours(ui, number, pages, digest),
         target: editor.preview_href(id, is_release),
         digest: preview.digest.clone().filter(|_| may_approve),
         approve: ui.say(match summary.action {
@@ -215,7 +237,7 @@ pub(super) fn page(
         may_return: user.is_approver && is_submitted,
         may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
         typed_comment: terminal::block(refusal.as_ref().map_or("", |it| it.comment)),
-        form: (!matches!(summary.action, Action::Confirm { .. }))
+        form: (!matches!(summary.action, Action::Confirm { .. } | Action::Undo))
             .then(|| editor.form_href(id, is_release, &[])),
     };
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
@@ -236,8 +258,7 @@ fn suggestions(editor: &Editor<'_>, proposal: &Proposal) -> Vec<Link> {
     links.collect()
 }
 
-fn neighbours(ui: &Ui<'_>, position: Position, digest: &str) -> Vec<Link> {
-    let Position { page, pages } = position;
+fn neighbours(ui: &Ui<'_>, page: usize, pages: usize, digest: &str) -> Vec<Link> {
     let targets = [("web-previous", page - 1), ("web-next", page + 1)].into_iter();
     let links = targets.filter(|(_, page)| (1..=pages).contains(page));
     let links = links.map(|(key, page)| {
@@ -250,11 +271,10 @@ fn neighbours(ui: &Ui<'_>, position: Position, digest: &str) -> Vec<Link> {
 
 fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {
     let kind = proposal.summary.kind.as_str();
-    let fields = kind.parse().map(draft_fields).unwrap_or_default();
+    let fields = kind.parse().map(public_fields).unwrap_or_default();
     let problems = preview.problems.iter();
     let problems = problems.filter(|problem| problem.level == ProblemLevel::Warning);
-    // An upload that no entry names, such as the table itself, is never meant to be published.
-    let problems = problems.filter(|problem| problem.slug != "files_unnamed");
+
     let problems = problems.map(|problem| {
         let name = kreisnetz_authoring::desk::field_of(problem.key.as_deref().unwrap_or_default());
         let field = fields.iter().find(|field| field.name == name);
@@ -282,10 +302,8 @@ fn details(description: Description<'_>, fields: &[Field]) -> Vec<Detail> {
 
 fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     let (summary, mut facts) = (&proposal.summary, Vec::new());
-    if matches!(
-        summary.action,
-        Action::Withdraw { .. } | Action::Vouch | Action::Table
-    ) && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
+    if matches!(summary.action, Action::Withdraw { .. } | Action::Vouch)
+        && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
     {
         let description = Description {
             wording: Wording {
@@ -309,73 +327,13 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
             [version.clone()],
         ));
     }
-    facts.extend(profile_contact(ui, preview));
     facts.extend(
         preview
-            .table
+            .profile_contact
             .iter()
-            .flat_map(|table| table_facts(ui, table)),
+            .map(|it| Detail::contact(ui.say("edit-profile-contact"), it)),
     );
     facts
-}
-
-/// Returns the contact in our profile, if other nodes will show it with one of the changed entries.
-fn profile_contact(ui: &Ui<'_>, preview: &Preview) -> Option<Detail> {
-    let inherits_contact = |change: &EntryChange| {
-        let has = |field: &str| {
-            change
-                .values_after
-                .keys()
-                .any(|name| is_within(name, field))
-        };
-        change.op != Operation::Withdraw
-            && writable(&change.kind).is_some()
-            && !has("contact")
-            && !has("mirror")
-    };
-    if !preview.changes.iter().any(inherits_contact) {
-        return None;
-    }
-    let contact = ui.profile(ui.overview.own.as_ref()?)?.contact?;
-    Some(Detail::contact(ui.say("edit-profile-contact"), &contact))
-}
-
-/// Summarises the import of a software inventory.
-fn table_facts(ui: &Ui<'_>, table: &TableImportData) -> Vec<Detail> {
-    let columns = |key: &str, is_read: bool| {
-        let all = table.sheets.iter().flat_map(|sheet| &sheet.columns);
-        let headings = all.filter(|column| column.field.is_some() == is_read);
-        let headings = join_nonempty(headings.map(|column| line(&column.heading)), ", ");
-        let headings = truncate_words(&headings, HEADINGS_CHARS_MAX);
-        Detail::new(ui.say(key), (!headings.is_empty()).then_some(headings))
-    };
-    let rows = |key: &str, outcomes: &[TableOutcome]| {
-        let items = (table.items.iter()).filter(|item| outcomes.contains(&item.outcome));
-        let items =
-            items.filter(|it| !it.problems.is_empty() || it.outcome == TableOutcome::Vanished);
-        let lines = items.map(|item| {
-            let problems = item.problems.iter().map(|problem| {
-                let args = args!["cell" => &problem.file, "text" => wording::problem(ui, problem)];
-                ui.text("edit-table-cell", &args)
-            });
-            join_nonempty([line(&item.name), join_nonempty(problems, " ")], " – ")
-        });
-        Detail::new(ui.say(key), lines)
-    };
-    let imported = [
-        TableOutcome::New,
-        TableOutcome::Changed,
-        TableOutcome::Unchanged,
-        TableOutcome::Confirmed,
-    ];
-    vec![
-        columns("edit-table-read", true),
-        columns("edit-table-unread", false),
-        rows("edit-table-refused", &[TableOutcome::Refused]),
-        rows("edit-table-skipped", &[TableOutcome::Skipped]),
-        rows("edit-table-partial", &imported),
-        rows("edit-table-vanished", &[TableOutcome::Vanished]),
-    ]
 }
 
 fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
@@ -385,7 +343,7 @@ fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
     };
     let [before, after] =
         [&change.values_before, &change.values_after].map(|values| Description { wording, values });
-    let fields = change.kind.parse().map(draft_fields).unwrap_or_default();
+    let fields = change.kind.parse().map(public_fields).unwrap_or_default();
     let named = match change.op {
         Operation::Withdraw => &change.values_before,
         Operation::Add | Operation::Change => &change.values_after,

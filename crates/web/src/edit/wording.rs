@@ -4,6 +4,7 @@
 //! `edit-label-asset-links-url` and `edit-label-links-url`. Without one, the
 //! schema's label is used. Hints and choices are looked up in the same way.
 
+use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::{Problem, Warning, terminal};
@@ -130,6 +131,7 @@ fn task(action: &Action, is_release: bool) -> &str {
         Action::Withdraw { .. } => "withdraw",
         Action::Vouch => "vouch",
         Action::Table => "table",
+        Action::Undo => "undo",
     }
 }
 
@@ -173,7 +175,6 @@ pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
         | "ref_version" | "ref_withdrawn" | "ref_kind" => "reference",
         "bad_ags" | "unknown_ags" => "place",
         "bad_spdx" | "bad_spdx_nearest" => "licence",
-        "table_adopted" | "table_withdrawn" | "table_deleted" | "table_draft" => "table_single",
         other => other,
     };
     let mut args = Args::default();
@@ -191,6 +192,15 @@ pub(super) fn warning(ui: &Ui<'_>, warning: &Warning) -> String {
 
 /// Formats a failure for a web form, without command-line hints.
 pub(super) fn failure(ui: &Ui<'_>, failure: &Failure) -> String {
+    // These messages name files on the node's machine.
+    if failure.context().contains_key("path") || failure.code() == ErrorCode::Internal {
+        tracing::warn!(event = "page_failed", %failure, "failed to store a change");
+        return ui.say(if failure.code() == ErrorCode::DiskFull {
+            "edit-disk-full"
+        } else {
+            "edit-failed"
+        });
+    }
     sentence(&failure.message(ui.language))
 }
 

@@ -19,8 +19,7 @@ pub(super) struct FakeDesk {
     kind: &'static str,
     /// The form values that the fake desk returns for any published entry.
     values: Values,
-    /// Number of entries that the proposal changes.
-    pub(super) entries: usize,
+
     pub(super) posted: Mutex<Option<Edit>>,
 }
 
@@ -41,7 +40,6 @@ impl FakeDesk {
             user,
             kind,
             values,
-            entries: 1,
             posted: Mutex::default(),
         }
     }
@@ -89,6 +87,7 @@ impl Desk for FakeDesk {
                 ..self.summary()
             },
             is_saved: false,
+            was_closed: false,
             slug,
             values,
             seen: String::new(),
@@ -114,13 +113,16 @@ impl Desk for FakeDesk {
         read_only()
     }
 
+    fn choose(&self, _: &str, _: Values) -> Result<(), Failure> {
+        read_only()
+    }
+
     fn preview(&self, _: &str) -> Result<Preview, Failure> {
         let change = EntryChange {
             op: Operation::Change,
             reference: "luechow-dannenberg/entry".to_owned(),
             kind: self.kind.to_owned(),
-            before: None,
-            after: None,
+
             values_before: Values::new(),
             values_after: self.values.clone(),
             files: vec![FileChange {
@@ -130,8 +132,8 @@ impl Desk for FakeDesk {
             }],
         };
         Ok(Preview {
-            changes: vec![change; self.entries],
-            digest: Some(self.entries.to_string()),
+            changes: vec![change],
+            digest: Some(String::new()),
             ..Preview::default()
         })
     }

@@ -13,8 +13,7 @@ use super::desk::{FakeDesk, ID};
 use super::html::Element;
 use super::invariants;
 use super::site::{LANGUAGES, Site};
-use kreisnetz_testworld::entries::county;
-use kreisnetz_testworld::world::{COESFELD, World};
+use kreisnetz_testworld::world::World;
 
 const CHANGE: &str = "/edit/entries/entry";
 
@@ -115,7 +114,11 @@ fn untouched_form_changes_nothing() {
     let mut site = Site::new(&world, 0);
     for kind in writable_kinds() {
         let mut values = values_of(kind, full_draft(kind));
-        assert_eq!(json!(to_draft(kind, &values)), full_draft(kind), "{kind}");
+        assert_eq!(
+            values_of(kind, json!(to_draft(kind, &values))),
+            values,
+            "{kind}"
+        );
 
         site.desk = Some(FakeDesk::new(kind.name(), values.clone()));
         let (edit, page) = post(&site, CHANGE, &[]);
@@ -133,34 +136,6 @@ fn untouched_form_changes_nothing() {
 }
 
 #[test]
-fn long_preview_is_paged() {
-    let world = World::with_kuubu();
-    let mut site = Site::new(&world, 0);
-    let draft =
-        json!({"product": {"name": "Aktenplan", "vendor": "Muster AG"}, "stage": "operation"});
-    let mut desk = FakeDesk::new("adoption", values_of(Kind::Adoption, draft));
-    desk.entries = 200;
-    site.desk = Some(desk);
-    let (mut address, mut shown) = (format!("/edit/proposals/{ID}"), 0);
-    loop {
-        let response = site.send(&address, "de", None);
-        assert!(response.body.len() < 40_000, "{}", response.body.len());
-        let page = invariants::check(&response);
-        shown += page.all(".change").len();
-        let links = page.all(".editing a");
-        let Some(next) = links.iter().find(|link| link.text == "Nächste Seite") else {
-            break;
-        };
-        address = next.attribute("href").unwrap().to_owned();
-    }
-    assert_eq!(shown, 200);
-
-    site.desk.as_mut().unwrap().entries = 199;
-    let text = site.page(&address, "de").text;
-    assert!(text.contains("von vorn") && text.contains("dies ist Seite 1."));
-}
-
-#[test]
 fn proposal_diff_includes_every_field_of_the_draft() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
@@ -171,25 +146,6 @@ fn proposal_diff_includes_every_field_of_the_draft() {
         let page = site.page(&format!("/edit/proposals/{ID}"), language);
         assert_eq!(page.all(".differences ins").len(), fields, "{kind}");
         site.page(&format!("/edit/proposals/{ID}/form"), language);
-    }
-}
-
-#[test]
-fn preview_shows_the_inherited_contact() {
-    let mut world = World::with_kuubu();
-    world.publish(COESFELD, vec![county(220_000)]);
-    let mut site = Site::new(&world, 0);
-    let without_contact = json!({ "title": { "de": "Rufbus" } });
-    let with_contact = json!({ "contact": { "email": "bus@kreis.example" } });
-    for (draft, is_inherited) in [(without_contact, true), (with_contact, false)] {
-        site.desk = Some(FakeDesk::new("asset", values_of(Kind::Asset, draft)));
-        let page = site.page(&format!("/edit/proposals/{ID}"), "de");
-        let text = &page.one("main").text;
-        assert_eq!(
-            text.contains("digital@kreis.example"),
-            is_inherited,
-            "{text}"
-        );
     }
 }
 
@@ -212,24 +168,6 @@ fn removing_a_form_row_preserves_other_rows() {
     let (edit, _) = post(&site, CHANGE, &[("_op", "remove:links[0]")]);
     let links = json!(to_draft(Kind::Asset, &edit.values))["links"].take();
     assert_eq!(links, json!([draft["links"][1].take()]));
-}
-
-#[test]
-fn form_accepts_german_number_and_phone_formats() {
-    let typed = [
-        ("costs.yearly", "4.800,50 €"),
-        ("contact.phone", "(0581) 82-0"),
-        ("contact.email", "Verkehr@Kreis.example"),
-        ("contact.url", "www.kreis.example"),
-    ];
-    let values = Values::from(typed.map(|(name, text)| (name.to_owned(), text.to_owned())));
-    let expected = json!({
-        "costs": { "yearly": "4800.50" },
-        "contact": {
-            "phone": "+49581820", "email": "verkehr@kreis.example", "url": "https://www.kreis.example",
-        },
-    });
-    assert_eq!(json!(to_draft(Kind::Asset, &values)), expected);
 }
 
 #[test]

@@ -17,6 +17,7 @@ use axum::response::{IntoResponse, Redirect};
 use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_authoring::desk::Submission;
 use kreisnetz_authoring::desk::{Rejection, User};
 use kreisnetz_web::Outcome;
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -24,7 +25,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use super::{Fetches, encoding, files, pages, routes, shared};
 use crate::http::download;
 use crate::http::reply::Reply;
-use crate::pictures::{Role, convert};
+use crate::pictures::{Role, convert, media_type};
 use crate::service::Node;
 
 /// Maximum number of concurrent connections per listener. Further ones wait.
@@ -33,6 +34,8 @@ const CONNECTIONS_MAX: usize = 32;
 /// null` in POST requests and fail the same-origin check.
 const REFERRER_POLICY: &str = "same-origin";
 
+/// Lacks `form-action`, under which browsers refuse the redirect to an expired single sign-on.
+const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; base-uri 'none'; frame-ancestors 'none'";
 /// Size above which a page counts as large.
 const LARGE_PAGE_BYTES: usize = 1024 * 1024;
 /// Limits the number of large pages in memory, since a client may never read its response.
@@ -79,24 +82,33 @@ async fn guard(State(node): State<Node>, mut request: Request, next: Next) -> Re
         }
         Err(reason) => {
             let page = pages::request(request.uri(), request.headers());
-            reject(&node, page, reason).await
+            let form = if reason == Rejection::Host {
+                Submission::default()
+            } else {
+                typed_text(&node, request).await
+            };
+            reject(&node, page, reason, form).await
         }
     };
     let policy = HeaderValue::from_static(REFERRER_POLICY);
     reply.headers_mut().insert(header::REFERRER_POLICY, policy);
+    reply
+        .headers_mut()
+        .entry(header::CONTENT_SECURITY_POLICY)
+        .or_insert(HeaderValue::from_static(CONTENT_SECURITY_POLICY));
     reply
 }
 
 async fn page(State(node): State<Node>, mut request: Request) -> Reply {
     let page = pages::request(request.uri(), request.headers());
     let Some(user) = request.extensions_mut().remove::<User>() else {
-        return reject(&node, page, Rejection::Login).await;
+        return reject(&node, page, Rejection::Login, Submission::default()).await;
     };
     let mut form = None;
     if request.method() == Method::POST {
-        match form::read(&node, request).await {
+        match form::read(&node, request, true).await {
             Ok(read) => form = Some(read),
-            Err(reason) => return reject(&node, page, reason).await,
+            Err(reason) => return reject(&node, page, reason, Submission::default()).await,
         }
     }
     match node.edit(page, user, form).await {
@@ -157,16 +169,34 @@ async fn picture(State(node): State<Node>, Path((id, name)): Path<(String, Strin
         return StatusCode::NOT_FOUND.into_response();
     };
     let fallback = ([(header::CONTENT_TYPE, "image/svg+xml")], NO_PICTURE);
-    (convert(file, Role::Screenshot).await.ok_or(fallback)).into_response()
+    let picture = convert(file, Role::Screenshot).await;
+    let picture = picture.map(|it| ([(header::CONTENT_TYPE, media_type(it.extension))], it.bytes));
+    picture.ok_or(fallback).into_response()
 }
 
-async fn reject(node: &Node, page: kreisnetz_web::Request, reason: Rejection) -> Reply {
+/// Returns the form of a refused request. The page shows it, so that an expired login loses no text.
+async fn typed_text(node: &Node, request: Request) -> Submission {
+    if request.method() != Method::POST {
+        return Submission::default();
+    }
+    form::read(node, request, false)
+        .await
+        .map(|it| it.0)
+        .unwrap_or_default()
+}
+
+async fn reject(
+    node: &Node,
+    page: kreisnetz_web::Request,
+    reason: Rejection,
+    form: Submission,
+) -> Reply {
     tracing::info!(
         event = "edit_refused",
         ?reason,
         "refused a request for the editing pages"
     );
-    let page = node.rejection_page(page, reason).await;
+    let page = node.rejection_page(page, reason, form).await;
     let mut reply = page.map_or_else(|failure| failed(&failure), pages::to_reply);
     if reason == Rejection::Method {
         let allowed = HeaderValue::from_static("GET, HEAD, POST");
@@ -192,8 +222,11 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
         let host = host.strip_suffix(default_port).unwrap_or(host);
         origin.eq_ignore_ascii_case(&format!("{scheme}{host}"))
     });
-    // Browsers send this header only over HTTPS and to loopback.
-    is_ours && (headers.get_all("sec-fetch-site").iter()).all(|site| site == "same-origin")
+    // Browsers send this header only over HTTPS and to loopback. It also settles `Origin: null`,
+    // which they send if the web server adds a stricter `Referrer-Policy`.
+    let mut sites = headers.get_all("sec-fetch-site").iter().peekable();
+    (is_ours || origin == "null" && sites.peek().is_some())
+        && sites.all(|site| site == "same-origin")
 }
 
 /// Returns the value of a header that occurs exactly once and is UTF-8.
@@ -234,6 +267,8 @@ mod tests {
             ("127.0.0.1:4711", "http://127.0.0.1:4712", "", false),
             ("intranet", "", "same-origin", false),
             ("intranet", "null", "", false),
+            ("intranet", "null", "same-origin", true),
+            ("intranet", "null", "cross-site", false),
             ("intranet", "https://intranet.evil.example", "", false),
             ("intranet", "https://intranet:8443", "", false),
             ("intranet", "https://intranet", "same-site", false),

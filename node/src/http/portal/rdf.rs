@@ -50,7 +50,7 @@ pub(super) async fn catalogue(
         tracing::warn!(
             event = "dcat_incomplete",
             files,
-            "the DCAT catalog omits files and their datasets; set export_url in drafts/node.toml and publish"
+            "the DCAT catalog omits files and their datasets; set export_url with: kreisnetz edit node"
         );
     }
     rdf_response(result, format)

@@ -47,7 +47,12 @@ pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Car
     fs::create_dir_all(uelzen.home.join("drafts/kuubu"))?;
     fs::rename(content, uelzen.home.join("drafts/kuubu/daten"))?;
     fs::write(uelzen.home.join("drafts/kuubu.toml"), DRAFT)?;
-    uelzen.call(&["publish", "--yes", "--no-input"])?;
+    uelzen.call(&[
+        "publish",
+        &uelzen.home.join("drafts").to_string_lossy(),
+        "--yes",
+        "--no-input",
+    ])?;
     coesfeld.poll_until(&["show", REFERENCE], |_| true)?;
     let processes = [uelzen.id()?, coesfeld.id()?];
     let (carried, bytes) = watched(processes, workspace, || {

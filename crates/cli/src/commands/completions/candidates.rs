@@ -5,7 +5,6 @@ use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{LeavesRequest, OverviewRequest};
-use kreisnetz_authoring::drafts;
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::county;
 use kreisnetz_entries::schema::{self, Listing};
@@ -31,7 +30,7 @@ const TIMEOUT: &str = "2s";
 enum Stored {
     References,
     Members,
-    Drafts,
+    Own,
 }
 
 /// Returns the sorted shell completions for the last command-line argument.
@@ -42,7 +41,7 @@ pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
     words.retain(|word| word != "=");
     process.args = words.clone();
     if find_command(&words).is_none() {
-        // `edit` alone lists the drafts, so resolve synonyms as if the argument were complete.
+        // `info` alone is `status`, so resolve synonyms as if the argument were complete.
         words.push("_".to_owned());
         words = synonyms::resolve(&words).unwrap_or(words);
         words.pop();
@@ -156,9 +155,7 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
         (_, "publisher" | "adopted_by", _) | (_, _, "COUNTY") => {
             stored(process, Stored::Members, typed)
         }
-        ("draft" | "publish" | "withdraw" | "recall", _, "SLUG") => {
-            stored(process, Stored::Drafts, typed)
-        }
+        ("edit" | "withdraw" | "recall", _, "SLUG") => stored(process, Stored::Own, typed),
         _ => (arg.get_possible_values().iter())
             .map(|value| value.get_name().to_owned())
             .collect(),
@@ -198,9 +195,9 @@ fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
 
 async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<String>, Failure> {
     let suffix = match (what, typed.split_once('/')) {
-        (Stored::Drafts, _) => {
-            let listed = drafts::list(&session.drafts()?)?.data.items;
-            return Ok(listed.into_iter().map(|draft| draft.slug).collect());
+        (Stored::Own, _) => {
+            let own = entries(session, "self").await?.into_iter();
+            return Ok(own.map(|it| it.replace("self/", "")).collect());
         }
         (Stored::References, Some((county, _))) => return entries(session, county).await,
         (Stored::References, None) => "/",

@@ -37,7 +37,7 @@ pub(super) async fn run(
     let target = if dry_run {
         None
     } else {
-        Some(AtomicFile::create(&file, PLAIN_MODE)?)
+        Some(session.as_user(&file, || AtomicFile::create(&file, PLAIN_MODE))?)
     };
     let writing = {
         let (counter, reader) = (Arc::clone(&counter), ChunkReader::new(export.chunks));
@@ -66,7 +66,7 @@ pub(super) async fn run(
         skipped: plan.skipped,
     };
     if let Some(temp_file) = received.temp_file {
-        temp_file.commit(&file)?;
+        session.as_user(&file, || temp_file.commit(&file))?;
     }
     let response = ApiResponse::new(data, as_of, source);
     session.print(&response, render)?;

@@ -79,8 +79,8 @@ pub(super) async fn run(
                 .print_warnings(Source::Node, session.output.now, &recall);
             return session.output.bytes(spooled).map(|()| 0);
         }
-        let to = target.to_owned();
-        tokio::task::spawn_blocking(move || write(reader, &sha256, &to))
+        let (to, home) = (target.to_owned(), kreisnetz_home::Home::new(session.home()));
+        tokio::task::spawn_blocking(move || home.as_user(&to, || write(reader, &sha256, &to)))
             .await
             .map_err(Failure::internal)??;
     }

@@ -3,21 +3,25 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdoptData, ApiResponse, Change, DraftData, File, Operation, Problem, ProblemLevel, PublishData,
+    AdoptData, ApiResponse, Change, File, Operation, Problem, ProblemLevel, PublishData,
 };
 use kreisnetz_entries::vocabulary::Stage;
 
 use super::{county, screen, wrap_response};
-use crate::commands::{adopt, draft, publish};
+use crate::commands::{adopt, publish};
 use crate::render::screen::Screen;
 
 fn plan() -> ApiResponse<PublishData> {
+    let version = |name: Option<&str>| {
+        name.map(|it| ("version".to_owned(), it.into()))
+            .into_iter()
+            .collect()
+    };
     let change = |op, slug: &str, kind: &str, before: Option<&str>, after: &str, bytes| Change {
         op,
         reference: format!("uelzen/{slug}"),
         kind: kind.into(),
-        version_before: before.map(Into::into),
-        version_after: Some(after.into()),
+        fields: kreisnetz_api::Difference::between(&version(before), &version(Some(after))),
         bytes,
         digest: None,
         files: Vec::new(),
@@ -66,6 +70,7 @@ fn plan() -> ApiResponse<PublishData> {
         held_by: Vec::new(),
         undo: None,
         shown: String::new(),
+        table: None,
     })
 }
 
@@ -78,20 +83,25 @@ fn adoption() -> ApiResponse<AdoptData> {
         held_bytes: 1,
     };
     wrap_response(AdoptData {
-        profile_contact: None,
+        publication: PublishData {
+            dry_run: false,
+            head: Some("2".repeat(64)),
+            changes: plan().data.changes[..1].to_vec(),
+            problems: Vec::new(),
+            undo: Some("kreisnetz undo".into()),
+            ..plan().data
+        },
         product: None,
         reference: "uelzen/kuubu".into(),
         version: Some("2.4.0".into()),
         version_public: false,
-        unchanged: false,
+
         offered: None,
         digest: "1".repeat(64),
-        entry: "3".repeat(64),
+
         stage: Stage::Introduction,
         adoption_ref: "luechow-dannenberg/nachnutzung-kuubu".into(),
-        epoch: 1,
-        seq: 18,
-        head: Some("2".repeat(64)),
+
         files: vec![file],
         total_bytes: 148_000_000,
         fetched_bytes: 0,
@@ -100,14 +110,23 @@ fn adoption() -> ApiResponse<AdoptData> {
         to: None,
         licence: Some("EUPL-1.2".into()),
         needs: None,
-        undo: Some("kreisnetz withdraw nachnutzung-kuubu --reason mistake".into()),
     })
 }
 
 #[test]
 fn renders_dry_run_of_the_publish_command() {
-    assert_snapshot!(publish::render(&plan(), &screen(Language::English)));
-    assert_snapshot!(publish::render(&plan(), &screen(Language::German)));
+    assert_snapshot!(publish::render(
+        &plan().data,
+        plan().data.dry_run,
+        None,
+        &screen(Language::English)
+    ));
+    assert_snapshot!(publish::render(
+        &plan().data,
+        plan().data.dry_run,
+        None,
+        &screen(Language::German)
+    ));
 }
 
 #[test]
@@ -120,14 +139,29 @@ fn renders_the_result_of_publishing() {
         county("coesfeld", "Coesfeld", "05558"),
         county("loerrach", "Lörrach", "08336"),
     ];
-    done.data.undo = Some("kreisnetz withdraw ehrenamtskarte --reason mistake".into());
-    assert_snapshot!(publish::render(&done, &screen(Language::English)));
+    done.data.undo = Some("kreisnetz undo".into());
+    assert_snapshot!(publish::render(
+        &done.data,
+        done.data.dry_run,
+        None,
+        &screen(Language::English)
+    ));
     done.data.held_by.clear();
-    let text = publish::render(&done, &screen(Language::English));
+    let text = publish::render(
+        &done.data,
+        done.data.dry_run,
+        None,
+        &screen(Language::English),
+    );
     assert!(text.contains("No other node is known to hold"), "{text}");
     done.data.changes.clear();
     assert_eq!(
-        publish::render(&done, &screen(Language::German)),
+        publish::render(
+            &done.data,
+            done.data.dry_run,
+            None,
+            &screen(Language::German)
+        ),
         "Nichts zu veröffentlichen; der Katalog von Uelzen bleibt bei Nr. 21.\n"
     );
 }
@@ -140,9 +174,19 @@ fn warns_if_files_have_no_replicas() {
     done.data.problems.clear();
     done.data.held_by = vec![county("coesfeld", "Coesfeld", "05558")];
     done.data.changes[0].files_held_by = Some(0);
-    assert_snapshot!(publish::render(&done, &screen(Language::English)));
+    assert_snapshot!(publish::render(
+        &done.data,
+        done.data.dry_run,
+        None,
+        &screen(Language::English)
+    ));
     done.data.changes[0].files_held_by = Some(5);
-    let text = publish::render(&done, &screen(Language::German));
+    let text = publish::render(
+        &done.data,
+        done.data.dry_run,
+        None,
+        &screen(Language::German),
+    );
     assert!(
         text.contains(
             "\nDie Dateien von kuubu haben auch 5 andere Knoten. → kreisnetz zeige uelzen/kuubu\n"
@@ -152,32 +196,25 @@ fn warns_if_files_have_no_replicas() {
 }
 
 #[test]
-fn withdrawal_preview_shows_the_command_to_run() {
-    let mut plan = plan();
-    plan.data.problems.clear();
-    plan.data.changes.truncate(1);
-    plan.data.changes[0].op = Operation::Withdraw;
-    let text = publish::render(&plan, &screen(Language::English));
-    assert!(
-        text.contains("  - ehrenamtskarte  service  1.0.0\n"),
-        "{text}"
-    );
-    assert!(
-        text.contains("To withdraw: kreisnetz withdraw ehrenamtskarte --reason CODE\n"),
-        "{text}"
-    );
-}
-
-#[test]
 fn renders_adopt_command_output_in_both_languages() {
-    assert_snapshot!(adopt::render(&adoption(), &screen(Language::English)));
-    assert_snapshot!(adopt::render(&adoption(), &screen(Language::German)));
+    assert_snapshot!(adopt::render(
+        &adoption().data,
+        false,
+        false,
+        &screen(Language::English)
+    ));
+    assert_snapshot!(adopt::render(
+        &adoption().data,
+        false,
+        false,
+        &screen(Language::German)
+    ));
 }
 
 #[test]
 fn renders_dry_run_of_the_adopt_command() {
     let mut plan = adoption();
-    plan.data.head = None;
+    (plan.data.publication.head, plan.data.publication.dry_run) = (None, true);
     plan.data.fetched_bytes = 120_000_000;
     plan.data.holders = vec![
         county("coesfeld", "Coesfeld", "05558"),
@@ -187,24 +224,10 @@ fn renders_dry_run_of_the_adopt_command() {
         is_terminal: false,
         ..screen(Language::German)
     };
-    assert_snapshot!(adopt::render(&plan, &screen));
+    assert_snapshot!(adopt::render(&plan.data, true, false, &screen));
     plan.data.fetched_bytes = 0;
-    assert!(adopt::render(&plan, &screen).contains("\n1 Datei, 148 MB: bereits vorhanden.\n"));
-}
-
-#[test]
-fn renders_a_new_draft() {
-    let created = wrap_response(DraftData {
-        slug: "kuubu".into(),
-        kind: "asset".into(),
-        path: "drafts/kuubu.toml".into(),
-        origin: None,
-        files: Vec::new(),
-        open: vec!["title".into(), "licence".into()],
-        changes: None,
-        kept: Vec::new(),
-        problems: Vec::new(),
-    });
-    assert_snapshot!(draft::render_plan(&created, &screen(Language::English)));
-    assert_snapshot!(draft::render(&created, &screen(Language::German)));
+    assert!(
+        adopt::render(&plan.data, true, false, &screen)
+            .contains("\n1 Datei, 148 MB: bereits vorhanden.\n")
+    );
 }

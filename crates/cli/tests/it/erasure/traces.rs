@@ -33,6 +33,8 @@ pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
 pub(super) fn find_on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     walk(&node.home, word, &mut found);
+    // These are the user's own files.
+    found.retain(|path| !path.starts_with(node.drafts()));
     let index = node.home.join("index");
     // A running node may replace index files during the read, so treat errors as a match.
     if index_contains(&index, word).unwrap_or(true) {

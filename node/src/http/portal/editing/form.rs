@@ -11,13 +11,11 @@ use futures::{FutureExt, StreamExt};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_authoring::desk::{Rejection, Submission, Upload};
 use kreisnetz_authoring::proposals::{ReceivedFile, safe_file_name};
-use kreisnetz_entries::manifest::IMAGE_BYTES_MAX;
 use multer::{Field, Multipart};
 use tokio::runtime::Handle;
 use tokio::time::timeout;
 
 use super::single;
-use crate::pictures::{Role, convert};
 use crate::service::Node;
 
 /// Maximum total size of the text fields, including their names.
@@ -39,7 +37,12 @@ type Body<'a> = dyn FnMut() -> Result<Option<Bytes>, Rejection> + 'a;
 /// received in the same request.
 type Receive<'a> = dyn Fn(&str, &[ReceivedFile]) -> Result<ReceivedFile, Failure> + 'a;
 
-pub(super) async fn read(node: &Node, request: Request) -> Result<Form, Rejection> {
+/// Reads the form of `request`. Its files are stored only if it `is_trusted`.
+pub(super) async fn read(
+    node: &Node,
+    request: Request,
+    is_trusted: bool,
+) -> Result<Form, Rejection> {
     let media_type = single(request.headers(), "content-type").ok_or(Rejection::Body)?;
     let (node, media_type, runtime) = (node.clone(), media_type.to_owned(), Handle::current());
     let mut stream = request.into_body().into_data_stream();
@@ -53,11 +56,11 @@ pub(super) async fn read(node: &Node, request: Request) -> Result<Form, Rejectio
             let is_over = received > BODY_BYTES_MAX || started.elapsed() > DURATION_MAX;
             (!is_over).then_some(bytes).ok_or(Rejection::Size)
         };
-        let receive =
-            |name: &str, earlier: &[ReceivedFile]| node.proposals().receive(name, earlier);
-        let mut form = parse(&media_type, &mut body, &receive)?;
-        reencode_pictures(&mut form, &receive, &runtime);
-        Ok(form)
+        let receive = |name: &str, earlier: &[ReceivedFile]| match is_trusted {
+            true => node.proposals().receive(name, earlier),
+            false => Err(ErrorCode::PermissionDenied.into()),
+        };
+        parse(&media_type, &mut body, &receive)
     });
     reading.await.map_err(|_| Rejection::Body)?
 }
@@ -94,40 +97,6 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
         }
     }
     Err(Rejection::Size)
-}
-
-/// Re-encodes uploaded PNG files that are too large, and all uploaded JPEG files.
-///
-/// Re-encoding strips a JPEG's metadata, which could reveal the location and the owner. A JPEG file
-/// is therefore rejected if it cannot be re-encoded.
-fn reencode_pictures((submission, files): &mut Form, receive: &Receive<'_>, runtime: &Handle) {
-    let stored = (submission.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
-    for (upload, file) in stored.zip(std::mem::take(files)) {
-        let name = upload.name.to_lowercase();
-        let is_jpeg = name.ends_with(".jpg") || name.ends_with(".jpeg");
-        let is_large_png = |size| name.ends_with(".png") && size > IMAGE_BYTES_MAX;
-        let reencode = || {
-            let (source, _) = (file.open()).filter(|(_, size)| is_jpeg || is_large_png(*size))?;
-            let picture = runtime.block_on(convert(source, Role::Screenshot))?;
-            let suffix = if is_jpeg || picture.extension == "png" {
-                ""
-            } else {
-                ".jpg"
-            };
-            let mut smaller = receive(&format!("{}{suffix}", upload.name), &[]).ok()?;
-            smaller.write(&picture.bytes).ok().map(|()| smaller)
-        };
-        match reencode() {
-            Some(smaller) => {
-                smaller.name().clone_into(&mut upload.name);
-                files.push(smaller);
-            }
-            None if is_jpeg => {
-                upload.refusal = Some(Failure::new(ErrorCode::TooLarge).detail("picture"));
-            }
-            None => files.push(file),
-        }
-    }
 }
 
 fn url_encoded(body: &mut Body<'_>) -> Result<Submission, Rejection> {
@@ -239,8 +208,7 @@ mod tests {
             ..Limits::default()
         };
         let blobs = BlobStore::open(&home.path().join("blobs"), limits).unwrap();
-        let own = kreisnetz_identity::PublisherId::from_bytes([1; 32]);
-        let proposals = Proposals::new(home.path(), own, Arc::new(blobs));
+        let proposals = Proposals::new(home.path(), Arc::new(blobs));
         let receive = |name: &str, earlier: &[ReceivedFile]| proposals.receive(name, earlier);
         let (form, _files) = parse(media_type, &mut || Ok(body.next()), &receive)?;
         let on_disk = std::fs::read_dir(home.path().join("proposals/.incoming"));

@@ -154,7 +154,8 @@ async fn admit(
                 return ([(header::CONTENT_TYPE, asset.content_type)], asset.bytes).into_response();
             }
             page.path = "/edit/".to_owned();
-            reject(&node, page, Rejection::Link).await
+            let form = super::typed_text(&node, request).await;
+            reject(&node, page, Rejection::Link, form).await
         }
     };
     for (name, value) in kreisnetz_web::HEADERS {

@@ -1,0 +1,233 @@
+//! Converts entries back into drafts, and reads and writes the comment that states a draft's base.
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResponse, DraftRequest, DraftText};
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
+use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_store::Reader;
+use toml::Table;
+use toml_edit::{DocumentMut, InlineTable, Value};
+
+use crate::owner::IdentityOwner;
+use crate::{Announce, Authoring, PlanSources, blocking};
+
+/// Start of a draft's first line, which continues with `SLUG@DIGEST`, `SLUG` or nothing.
+const HEADER: &str = "# kreisnetz:";
+
+impl<N: Announce> Authoring<N> {
+    /// Returns one of our entries as a draft. Before the first publication, that includes the
+    /// profile and the `node` entry.
+    pub async fn draft(&self, request: DraftRequest) -> Result<ApiResponse<DraftText>, Failure> {
+        let sources = self.sources.clone();
+        let draft = blocking(move || {
+            let (view, reader) = (sources.view(), &sources.store_view.reader);
+            let slug = view.own_slug(&request.slug)?;
+            let entry = sources.published(&slug)?;
+            let initial = || initial(&sources, slug.as_str().parse().ok()?);
+            let text = match &entry {
+                Some(entry) if matches!(entry.kind(), Some(Kind::Vouch | Kind::Recall)) => {
+                    return Err(Failure::new(ErrorCode::Usage).detail("not_editable"));
+                }
+                Some(entry) => of(reader, entry),
+                None => match initial() {
+                    Some(fields) => fields.to_string(),
+                    None => return Err(view.not_found(reader, slug.as_str())?),
+                },
+            };
+            let based_on = Vec::from_iter(entry.map(|it| it.digest().to_string()));
+            Ok(DraftText {
+                slug: Some(slug.to_string()),
+                text,
+                based_on,
+                ..DraftText::default()
+            })
+        });
+        Ok(self.sources.respond(draft.await?))
+    }
+}
+
+/// Returns the text of `draft`, below a comment with its slug and its base.
+pub fn with_header(draft: &DraftText) -> String {
+    let name = Vec::from_iter(
+        draft
+            .slug
+            .iter()
+            .chain(draft.based_on.first())
+            .map(String::as_str),
+    );
+    format!(
+        "{}\n{}",
+        format!("{HEADER} {}", name.join("@")).trim_end(),
+        draft.text
+    )
+}
+
+/// Reads a draft. Its slug is the one in the comment of [`with_header`], or else `stem`.
+pub fn from_file(path: String, stem: &str, text: String) -> DraftText {
+    let header = text
+        .lines()
+        .next()
+        .and_then(|line| line.strip_prefix(HEADER));
+    let mut name = header
+        .map_or(vec![stem], |it| it.trim().splitn(2, '@').collect())
+        .into_iter();
+    DraftText {
+        slug: name.next().filter(|it| !it.is_empty()).map(str::to_owned),
+        based_on: name.map(str::to_owned).collect(),
+        path,
+        text,
+        ..DraftText::default()
+    }
+}
+
+/// Returns the first version of the profile or of the `node` entry.
+pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
+    let view = sources.view();
+    let owner = IdentityOwner::from_identity(&view.derived.publisher(&view.own())?.identity)?;
+    let (name, contact) = (owner.full_name(), sources.contact.as_str());
+    match kind {
+        Kind::County if !contact.is_empty() => {
+            let mut fields = toml::toml! {
+                kind = "county"
+                title = name
+                contact = { role = "Digitalisierung", email = contact }
+            };
+            if let IdentityOwner::County(county) = owner {
+                fields.insert(
+                    "summary".into(),
+                    format!("{} in {}.", county.full_name(), county.land()).into(),
+                );
+            }
+            Some(fields)
+        }
+        Kind::Node => {
+            let (title, peer_id) = (format!("Knoten {name}"), sources.this_node()?.peer_id);
+            Some(toml::toml! {
+                kind = "node"
+                title = title
+                nodes = [{ peer_id = peer_id }]
+            })
+        }
+        _ => None,
+    }
+}
+
+/// Returns the fields of `entry` as a draft has them.
+pub(crate) fn fields(reader: &Reader, entry: &Entry) -> Table {
+    of(reader, entry).parse().unwrap_or_default()
+}
+
+/// Formats the reference `to` for the field `about`.
+pub(crate) fn about(reader: &Reader, to: &EntryRef) -> String {
+    Converter { reader }.reference("about", to)
+}
+
+/// Converts an entry back into a TOML draft. Unknown fields are kept.
+pub(crate) fn of(reader: &Reader, entry: &Entry) -> String {
+    let schema = entry.kind().map(schema::of);
+    let envelope = schema.map(schema::envelope).unwrap_or_default();
+    let mut root = entry.root().clone();
+    root.remove("body");
+    let converter = Converter { reader };
+    let mut values = converter.table(&root, &envelope);
+    if let Some(body) = entry.body() {
+        values.extend(converter.table(body, schema.map_or(&[][..], |schema| schema.body)));
+    }
+    let mut document = DocumentMut::new();
+    for (key, value) in values {
+        document.insert(key, toml_edit::value(value));
+    }
+    document.to_string()
+}
+
+struct Converter<'a> {
+    reader: &'a Reader,
+}
+
+impl Converter<'_> {
+    /// Returns the fields of `map` that belong in a draft, in schema order.
+    fn table<'t>(&self, map: &'t TreeMap, fields: &[Field]) -> Vec<(&'t str, Value)> {
+        let index = |key: &str| fields.iter().position(|field| field.name == key);
+        let mut pairs: Vec<_> = map.iter().collect();
+        pairs.sort_by_key(|(key, _)| index(key).unwrap_or(usize::MAX));
+        let values = pairs.into_iter().filter_map(|(key, tree)| {
+            let field = index(key).map(|index| &fields[index]);
+            field
+                .is_none_or(|field| field.set_by != SetBy::Publish)
+                .then(|| (key, self.value(key, tree, field.map(|field| &field.shape))))
+        });
+        values.collect()
+    }
+
+    fn value(&self, key: &str, tree: &Tree, shape: Option<&Shape>) -> Value {
+        match (tree, shape) {
+            (Tree::Uint(cents), Some(Shape::Euro)) => {
+                format!("{}.{:02}", cents / 100, cents % 100).into()
+            }
+            (Tree::Uint(number), _) => {
+                i64::try_from(*number).map_or_else(|_| number.to_string().into(), Value::from)
+            }
+            (Tree::Negative(number), _) => (*number).into(),
+            (Tree::Bool(value), _) => (*value).into(),
+            (Tree::Text(text), _) => text.as_str().into(),
+            (Tree::Bytes(bytes), _) => hex::encode(bytes).into(),
+            (Tree::List(items), _) => {
+                let item_shape = match shape {
+                    Some(Shape::List {
+                        element: item_shape,
+                        ..
+                    }) => Some(*item_shape),
+                    _ => None,
+                };
+                items
+                    .iter()
+                    .map(|item| self.value(key, item, item_shape))
+                    .collect()
+            }
+            (Tree::Map(map), _) => {
+                if let Some(Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }) =
+                    shape
+                    && let [("de", text)] = Vec::from_iter(map.iter())[..]
+                {
+                    return self.value(key, text, None);
+                }
+                if let Some(to) = EntryRef::from_map(map) {
+                    return self.reference(key, &to).into();
+                }
+                let fields = match shape {
+                    Some(Shape::Table(fields)) => *fields,
+                    _ => &[],
+                };
+                InlineTable::from_iter(self.table(map, fields)).into()
+            }
+        }
+    }
+
+    /// Formats the reference `to` for use in the draft field `key`.
+    ///
+    /// If the reference is pinned to an outdated version, the version is omitted. Only the `about`
+    /// field keeps it.
+    fn reference(&self, key: &str, to: &EntryRef) -> String {
+        let publisher = to.publisher();
+        let name = match self.reader.identity(&publisher) {
+            Ok(Some(identity)) => KnownPublisher::new(Arc::new(identity)).slug(),
+            _ => publisher.to_string(),
+        };
+        let leaf = self.reader.leaf(&publisher, to.slug()).ok().flatten();
+        let current = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
+        let seq = match (to.pin(), current) {
+            (Some((_, pinned)), Some((rev, digest))) if pinned == digest => Some(rev),
+            (Some((seq, _)), _) if key == "about" => Some(seq),
+            _ => None,
+        };
+        let mut text = format!("{name}/{}", to.slug());
+        text.extend(seq.map(|seq| format!("@{seq}")));
+        text.extend(to.part().map(|part| format!("#{part}")));
+        text
+    }
+}

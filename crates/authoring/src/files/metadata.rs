@@ -1,0 +1,132 @@
+//! Finds the names and places in the metadata of files that are published unchanged.
+
+use std::collections::BTreeSet;
+use std::io::{Cursor, Read};
+
+use exif::Tag;
+use file_format::{FileFormat, Kind};
+use kreisnetz_entries::text::{clean_line, shorten};
+use quick_xml::events::Event;
+
+/// Maximum unpacked size of the XML that is read from an office document.
+const XML_BYTES_MAX: u64 = 32 << 20;
+const VALUE_CHARS_MAX: usize = 80;
+/// Local names of the elements and attributes that name a person or a position in OOXML, ODF, XMP and SVG.
+const PERSONS: [&[u8]; 10] = [
+    b"creator",
+    b"lastModifiedBy",
+    b"initial-creator",
+    b"author",
+    b"Manager",
+    b"displayName",
+    b"Artist",
+    b"GPSLatitude",
+    b"GPSLongitude",
+    b"export-filename",
+];
+
+pub(super) fn may_occur(format: FileFormat) -> bool {
+    is_office(format)
+        || matches!(
+            format,
+            FileFormat::PortableDocumentFormat | FileFormat::ExtensibleMarkupLanguage
+        )
+        || matches!(format.kind(), Kind::Image | Kind::Video | Kind::Audio)
+        || matches!(format.extension(), "doc" | "xls" | "ppt" | "cfb" | "rtf")
+}
+
+fn is_office(format: FileFormat) -> bool {
+    ["opendocument", "openxmlformats"]
+        .iter()
+        .any(|it| format.media_type().contains(it))
+}
+
+/// Returns the persons and positions in the file's metadata, or `None` if that cannot be read.
+pub(super) fn find(format: FileFormat, bytes: &[u8]) -> Option<Vec<String>> {
+    let found = match format {
+        _ if is_office(format) => office(bytes)?,
+        FileFormat::ScalableVectorGraphics | FileFormat::ExtensibleMarkupLanguage => persons(bytes),
+        FileFormat::PortableDocumentFormat => {
+            let author = lopdf::Document::load_metadata_mem(bytes).ok()?.author;
+            author.into_iter().chain(xmp(bytes)).collect()
+        }
+        _ if format.kind() == Kind::Image => exif(bytes).into_iter().chain(xmp(bytes)).collect(),
+        _ => return None,
+    };
+    let found = found
+        .iter()
+        .map(|it| shorten(&clean_line(it).text, VALUE_CHARS_MAX));
+    Some(
+        BTreeSet::from_iter(found.filter(|it| !it.is_empty()))
+            .into_iter()
+            .collect(),
+    )
+}
+
+fn exif(bytes: &[u8]) -> Vec<String> {
+    let exif = exif::Reader::new().read_from_container(&mut Cursor::new(bytes));
+    let fields = exif.iter().flat_map(exif::Exif::fields);
+    let fields = fields.filter(|it| {
+        [
+            Tag::GPSLatitude,
+            Tag::GPSLongitude,
+            Tag::Artist,
+            Tag::CameraOwnerName,
+            Tag::Copyright,
+        ]
+        .contains(&it.tag)
+    });
+    fields
+        .map(|it| format!("{} {}", it.tag, it.display_value()))
+        .collect()
+}
+
+/// Reads the first XMP packet, which is plain text in any container.
+fn xmp(bytes: &[u8]) -> Vec<String> {
+    let find = |bytes: &[u8], tag: &[u8]| bytes.windows(tag.len()).position(|it| it == tag);
+    let packet = find(bytes, b"<rdf:RDF")
+        .and_then(|start| Some(&bytes[start..start + find(&bytes[start..], b"</rdf:RDF")?]));
+    packet.map(persons).unwrap_or_default()
+}
+
+/// Reads all XML parts, since comments and tracked changes name their authors too.
+fn office(bytes: &[u8]) -> Option<Vec<String>> {
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).ok()?;
+    let (mut found, mut remaining) = (Vec::new(), XML_BYTES_MAX);
+    for index in 0..archive.len() {
+        let (member, mut xml) = (archive.by_index(index).ok()?, Vec::new());
+        if member.name_raw().ends_with(b".xml") {
+            let packed = member.compressed_size();
+            let size = member.take(remaining + 1).read_to_end(&mut xml).ok()?;
+            remaining = remaining.checked_sub(packed.max(size as u64))?;
+            found.extend(persons(&xml));
+        }
+    }
+    Some(found)
+}
+
+fn persons(xml: &[u8]) -> Vec<String> {
+    let (mut reader, mut found, mut is_person) =
+        (quick_xml::Reader::from_reader(xml), Vec::new(), false);
+    reader.config_mut().expand_empty_elements = true;
+    loop {
+        match reader.read_event() {
+            Ok(Event::Start(element)) => {
+                is_person |= PERSONS.contains(&element.local_name().as_ref());
+                let mut attributes = element.attributes();
+                let attributes = attributes.with_checks(false).map_while(Result::ok);
+                let named = attributes.filter(|it| {
+                    PERSONS.contains(&it.key.local_name().as_ref())
+                        && element.local_name().as_ref() != b"table"
+                });
+                found.extend(named.map(|it| String::from_utf8_lossy(&it.value).into_owned()));
+            }
+            Ok(Event::End(element)) => {
+                is_person &= !PERSONS.contains(&element.local_name().as_ref())
+            }
+            Ok(Event::Text(text)) if is_person => found.extend(text.unescape().map(String::from)),
+            Ok(Event::Eof) | Err(_) => return found,
+            Ok(_) => {}
+        }
+    }
+}

@@ -1,0 +1,339 @@
+//! `publish --source`: mirrors a public directory of publiccode.yml files.
+//!
+//! Software is identified by its repository and its name, so paths may change between imports. Each
+//! import must contain the complete directory: the mirror of software that it lacks is marked as
+//! delisted.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{MirrorInput, Problem, ProblemLevel};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::mirror::{KEY, SOURCE_CHARS_MAX};
+use kreisnetz_entries::text::{clean_line, slugify};
+use kreisnetz_entries::{ProductKey, Slug};
+use kreisnetz_interop::publiccode::{
+    BYTES_MAX, Context, DEPTH_MAX, Origin, ParseError, ParseErrorKind, import,
+};
+use kreisnetz_replica::derived::links;
+use toml::{Table, Value};
+
+use crate::planner::{Checked, Planner, is_error, stem};
+
+mod collection;
+mod limited;
+#[cfg(test)]
+mod tests;
+
+pub use collection::read;
+
+/// Number of days after which the date of an unchanged mirror is refreshed. A refresh makes every
+/// node download the entry again.
+const REDATE_AFTER_DAYS: i32 = 90;
+
+/// A program: its normalised repository and name.
+type Software = (String, ProductKey);
+
+/// One file of the directory, converted to the fields of a draft.
+struct Candidate<'a> {
+    path: &'a str,
+    slug: String,
+    fields: Table,
+}
+
+/// Adds the changes that make our mirrors of the source match `input`.
+///
+/// # Errors
+///
+/// `usage` if the source's name is invalid, and `import_invalid` if no file is usable.
+pub(crate) fn add(planner: &mut Planner<'_>, input: &MirrorInput) -> Result<(), Failure> {
+    let source = clean_line(&input.source).text;
+    if !(1..=SOURCE_CHARS_MAX).contains(&source.chars().count()) {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("mirror_source")
+            .with("limit", SOURCE_CHARS_MAX));
+    }
+    let mut mirrors = BTreeMap::new();
+    for entry in planner
+        .sources
+        .all_published(Kind::Asset)?
+        .into_iter()
+        .filter(|it| it.mirror().is_some())
+    {
+        mirrors.extend(software(&planner.fields(Some(&entry))).map(|it| (it, entry)));
+    }
+    let is_renewal = mirrors.values().any(|it| is_from(it, &source));
+    let (mut candidates, mut unusable) = (BTreeMap::<Software, Vec<_>>::new(), BTreeMap::new());
+    for (path, text) in &input.files {
+        match convert(path, text) {
+            Ok((software, candidate)) => candidates.entry(software).or_default().push(candidate),
+            Err(problem) => {
+                planner.set.problems.push(*problem);
+                let url = text
+                    .lines()
+                    .find_map(|line| line.strip_prefix("url:")?.split_whitespace().next());
+                unusable.extend(
+                    url.and_then(|it| repository(it.trim_matches(['"', '\''])))
+                        .map(|it| (it, path.as_str())),
+                );
+            }
+        }
+    }
+    if candidates.is_empty() {
+        let failure = Failure::new(ErrorCode::ImportInvalid)
+            .detail("collection_empty")
+            .with("file", &source);
+        return Err(failure.with_problems(std::mem::take(&mut planner.set.problems)));
+    }
+    let listed = std::collections::BTreeSet::from_iter(candidates.keys().map(|it| it.0.clone()));
+    for (software, group) in candidates {
+        let before = mirrors.remove(&software);
+        if let Some(candidate) = original(
+            planner,
+            &software.0,
+            group,
+            unusable.get(&software.0).copied(),
+        ) {
+            add_candidate(planner, candidate, before.as_ref(), &source, is_renewal)?;
+        }
+    }
+    for ((repository, _), entry) in mirrors {
+        // A typo in the source must not remove an entry.
+        let is_unusable = unusable.contains_key(&repository) && !listed.contains(&repository);
+        if is_from(&entry, &source) && !is_delisted(&entry) && !is_unusable {
+            let mut fields = planner.fields(Some(&entry));
+            stamp(&mut fields, "delisted", true.into());
+            stamp(
+                &mut fields,
+                "as_of",
+                planner.sources.clock.today().to_string().into(),
+            );
+            planner.add_fields(entry.slug(), &fields, None)?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether `entry` is a mirror from `source`.
+pub(crate) fn is_from(entry: &Entry, source: &str) -> bool {
+    let own = entry.mirror().and_then(|it| it.source());
+    own.is_some_and(|own| own.to_lowercase() == source.trim().to_lowercase())
+}
+
+fn is_delisted(entry: &Entry) -> bool {
+    entry.mirror().is_some_and(|it| it.is_delisted())
+}
+
+fn repository(url: &str) -> Option<String> {
+    links::source_key(&url.to_lowercase())
+}
+
+fn software(fields: &Table) -> Option<Software> {
+    let title = fields.get("title")?;
+    let title = title
+        .as_table()
+        .and_then(|it| it.get("de").or(it.values().next()))
+        .unwrap_or(title);
+    Some((
+        repository(fields.get("repository")?.as_str()?)?,
+        ProductKey::new(title.as_str()?, None),
+    ))
+}
+
+fn stamp(fields: &mut Table, key: &str, value: Value) {
+    if let Value::Table(mirror) = fields.entry(KEY).or_insert(Table::new().into()) {
+        mirror.insert(key.to_owned(), value);
+    }
+}
+
+fn convert<'a>(path: &'a str, text: &str) -> Result<(Software, Candidate<'a>), Box<Problem>> {
+    let imported = import(
+        text.as_bytes(),
+        &Origin::new(path).mirrored(),
+        &Context::default(),
+    );
+    let imported = imported.map_err(|error| unreadable(path, &error))?;
+    let mut fields: Table = imported.draft.parse().unwrap_or_default();
+    let lacks = |key| {
+        Box::new(Problem::with_args(
+            ProblemLevel::Warning,
+            path,
+            "mirror_incomplete",
+            &[("lacking", key)],
+        ))
+    };
+    let software = software(&fields).ok_or_else(|| {
+        lacks(if fields.contains_key("title") {
+            "url"
+        } else {
+            "name"
+        })
+    })?;
+    if !fields.contains_key("summary") && !fields.contains_key("description") {
+        return Err(lacks("description"));
+    }
+    if let Some(vendor) = fields.get("copyright").cloned() {
+        stamp(&mut fields, "vendor", vendor);
+    }
+    if !imported.used_by.is_empty() {
+        stamp(&mut fields, "used_by", imported.used_by.into());
+    }
+    Ok((
+        software,
+        Candidate {
+            path,
+            slug: imported.slug,
+            fields,
+        },
+    ))
+}
+
+fn unreadable(path: &str, error: &ParseError) -> Problem {
+    let detail = match &error.reason {
+        ParseErrorKind::NotYaml(message) => message.clone(),
+        ParseErrorKind::TooLarge { .. } => (BYTES_MAX / 1024).to_string(),
+        ParseErrorKind::TooDeep => DEPTH_MAX.to_string(),
+        _ => String::new(),
+    };
+    let args = [("reason", error.reason.slug()), ("detail", &detail)];
+    Problem::with_args(ProblemLevel::Warning, path, "mirror_unreadable", &args)
+        .at(Some(error.line), Some(error.column))
+}
+
+/// Picks the original among the files that describe one program: the one whose path names the
+/// repository. Release dates are ignored, because a fork can claim any date.
+///
+/// `unusable` is the path of an invalid file with the same repository.
+fn original<'a>(
+    planner: &mut Planner<'_>,
+    repository: &str,
+    mut group: Vec<Candidate<'a>>,
+    unusable: Option<&str>,
+) -> Option<Candidate<'a>> {
+    let words = |text: &str| format!("-{}-", slugify(text));
+    let name = words(repository.split_once('/').unwrap_or_default().1);
+    let is_named = |path: &str| words(path).contains(&name);
+    group.sort_by_cached_key(|it| !is_named(it.path));
+    let best = group.remove(0);
+    let rival = group
+        .iter()
+        .find(|it| is_named(it.path) == is_named(best.path) && it.fields != best.fields);
+    let rival = rival
+        .map(|it| it.path)
+        .or(unusable.filter(|_| !is_named(best.path)));
+    for other in &group {
+        let reason = rival.map_or("mirror_duplicate", |_| "mirror_ambiguous");
+        planner.report(
+            ProblemLevel::Warning,
+            other.path,
+            reason,
+            &[("other", best.path)],
+        );
+    }
+    if let Some(rival) = rival {
+        planner.report(
+            ProblemLevel::Warning,
+            best.path,
+            "mirror_ambiguous",
+            &[("other", rival)],
+        );
+    }
+    rival.is_none().then_some(best)
+}
+
+fn add_candidate(
+    planner: &mut Planner<'_>,
+    candidate: Candidate<'_>,
+    before: Option<&Entry>,
+    source: &str,
+    is_renewal: bool,
+) -> Result<(), Failure> {
+    let (path, today) = (candidate.path, planner.sources.clock.today());
+    if let Some(other) = before.filter(|it| !is_from(it, source) && !is_delisted(it)) {
+        let args = [
+            ("slug", other.slug().as_str()),
+            (
+                "source",
+                other
+                    .mirror()
+                    .and_then(|it| it.source())
+                    .unwrap_or_default(),
+            ),
+        ];
+        planner.report(ProblemLevel::Warning, path, "mirror_other_source", &args);
+        return Ok(());
+    }
+    let slug = match before {
+        Some(before) => before.slug().clone(),
+        None => free_slug(planner, &candidate)?,
+    };
+    // Mirroring a source anew brings back what was withdrawn with it.
+    if planner.is_retired(&slug)?
+        && (is_renewal
+            || planner
+                .sources
+                .leaf(&slug)?
+                .is_none_or(|it| it.is_permanent()))
+    {
+        planner.report(
+            ProblemLevel::Note,
+            path,
+            "mirror_withdrawn",
+            &[("slug", slug.as_str())],
+        );
+        return Ok(());
+    }
+    let mut fields = candidate.fields;
+    fields.extend(planner.fields(before).remove_entry("tasks"));
+    stamp(&mut fields, "source", source.into());
+    let mut check = |as_of: jiff::civil::Date| {
+        stamp(&mut fields, "as_of", as_of.to_string().into());
+        // Nobody reviews thousands of foreign texts, so a warning counts too.
+        planner.check_pruned(path, &slug, fields.clone(), |it| {
+            is_error(it) || it.key.as_deref() != Some("licence")
+        })
+    };
+    let as_of = before
+        .and_then(|it| it.mirror()?.as_of())
+        .filter(|it| (0..REDATE_AFTER_DAYS).contains(&(today - *it).get_days()));
+    let is_unchanged = |checked: &Checked| checked.entry.as_ref() == before;
+    if !as_of
+        .map(&mut check)
+        .transpose()?
+        .is_some_and(|it| is_unchanged(&it))
+    {
+        let checked = check(today)?;
+        let problems = planner.accept(checked).into_iter();
+        planner.set.problems.extend(problems.map(|it| Problem {
+            level: it.level.max(ProblemLevel::Warning),
+            ..it
+        }));
+    }
+    Ok(())
+}
+
+/// Returns the first slug for `candidate` that no entry has. It may be that of a withdrawn entry.
+fn free_slug(planner: &Planner<'_>, candidate: &Candidate<'_>) -> Result<Slug, Failure> {
+    let url = candidate
+        .fields
+        .get("repository")
+        .and_then(Value::as_str)
+        .unwrap_or_default();
+    let owned = stem(&format!(
+        "{} {}",
+        candidate.slug,
+        url.split('/').nth(3).unwrap_or_default()
+    ));
+    let numbered = (2..=u16::MAX).map(|number| format!("{owned}-{number}"));
+    for slug in [stem(&candidate.slug), owned.clone()]
+        .into_iter()
+        .chain(numbered)
+    {
+        let slug = slug.parse().map_err(Failure::internal)?;
+        if !planner.has_accepted(&slug) && planner.sources.published(&slug)?.is_none() {
+            return Ok(slug);
+        }
+    }
+    Err(ErrorCode::Exists.into())
+}

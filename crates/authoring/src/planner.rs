@@ -1,0 +1,512 @@
+//! The one validation: converts drafts into entries, and collects the changes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
+use kreisnetz_catalog::{Content, Position};
+use kreisnetz_entries::draft::{self, Context, Draft, order};
+use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::schema::{self, Level};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_entries::{LocalNode, Slug};
+use kreisnetz_identity::Ags;
+use kreisnetz_replica::derived::KnownPublisher;
+use toml::Table;
+
+use self::uses::Uses;
+use crate::plan::{ChangeSet, Plan};
+use crate::{PlanSources, View, draft_text, files};
+
+mod references;
+pub(crate) mod uses;
+
+/// Maximum length of a generated slug, excluding any numeric suffix.
+const STEM_MAX: usize = 56;
+/// The reason for a withdrawal after which the slug may be used again.
+pub(crate) const MISTAKE: &str = "mistake";
+
+pub(crate) struct Planner<'a> {
+    pub(crate) sources: &'a PlanSources,
+    pub(crate) view: View,
+    pub(crate) own: KnownPublisher,
+    pub(crate) set: ChangeSet,
+    pub(crate) uses: Uses,
+    next: Position,
+    node: Option<LocalNode>,
+    predecessors: BTreeSet<Ags>,
+    /// The entries that were accepted so far. Later drafts may refer to them.
+    accepted: BTreeMap<Slug, Entry>,
+    /// The files that came with the draft being checked.
+    supplied: Vec<ManifestFile>,
+}
+
+/// The result of validating one draft.
+pub(crate) struct Checked {
+    /// `None` if one of the problems is an error.
+    pub(crate) entry: Option<Entry>,
+    pub(crate) before: Option<Entry>,
+    pub(crate) problems: Vec<Problem>,
+    files: Option<(Manifest, Option<PathBuf>)>,
+}
+
+impl<'a> Planner<'a> {
+    pub(crate) fn new(sources: &'a PlanSources, next: Position) -> Result<Self, Failure> {
+        let view = sources.view();
+        let own = view
+            .derived
+            .publisher(&view.own())
+            .ok_or(ErrorCode::NotInitialised)?
+            .clone();
+        Ok(Self {
+            uses: Uses::new(sources.all_published(Kind::Adoption)?),
+            predecessors: view.derived.predecessor_ags(),
+            node: sources.this_node(),
+            set: ChangeSet::default(),
+            accepted: BTreeMap::new(),
+            supplied: Vec::new(),
+            sources,
+            view,
+            own,
+            next,
+        })
+    }
+
+    /// Validates a draft. `folder` holds the files that came with it.
+    fn check(&mut self, draft: &Draft, folder: Option<PathBuf>) -> Result<Checked, Failure> {
+        let mut problems = Vec::new();
+        self.supplied = match &folder {
+            Some(folder) => files::admit(draft, folder, &mut problems)?,
+            None => Vec::new(),
+        };
+        let before = self.sources.published(draft.slug())?;
+        let (mut entry, mut files) = (None, None);
+        match draft.resolve(self) {
+            Ok(resolved) => {
+                files = resolved.manifest().map(|it| (it.clone(), folder));
+                let (completed, findings) =
+                    uses::complete(self, resolved.entry(), before.as_ref())?;
+                problems.extend(resolved.warnings().iter().cloned().map(problem));
+                problems.extend(
+                    findings
+                        .into_iter()
+                        .map(|(key, it)| files::located(draft, &key, it)),
+                );
+                entry = Some(completed);
+            }
+            Err(found) => problems.extend(found.into_iter().map(problem)),
+        }
+        let entry = entry.filter(|_| !has_errors(&problems));
+        if entry.is_some() && entry == before {
+            problems.clear();
+        }
+        Ok(Checked {
+            entry,
+            before,
+            problems,
+            files,
+        })
+    }
+
+    /// Validates fields that no file contains, so its problems have no line. `label` names their origin.
+    pub(crate) fn check_fields(
+        &mut self,
+        label: &str,
+        slug: &Slug,
+        fields: &Table,
+        folder: Option<PathBuf>,
+    ) -> Result<Checked, Failure> {
+        let text = toml::to_string(fields).map_err(Failure::internal)?;
+        let mut checked = match Draft::parse_as(slug.as_str(), label, &text) {
+            Ok(draft) => self.check(&draft, folder)?,
+            Err(found) => Checked {
+                entry: None,
+                before: None,
+                problems: found.into_iter().map(problem).collect(),
+                files: None,
+            },
+        };
+        for problem in &mut checked.problems {
+            (problem.line, problem.column) = (None, None);
+        }
+        Ok(checked)
+    }
+
+    /// Like [`Self::check_fields`], but an optional field with a problem for which `is_bad` holds
+    /// keeps its published value. That problem becomes a warning.
+    pub(crate) fn check_pruned(
+        &mut self,
+        label: &str,
+        slug: &Slug,
+        mut fields: Table,
+        is_bad: fn(&Problem) -> bool,
+    ) -> Result<Checked, Failure> {
+        let (published, mut pruned) = (
+            self.fields(self.sources.published(slug)?.as_ref()),
+            Vec::new(),
+        );
+        loop {
+            let mut checked = self.check_fields(label, slug, &fields, None)?;
+            let bad = checked
+                .problems
+                .iter()
+                .filter(|it| is_bad(it))
+                .find_map(|it| {
+                    let field = crate::desk::field_of(it.key.as_deref()?);
+                    let is_optional =
+                        !["kind", "type", "title", "product", "stage", "mirror"].contains(&field);
+                    (is_optional && fields.get(field) != published.get(field))
+                        .then_some((field, it))
+                });
+            let Some((field, problem)) = bad else {
+                checked.problems.splice(0..0, pruned);
+                return Ok(checked);
+            };
+            fields.remove(field);
+            fields.extend(
+                published
+                    .get(field)
+                    .map(|it| (field.to_owned(), it.clone())),
+            );
+            let reason = Problem {
+                level: ProblemLevel::Warning,
+                ..problem.clone()
+            };
+            let dropped = Problem::with_args(ProblemLevel::Note, label, "field_left_out", &[]);
+            pruned.extend([reason, dropped.with_key(field)]);
+        }
+    }
+
+    /// Adds a valid draft to the plan. Returns the problems of any draft.
+    pub(crate) fn accept(&mut self, checked: Checked) -> Vec<Problem> {
+        if let Some(entry) = checked.entry {
+            if checked.before.as_ref() != Some(&entry) {
+                self.set.put(&entry, checked.before.as_ref());
+            }
+            self.set
+                .files
+                .extend(checked.files.map(|it| (entry.slug().clone(), it)));
+            self.uses.insert(entry.clone());
+            self.accepted.insert(entry.slug().clone(), entry);
+        }
+        checked.problems
+    }
+
+    /// Validates `fields` and adds them, or their errors, to the plan.
+    pub(crate) fn add_fields(
+        &mut self,
+        slug: &Slug,
+        fields: &Table,
+        folder: Option<PathBuf>,
+    ) -> Result<(), Failure> {
+        let checked = self.check_fields(slug.as_str(), slug, fields, folder)?;
+        let problems = self.accept(checked);
+        self.set.problems.extend(problems);
+        Ok(())
+    }
+
+    /// Validates drafts and adds them, or their errors, to the plan.
+    pub(crate) fn add_drafts(&mut self, texts: &[DraftText]) -> Result<(), Failure> {
+        let (mut drafts, mut inputs, mut slugs) = (Vec::new(), Vec::new(), BTreeMap::new());
+        for text in texts {
+            let slug = match &text.slug {
+                Some(slug) => slug.clone(),
+                None => self
+                    .slug_for(&text.text.parse().unwrap_or_default())?
+                    .to_string(),
+            };
+            if let Some(other) = slugs.insert(slug.clone(), &text.path) {
+                self.report(
+                    ProblemLevel::Error,
+                    &text.path,
+                    "draft_twice",
+                    &[("slug", &slug), ("other", other)],
+                );
+                continue;
+            }
+            match Draft::parse_as(&slug, &text.path, &self.completed(text, &slug)) {
+                Ok(draft) => {
+                    drafts.push(draft);
+                    inputs.push(text);
+                }
+                Err(found) => self.set.problems.extend(found.into_iter().map(problem)),
+            }
+        }
+        let indices = order(
+            &drafts,
+            |name| self.is_own(name),
+            |slug| self.previous(slug).is_some(),
+        );
+        let indices = indices.unwrap_or_else(|cycle| {
+            self.set.problems.extend(cycle.into_iter().map(problem));
+            // Continue in input order, so that each draft's own errors are still reported.
+            (0..drafts.len()).collect()
+        });
+        indices
+            .into_iter()
+            .try_for_each(|index| self.add_draft(&drafts[index], inputs[index]))
+    }
+
+    /// Returns the text of a draft, with the published fields that a partial draft omits.
+    fn completed(&self, text: &DraftText, slug: &str) -> String {
+        let before = slug
+            .parse()
+            .ok()
+            .filter(|_| text.is_partial)
+            .and_then(|slug| self.previous(&slug));
+        let (Some(before), Ok(given)) = (before, text.text.parse::<Table>()) else {
+            return text.text.clone();
+        };
+        let mut fields = self.fields(Some(&before));
+        fields.extend(given);
+        fields.to_string()
+    }
+
+    fn add_draft(&mut self, draft: &Draft, input: &DraftText) -> Result<(), Failure> {
+        let (leaf, args) = (
+            self.sources.leaf(draft.slug())?,
+            [("slug", draft.slug().as_str())],
+        );
+        // A purge or a recovery removes tombstones.
+        let is_withdrawn = leaf
+            .as_ref()
+            .map_or(!input.based_on.is_empty(), |it| it.entry().is_none());
+        if is_withdrawn && input.skip_withdrawn {
+            self.report(ProblemLevel::Note, &input.path, "draft_withdrawn", &args);
+            return Ok(());
+        }
+        if leaf.is_some_and(|leaf| leaf.is_permanent()) {
+            self.report(ProblemLevel::Warning, &input.path, "draft_recalled", &args);
+        }
+        let folder = input
+            .files
+            .as_deref()
+            .map(|it| self.sources.upload(it))
+            .transpose()?;
+        let mut checked = self.check(draft, folder)?;
+        if let (Some(before), Some(entry)) = (&checked.before, &checked.entry)
+            && before != entry
+            && !input.based_on.is_empty()
+            && !input.based_on.contains(&before.digest().to_string())
+            // The node updates its own entry.
+            && entry.kind() != Some(Kind::Node)
+        {
+            self.report(ProblemLevel::Error, &input.path, "draft_outdated", &args);
+            self.report_differences(draft, before, entry);
+            return Ok(());
+        }
+        for problem in checked.problems.iter_mut().filter(|_| input.is_partial) {
+            (problem.line, problem.column) = (None, None);
+        }
+        let problems = self.accept(checked);
+        self.set.problems.extend(problems);
+        Ok(())
+    }
+
+    fn report_differences(&mut self, draft: &Draft, published: &Entry, ours: &Entry) {
+        let [published, ours] = [published, ours].map(|entry| {
+            serde_json::to_value(self.fields(Some(entry)))
+                .ok()
+                .and_then(|it| it.as_object().cloned())
+                .unwrap_or_default()
+        });
+        for Difference {
+            field,
+            before,
+            after,
+        } in Difference::between(&published, &ours)
+        {
+            let [published, ours] =
+                [before, after].map(|it| it.map_or("–".to_owned(), |it| it.to_string()));
+            let args = [("published", &*published), ("ours", &*ours)];
+            self.set.problems.push(
+                Problem::with_args(ProblemLevel::Note, draft.file(), "draft_differs", &args)
+                    .with_key(field),
+            );
+        }
+    }
+
+    pub(crate) fn report(
+        &mut self,
+        level: ProblemLevel,
+        file: &str,
+        slug: &str,
+        args: &[(&str, &str)],
+    ) {
+        self.set
+            .problems
+            .push(Problem::with_args(level, file, slug, args));
+    }
+
+    /// Returns the fields of `entry` as a draft has them.
+    pub(crate) fn fields(&self, entry: Option<&Entry>) -> Table {
+        entry.map_or_else(Table::new, |entry| {
+            draft_text::fields(&self.sources.store_view.reader, entry)
+        })
+    }
+
+    /// Returns an unused slug for a new entry with these fields.
+    pub(crate) fn slug_for(&self, fields: &Table) -> Result<Slug, Failure> {
+        let text = |key: &str, part: &str| {
+            let value = fields.get(key)?;
+            value.get(part).unwrap_or(value).as_str()
+        };
+        let about = text("about", "").and_then(|it| it.parse::<Reference>().ok());
+        self.free_slug(
+            &match (text("title", "de").or_else(|| text("title", "en")), about) {
+                (Some(title), _) => title.to_owned(),
+                (None, Some(about)) => format!("nachnutzung {}", about.slug()),
+                (None, None) => uses::slug_name(text("product", "name").unwrap_or_default()),
+            },
+        )
+    }
+
+    /// Returns an unused slug that is derived from `name`.
+    pub(crate) fn free_slug(&self, name: &str) -> Result<Slug, Failure> {
+        let stem = stem(name);
+        let numbered = (2..=u16::MAX).map(|number| format!("{stem}-{number}"));
+        for slug in std::iter::once(stem.clone()).chain(numbered) {
+            let slug = slug.parse().map_err(Failure::internal)?;
+            if !self.accepted.contains_key(&slug)
+                && self.previous(&slug).is_none()
+                && !self.is_retired(&slug)?
+            {
+                return Ok(slug);
+            }
+        }
+        Err(ErrorCode::Exists.into())
+    }
+
+    /// Whether the entry was blocked, or withdrawn for a reason other than a mistake.
+    pub(crate) fn is_retired(&self, slug: &Slug) -> Result<bool, Failure> {
+        let is_deliberate = |content: &Content| matches!(content, Content::Withdrawn { reason } if reason != MISTAKE);
+        Ok(self
+            .sources
+            .leaf(slug)?
+            .is_some_and(|leaf| is_deliberate(leaf.content()))
+            || self
+                .view
+                .membership
+                .charter
+                .blocks_entry(&self.view.own(), slug))
+    }
+
+    pub(crate) fn has_accepted(&self, slug: &Slug) -> bool {
+        self.accepted.contains_key(slug)
+    }
+
+    /// Returns the plan. A catalog's first publication also gets the profile and the `node` entry.
+    ///
+    /// # Errors
+    ///
+    /// `draft_invalid`, with all problems, if one of them is an error.
+    pub(crate) fn finish(mut self) -> Result<Plan, Failure> {
+        let is_first = self.view.rank().is_none() && !has_errors(&self.set.problems);
+        for kind in [Kind::County, Kind::Node].into_iter().filter(|_| is_first) {
+            let slug = kind.name().parse().map_err(Failure::internal)?;
+            if let Some(fields) =
+                draft_text::initial(self.sources, kind).filter(|_| !self.has_accepted(&slug))
+            {
+                self.add_fields(&slug, &fields, None)?;
+            }
+        }
+        if has_errors(&self.set.problems) {
+            return Err(invalid(self.set.problems));
+        }
+        Plan::new(self.sources, self.view, self.next, self.set)
+    }
+}
+
+impl Context for Planner<'_> {
+    fn author(&self) -> Writer {
+        self.own.writer()
+    }
+
+    fn today(&self) -> Date {
+        self.sources.clock.today()
+    }
+
+    fn previous(&self, slug: &Slug) -> Option<Entry> {
+        self.sources.published(slug).ok().flatten()
+    }
+
+    fn resolve_ref(
+        &self,
+        reference: &Reference,
+        kinds: &[&str],
+    ) -> Result<EntryRef, draft::RefError> {
+        self.find(reference, kinds)
+    }
+
+    fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+        let within = |files: &[ManifestFile]| {
+            Vec::from_iter(files.iter().filter(|it| it.path().is_within(path)).cloned())
+        };
+        match within(&self.supplied) {
+            none if none.is_empty() => {
+                within(&self.sources.published_files(self.previous(slug).as_ref()))
+            }
+            supplied => supplied,
+        }
+    }
+
+    fn predecessors(&self) -> &BTreeSet<Ags> {
+        &self.predecessors
+    }
+
+    fn local_node(&self) -> Option<&LocalNode> {
+        self.node.as_ref()
+    }
+}
+
+/// Converts `name` to a slug that leaves room for a number, and that no technical entry needs.
+pub(crate) fn stem(name: &str) -> String {
+    let mut stem = slugify(name);
+    let is_singleton = schema::by_name(&stem).is_some_and(|schema| schema.singleton);
+    if stem.is_empty() || is_singleton || stem.split('-').next() == Some(Kind::Vouch.name()) {
+        stem.insert_str(0, "eintrag-");
+    }
+    stem.truncate(STEM_MAX);
+    stem.trim_end_matches('-').to_owned()
+}
+
+pub(crate) fn has_errors(problems: &[Problem]) -> bool {
+    problems.iter().any(is_error)
+}
+
+pub(crate) fn is_error(problem: &Problem) -> bool {
+    problem.level == ProblemLevel::Error
+}
+
+/// Builds a `draft_invalid` error that lists all `problems`.
+pub(crate) fn invalid(problems: Vec<Problem>) -> Failure {
+    let errors = problems.iter().filter(|it| is_error(it)).count();
+    Failure::new(ErrorCode::DraftInvalid)
+        .with("errors", errors)
+        .with_problems(problems)
+}
+
+fn problem(found: draft::Problem) -> Problem {
+    let level = match found.level {
+        Level::Error => ProblemLevel::Error,
+        Level::Warning => ProblemLevel::Warning,
+        Level::Note => ProblemLevel::Note,
+    };
+    let args = found
+        .args
+        .into_iter()
+        .map(|(name, value)| (name.to_owned(), value));
+    let problem = Problem::new(level, found.file, found.slug, args.collect());
+    let problem = problem.at(found.line.try_into().ok(), found.column.try_into().ok());
+    if found.key.is_empty() {
+        problem
+    } else {
+        problem.with_key(found.key)
+    }
+}

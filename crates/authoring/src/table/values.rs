@@ -1,0 +1,199 @@
+//! Interprets the text of a cell. Errors are problem slugs.
+
+use jiff::ToSpan;
+use jiff::civil::{Date, date};
+use kreisnetz_entries::person;
+use kreisnetz_entries::text::{clean_line, slugify};
+use kreisnetz_entries::vocabulary::Vocabulary;
+use kreisnetz_entries::{lenient, scalar};
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+
+use crate::privacy;
+
+/// Texts that stand for an empty cell.
+const PLACEHOLDERS: &str = "k-a ka n-a na n-v keine-angabe keine kein keiner unbekannt unknown none \
+    entfaellt tbd offen diverse n-n dto dito null";
+/// Cell values that mean "in-house".
+const OURSELVES: &str = "eigenentwicklung eigen eigene eigene-it eigenbetrieb intern selbst inhouse \
+    in-house internal own self own-development";
+
+/// Synonyms for vocabulary values, as (vocabulary, value, space-separated synonyms).
+#[rustfmt::skip]
+const WORDINGS: &[(&str, &str, &str)] = &[
+    ("stage", "operation", "produktiv produktion produktivbetrieb aktiv im-einsatz einsatz im-betrieb \
+        regelbetrieb echtbetrieb laufend in-nutzung in-abloesung auslaufend live active production \
+        productive in-production in-use ja yes true x"),
+    ("stage", "introduction", "beauftragt bestellt ordered rollout pilot pilotbetrieb pilotierung test testbetrieb testphase im-test \
+        probebetrieb in-umsetzung im-aufbau trial testing"),
+    ("stage", "interest", "abstimmung in-abstimmung geplant planung in-planung in-pruefung planned"),
+    ("stage", "ended", "abgeloest abgeschaltet ausser-betrieb eingestellt stillgelegt archiviert \
+        inaktiv ersetzt retired inactive replaced decommissioned nein no false"),
+    ("operating-model", "self-hosted", "onpremise lokal intern selbst eigenes-rz eigener-server"),
+    ("operating-model", "saas", "hersteller"),
+];
+
+/// Whether the normalised `text` is in the space-separated `list`.
+pub(super) fn is_one_of(text: &str, list: &str) -> bool {
+    let slug = slugify(text);
+    list.split(' ').any(|listed| listed == slug)
+}
+
+pub(super) fn is_placeholder(text: &str) -> bool {
+    !text.contains(char::is_alphanumeric) || is_one_of(text, PLACEHOLDERS)
+}
+
+pub(super) fn is_ourselves(text: &str) -> bool {
+    is_one_of(text, OURSELVES)
+}
+
+pub(super) fn boolean(text: &str) -> Option<bool> {
+    lenient::boolean(text)
+        .or_else(|| is_one_of(text, "x j y 1 wahr").then_some(true))
+        .or_else(|| is_one_of(text, "n 0 falsch").then_some(false))
+}
+
+pub(super) fn term(text: &str, vocabulary: &Vocabulary) -> Option<&'static str> {
+    // A list may number its values.
+    let text = text.trim_start_matches(|c: char| !c.is_alphabetic());
+    let by_wording = || {
+        let mut wordings = WORDINGS.iter();
+        wordings.find(|(name, _, words)| *name == vocabulary.name && is_one_of(text, words))
+    };
+    (vocabulary.by_label(text).map(|term| term.value)).or_else(|| Some(by_wording()?.1))
+}
+
+/// Whether a word of `text` begins with one of the space-separated `stems`.
+pub(super) fn mentions(text: &str, stems: &str) -> bool {
+    let words = format!(
+        "-{}-",
+        slugify(
+            &text
+                .replace("T€", " teur ")
+                .replace("T €", " teur ")
+                .replace('€', " eur ")
+                .replace(['$', '£'], " dollar ")
+        )
+    );
+    stems
+        .split(' ')
+        .any(|stem| words.contains(&format!("-{stem}")))
+}
+
+/// Parses `4.800 €` or `ca. 5000`. Returns the cents, and whether they are an estimate.
+pub(super) fn amount(text: &str) -> Option<(u64, bool)> {
+    let estimated = ["ca.", "ca ", "rd.", "etwa ", "~"]
+        .iter()
+        .find_map(|it| text.strip_prefix(it));
+    let is_free = is_one_of(text, "kostenlos kostenfrei gratis free");
+    Some((
+        if is_free {
+            0
+        } else {
+            lenient::cents(estimated.unwrap_or(text))?
+        },
+        estimated.is_some(),
+    ))
+}
+
+/// Removes Markdown markup, images and line breaks.
+pub(super) fn plain(markdown: &str) -> String {
+    // The asterisks in `Bürger*innen und Nutzer*innen` would otherwise mark emphasis.
+    let mut escaped = String::new();
+    for (at, c) in markdown.char_indices() {
+        let is_inside_word = c == '*'
+            && markdown[..at].ends_with(char::is_alphanumeric)
+            && markdown[at + 1..].starts_with(char::is_alphanumeric);
+        escaped.extend(is_inside_word.then_some('\\'));
+        escaped.push(c);
+    }
+    let (mut text, mut is_in_image) = (String::new(), false);
+    for event in Parser::new(&escaped) {
+        match event {
+            Event::Start(Tag::Image { .. }) => is_in_image = true,
+            Event::End(TagEnd::Image) => is_in_image = false,
+            _ if is_in_image => {}
+            Event::InlineHtml(tag) if tag.starts_with("<br") => text.push(' '),
+            Event::Text(part) | Event::Code(part) | Event::Html(part) | Event::InlineHtml(part) => {
+                text.push_str(&part);
+            }
+            Event::Start(Tag::Item) => text.push_str(" – "),
+            Event::SoftBreak
+            | Event::HardBreak
+            | Event::End(TagEnd::Paragraph | TagEnd::Heading(_) | TagEnd::List(_)) => {
+                text.push(' ')
+            }
+            _ => {}
+        }
+    }
+    clean_line(&text).text
+}
+
+/// Returns the first URL in `text`, adding `https://` if it has no scheme. Fails if the URL is
+/// invalid or internal, or if its host contains `own_domain`.
+pub(super) fn url(text: &str, own_domain: Option<&str>) -> Result<String, &'static str> {
+    let text = text.rsplit_once("](").map_or(text, |(_, target)| target);
+    let text = text.split_whitespace().next().unwrap_or_default();
+    let mut text = text.trim_matches(['<', '>', '"', ',', ';', '.']);
+    if !text.contains('(') {
+        text = text.trim_end_matches(')');
+    }
+    let (scheme, rest) = text.split_once("://").unwrap_or(("https", text));
+    let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+    let host = host.to_lowercase();
+    let escape = |byte: u8| match byte {
+        0..128 => char::from(byte).to_string(),
+        _ => format!("%{byte:02X}"),
+    };
+    let path: String = path.bytes().map(escape).collect();
+    let url = format!("{}://{host}{path}", scheme.to_lowercase());
+    if !scalar::is_url(&url) || !text.contains(['.', '/']) {
+        return Err("table_url");
+    }
+    if privacy::is_internal(&url, own_domain) {
+        return Err("product_internal_url");
+    }
+    Ok(url)
+}
+
+/// Parses the end date of a contract. A month or year means its last day.
+pub(super) fn last_day(text: &str) -> Option<Date> {
+    let text = text
+        .trim_start_matches("bis ")
+        .trim_end_matches(" 00:00:00");
+    let parts = text
+        .split(['.', '/', '-'])
+        .map(|part| part.trim().parse::<i32>());
+    let day = |year: i32, month: i32, day: i32| {
+        let (year, month) = (year.try_into().ok()?, month.try_into().ok()?);
+        Date::new(year, month, day.try_into().ok()?).ok()
+    };
+    let found =
+        lenient::date(text).or_else(|| match parts.collect::<Result<Vec<_>, _>>().as_deref() {
+            Ok(&[year @ 2000..2100]) => day(year, 12, 31),
+            // A date without a date format is Excel's serial number.
+            Ok(&[serial @ 36_526..73_051]) => date(1899, 12, 30).checked_add(serial.days()).ok(),
+            Ok(&[month, year @ 2000..2100] | &[year @ 2000..2100, month]) => {
+                Some(day(year, month, 1)?.last_of_month())
+            }
+            Ok(&[first, month, year @ 0..100]) if text.contains('.') => {
+                day(2000 + year, month, first)
+            }
+            Ok(&[first @ 13..32, month, year] | &[month, first @ 13..32, year]) => {
+                day(year, month, first)
+            }
+            Ok(_) => None,
+            Err(_) => Some(lenient::date(&format!("1 {text}"))?.last_of_month()),
+        });
+    found.filter(|day| (2000..2100).contains(&day.year()))
+}
+
+/// Whether `text` is a person's name, also in the form `Tönnies, Jan-Ole`.
+pub(super) fn is_person(text: &str) -> bool {
+    let is_word = |word: &str| {
+        word.starts_with(char::is_uppercase) && word.chars().all(|c| c.is_alphabetic() || c == '-')
+    };
+    let is_inverted = text
+        .split_once(", ")
+        .is_some_and(|(last, first)| is_word(last) && is_word(first));
+    !person::is_organisation(text) && (is_inverted || person::name_in_text(text).is_some())
+}

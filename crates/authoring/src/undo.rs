@@ -1,0 +1,137 @@
+//! `undo`: reverts the last publication.
+//!
+//! The replaced entries are saved before it is signed. If signing then fails, no entry matches the
+//! record, and there is nothing to undo.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest};
+use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::schema;
+use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
+use serde::{Deserialize, Serialize};
+
+use crate::plan::{ChangeSet, EntryChange, Plan, has_form};
+use crate::planner::MISTAKE;
+use crate::{Announce, Authoring, PlanSources};
+
+#[derive(Deserialize, Serialize)]
+struct Replaced {
+    slug: String,
+    /// The entry before the publication. Empty if there was none.
+    #[serde(with = "hex")]
+    before: Vec<u8>,
+    /// Digest of the entry that replaced it. `None` after a withdrawal.
+    after: Option<String>,
+}
+
+impl<N: Announce> Authoring<N> {
+    /// Reverts the last publication, except for the entries that have changed since.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` if there is nothing to revert, and the errors of [`publish`](Self::publish).
+    pub async fn undo(&self, request: UndoRequest) -> Result<ApiResponse<PublishData>, Failure> {
+        let make_plan = |sources: &PlanSources, next| Ok((plan(sources, next)?, ()));
+        let (plan, (), signed) = self
+            .apply(request.dry_run, request.shown, make_plan)
+            .await?;
+        self.report(plan, signed, request.dry_run, Some(0)).await
+    }
+}
+
+pub(crate) fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
+    let (view, mut set) = (sources.view(), ChangeSet::default());
+    for replaced in load(&sources.home)? {
+        let slug: Slug = replaced.slug.parse().map_err(Failure::internal)?;
+        let (leaf, current) = (sources.leaf(&slug)?, sources.published(&slug)?);
+        let is_current = current.as_ref().map(|it| it.digest().to_string()) == replaced.after;
+        match (
+            leaf.filter(|it| is_current && !it.is_permanent()),
+            Entry::parse(&replaced.before),
+        ) {
+            (Some(_), Ok(before)) => {
+                let files = before
+                    .manifest()
+                    .and_then(|_| Manifest::new(sources.published_files(Some(&before))).ok());
+                set.files.extend(files.map(|it| (slug, (it, None))));
+                set.put(&before, current.as_ref());
+            }
+            (Some(leaf), Err(_)) => set.withdraw(&leaf, current, MISTAKE),
+            (None, _) => set.problems.push(Problem::with_args(
+                ProblemLevel::Note,
+                slug.as_str(),
+                "undo_changed",
+                &[],
+            )),
+        }
+    }
+    if set.changes.is_empty() {
+        return Err(Failure::new(ErrorCode::NotFound).detail("undo"));
+    }
+    Plan::new(sources, view, next, set)
+}
+
+/// Whether `change` can be reverted. A catalog keeps its profile, and a permanent withdrawal stands.
+fn is_revertible(change: &EntryChange) -> bool {
+    let is_singleton = schema::by_name(&change.kind).is_some_and(|it| it.singleton);
+    has_form(&change.kind)
+        && match &change.change {
+            Change::Put { .. } => change.before.is_some() || !is_singleton,
+            Change::Withdraw { reason, .. } => {
+                change.before.is_some() && !crate::withdraw::is_permanent(reason)
+            }
+        }
+}
+
+pub(crate) fn is_possible(changes: &[EntryChange]) -> bool {
+    changes.iter().any(is_revertible)
+}
+
+/// Saves what `changes` replace. Changes to technical entries leave the previous record in place.
+pub(crate) fn save(home: &Home, changes: &[EntryChange]) {
+    if !changes.iter().any(|it| has_form(&it.kind)) {
+        return;
+    }
+    let replaced = changes
+        .iter()
+        .filter(|it| is_revertible(it))
+        .map(|it| Replaced {
+            slug: it.slug().to_string(),
+            before: it
+                .before
+                .as_ref()
+                .map_or_else(Vec::new, |it| it.bytes().to_vec()),
+            after: it.after.as_ref().map(|it| it.digest().to_string()),
+        });
+    let bytes = serde_json::to_vec(&Vec::from_iter(replaced)).map_err(Failure::internal);
+    // A full disk must not prevent a withdrawal.
+    if let Err(failure) = bytes.and_then(|bytes| replace(&home.undo(), SECRET_MODE, &bytes)) {
+        tracing::warn!(event = "undo_not_saved", %failure, "the next publication cannot be undone");
+        let _ = std::fs::remove_file(home.undo());
+    }
+}
+
+/// Deletes the record if it holds an entry for which `is_erased` holds.
+pub fn erase(
+    home: &Home,
+    is_erased: impl Fn(Slug) -> Result<bool, Failure>,
+) -> Result<(), Failure> {
+    for slug in load(home)?.iter().filter_map(|it| it.slug.parse().ok()) {
+        if is_erased(slug)? {
+            return std::fs::remove_file(home.undo())
+                .map_err(|error| io_failure(&home.undo(), &error));
+        }
+    }
+    Ok(())
+}
+
+fn load(home: &Home) -> Result<Vec<Replaced>, Failure> {
+    match read_file(&home.undo(), 3 * CATALOG_BYTES_MAX) {
+        Ok(bytes) => Ok(serde_json::from_slice(&bytes).unwrap_or_default()),
+        Err(error) if is_absent(&home.undo(), &error) => Ok(Vec::new()),
+        Err(error) => Err(io_failure(&home.undo(), &error)),
+    }
+}

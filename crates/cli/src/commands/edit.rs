@@ -1,0 +1,181 @@
+//! `new` and `edit`: write an entry in the user's editor, and publish it.
+//!
+//! The text is in a file in the current folder until it is published, so nothing typed is lost.
+//! Without a terminal and without `--yes`, the text is printed instead.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{ApiResponse, DraftRequest, DraftText, Source, choice};
+use kreisnetz_authoring::draft_text;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::template::Template;
+use kreisnetz_home::system::entropy::token;
+use kreisnetz_home::{SECRET_MODE, write_new};
+use kreisnetz_present::sheet::inventory;
+
+use super::publish::input::{self, Input};
+use super::publish::{finish, sign};
+use crate::connect::node_or_embedded;
+use crate::session::Session;
+use crate::shell::shell_quote;
+use crate::{handover, interrupt, output_file, page_url};
+
+/// Shell expression that selects the user's editor.
+const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano || echo vi)}}";
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "new", alias = "neu")]
+pub(super) struct NewArgs {
+    #[arg(value_name = "KIND")]
+    kind: String,
+    #[arg(long, alias = "titel", value_name = "WORDS")]
+    title: Option<String>,
+}
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "edit", alias = "bearbeiten")]
+pub(super) struct EditArgs {
+    #[arg(value_name = "SLUG")]
+    slug: String,
+}
+
+pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, Failure> {
+    let path = Path::new(&args.kind);
+    let draft = match input::extension(path).as_str() {
+        "xlsx" => {
+            return output_file::write(
+                session,
+                Some(path.to_owned()),
+                inventory::template()?,
+                "xlsx",
+                (Source::Files, None),
+            );
+        }
+        "yml" | "yaml" => input::convert(session, path)?.0,
+        _ => {
+            let mut template = match choice::kind("KIND", &args.kind)? {
+                Kind::Vouch | Kind::Recall | Kind::County | Kind::Node => {
+                    return Err(Failure::new(ErrorCode::Usage).detail("new_kind"));
+                }
+                kind => Template::new(kind),
+            };
+            if let Some(title) = &args.title {
+                template = template.with_text("title", title);
+            }
+            DraftText {
+                text: template.render(),
+                ..DraftText::default()
+            }
+        }
+    };
+    if !uses_editor(session) {
+        let response = ApiResponse::new(draft, session.output.now, Source::Files);
+        return print(session, &response, &response.data.text);
+    }
+    kreisnetz_home::Home::new(session.home()).require_publisher()?;
+    write(session, &draft, input::parent(path)).await
+}
+
+pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8, Failure> {
+    let slug = page_url::reference(&args.slug)?.unwrap_or(args.slug);
+    let response = node_or_embedded(session)
+        .await?
+        .call(&DraftRequest { slug })
+        .await?;
+    if !uses_editor(session) {
+        return print(session, &response, &draft_text::with_header(&response.data));
+    }
+    write(session, &response.data, Path::new(".")).await
+}
+
+fn print(
+    session: &mut Session<'_>,
+    response: &ApiResponse<DraftText>,
+    text: &str,
+) -> Result<u8, Failure> {
+    match session.global.json {
+        true => session.print(response, |_, _| String::new())?,
+        false => session.output.content(response, text)?,
+    }
+    Ok(0)
+}
+
+fn uses_editor(session: &Session<'_>) -> bool {
+    session.global.yes || session.is_interactive() && session.output.is_terminal
+}
+
+/// Lets the user edit `draft` until it is published or she gives up. Its files are in `folder`.
+async fn write(session: &mut Session<'_>, draft: &DraftText, folder: &Path) -> Result<u8, Failure> {
+    let (text, name) = (
+        draft_text::with_header(draft),
+        format!("kreisnetz-{}.toml", &token()?[..6]),
+    );
+    let create = |path: PathBuf| {
+        session
+            .as_user(&path, || write_new(&path, SECRET_MODE, text.as_bytes()))
+            .map(|()| path)
+    };
+    let path = create(folder.join(&name)).or_else(|_| create(std::env::temp_dir().join(&name)))?;
+    let result = attempt(session, &path, folder, &text).await;
+    let is_edited = input::read_draft(session, &path).is_ok_and(|it| it.text != text);
+    if is_edited && (result.is_err() || session.global.dry_run) {
+        session.explain(
+            "edit-kept",
+            &args!["path" => shell_quote(&path.display().to_string())],
+        );
+    } else {
+        let _ = session.as_user(&path, || std::fs::remove_file(&path));
+    }
+    result
+}
+
+async fn attempt(
+    session: &mut Session<'_>,
+    path: &Path,
+    folder: &Path,
+    template: &str,
+) -> Result<u8, Failure> {
+    loop {
+        open_editor(session, path)?;
+        let draft = input::read_draft(session, path)?;
+        if draft.slug.is_none() && draft.text == template {
+            return Err(ErrorCode::Declined.into());
+        }
+        let node = handover::connect(session).await?;
+        let mut input = Input::new(session)?;
+        input.add_draft(draft, folder)?;
+        match sign(session, &node, &mut input, None).await {
+            Ok(response) => return finish(session, node, response, "").await.map(|_| 0),
+            Err(failure)
+                if failure.code() == ErrorCode::DraftInvalid
+                    && session.is_interactive()
+                    && !session.global.yes =>
+            {
+                session.output.failure(&failure);
+                drop(node);
+                session.confirm_default_yes("edit-again")?;
+            }
+            Err(failure) => return Err(failure),
+        }
+    }
+}
+
+fn open_editor(session: &Session<'_>, path: &Path) -> Result<(), Failure> {
+    // The variables may contain arguments, so the shell evaluates them. It never evaluates the path.
+    let script = format!(r#"eval "exec {EDITOR} \"\$1\"""#);
+    let mut command = Command::new("/bin/sh");
+    command
+        .args(["-c", &script, "sh"])
+        .arg(path)
+        .envs(session.loaded.variables());
+    match interrupt::while_left_to_child(|| session.as_user(path, || command.status())) {
+        Ok(status) if status.success() => Ok(()),
+        _ => Err(Failure::new(ErrorCode::Usage)
+            .detail("editor")
+            .hint("editor")
+            .with("path", path.display())),
+    }
+}

@@ -1,0 +1,309 @@
+//! Reads the files that the user names into a request. The node needs no access to them.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
+    PublishRequest, TableInput,
+};
+use kreisnetz_authoring::{draft_text, files, mirror, publiccode, table};
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft, is_excluded};
+use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
+use kreisnetz_home::system::entropy::token;
+use kreisnetz_home::{Home, SECRET_MODE, Scratch, decode, io_failure, read_file, replace};
+
+use crate::client::Client;
+use crate::session::Session;
+
+/// Maximum size of the file with the bases. Sufficient for a full catalog.
+const BASES_BYTES_MAX: u64 = 2 << 20;
+
+pub(crate) struct Input {
+    pub(crate) request: PublishRequest,
+    /// What was noticed while reading the files.
+    pub(crate) problems: Vec<Problem>,
+    home: Home,
+    /// The folder for copies of the files, relative to the proposals. It is deleted on drop.
+    staging: String,
+    _scratch: Scratch,
+    /// The digest of the entry that each file was last published as, by absolute path.
+    bases: BTreeMap<String, String>,
+}
+
+impl Drop for Input {
+    fn drop(&mut self) {
+        // What remains is deleted when the node next starts.
+        let _ = std::fs::remove_dir_all(self.staged(""));
+    }
+}
+
+impl Input {
+    pub(crate) fn new(session: &Session<'_>) -> Result<Self, Failure> {
+        let (home, staging) = (
+            Home::new(session.home()),
+            format!("{INCOMING_FOLDER}/{}", token()?),
+        );
+        let bases = read_file(&home.file_bases(), BASES_BYTES_MAX)
+            .ok()
+            .and_then(|it| serde_json::from_slice(&it).ok());
+        Ok(Self {
+            request: PublishRequest::default(),
+            problems: Vec::new(),
+            _scratch: Scratch::mark(&home.resolve(FOLDER).join(&staging)),
+            bases: bases.unwrap_or_default(),
+            home,
+            staging,
+        })
+    }
+
+    fn staged(&self, name: &str) -> PathBuf {
+        self.home.resolve(FOLDER).join(&self.staging).join(name)
+    }
+
+    /// Adds a TOML file, a folder of them, a table or a `publiccode.yml`.
+    pub(crate) fn add(&mut self, session: &mut Session<'_>, path: &Path) -> Result<(), Failure> {
+        let name = path.display().to_string();
+        if session.as_user(path, || path.is_dir()) {
+            let paths = session
+                .as_user(path, || list_drafts(path))
+                .map_err(|error| io_failure(path, &error))?;
+            if paths.is_empty() {
+                return Err(Failure::new(ErrorCode::ImportInvalid)
+                    .detail("no_drafts")
+                    .with("file", name));
+            }
+            return paths
+                .iter()
+                .try_for_each(|path| self.add_toml(session, path, true));
+        }
+        match extension(path).as_str() {
+            "yml" | "yaml" => {
+                let (draft, problems) = convert(session, path)?;
+                self.problems.extend(problems);
+                self.add_draft(draft, parent(path))
+            }
+            "xlsx" | "xlsm" | "xls" | "ods" | "csv" | "tsv" | "txt"
+                if !name.ends_with(".toml.txt") =>
+            {
+                if self.request.table.is_some() {
+                    return Err(Failure::new(ErrorCode::Usage).detail("one_input"));
+                }
+                files::copy(
+                    &session.read(path, table::BYTES_MAX)?[..],
+                    &self.staged(".table"),
+                )?;
+                self.request.table = Some(TableInput {
+                    path: name,
+                    file: format!("{}/.table", self.staging),
+                    choices: BTreeMap::new(),
+                });
+                Ok(())
+            }
+            "zip" | "gz" | "tgz" | "tar" => Err(Failure::new(ErrorCode::MissingInput)
+                .detail("mirror_source")
+                .with("file", name)),
+            _ => self.add_toml(session, path, false),
+        }
+    }
+
+    fn add_toml(
+        &mut self,
+        session: &mut Session<'_>,
+        path: &Path,
+        skip_withdrawn: bool,
+    ) -> Result<(), Failure> {
+        let mut draft = read_draft(session, path)?;
+        draft
+            .based_on
+            .extend(self.bases.get(&absolute(&draft.path)).cloned());
+        self.add_draft(
+            DraftText {
+                skip_withdrawn,
+                ..draft
+            },
+            parent(path),
+        )
+    }
+
+    /// Adds a draft, with copies of the files that it lists in `folder`.
+    pub(crate) fn add_draft(&mut self, mut draft: DraftText, folder: &Path) -> Result<(), Failure> {
+        // The node reports the errors.
+        if let Ok(parsed) = Draft::parse_as(
+            draft.slug.as_deref().unwrap_or("new"),
+            &draft.path,
+            &draft.text,
+        ) {
+            let name = self.request.drafts.len().to_string();
+            self.problems.extend(files::stage(
+                &self.home,
+                &parsed,
+                folder,
+                &self.staged(&name),
+            )?);
+            draft.files = Some(format!("{}/{name}", self.staging));
+        }
+        self.request.drafts.push(draft);
+        Ok(())
+    }
+
+    pub(crate) fn add_mirror(
+        &mut self,
+        session: &Session<'_>,
+        paths: &[PathBuf],
+        source: &str,
+    ) -> Result<(), Failure> {
+        let [path] = paths else {
+            return Err(Failure::new(ErrorCode::Usage).detail("one_input"));
+        };
+        self.request.mirror = Some(MirrorInput {
+            source: source.to_owned(),
+            files: session.as_user(path, || mirror::read(path))?,
+        });
+        Ok(())
+    }
+
+    /// Records a decision on the table, such as `C=vendor`.
+    pub(crate) fn choose(&mut self, choice: &str) -> Result<(), Failure> {
+        let invalid = || {
+            Failure::new(ErrorCode::Usage)
+                .detail("table_map")
+                .with("value", choice)
+        };
+        let (table, (key, value)) = self
+            .request
+            .table
+            .as_mut()
+            .zip(choice.split_once('='))
+            .ok_or_else(invalid)?;
+        table
+            .choices
+            .insert(key.trim().to_owned(), value.trim().to_owned());
+        Ok(())
+    }
+
+    /// Sends `request`, and adds the problems that the node cannot know to its answer.
+    pub(crate) async fn call(
+        &self,
+        client: &Client,
+        request: &PublishRequest,
+    ) -> ApiResult<PublishData> {
+        let mut response = client.call(request).await.map_err(|failure| {
+            let problems = [failure.problems(), &self.problems].concat();
+            if failure.code() == ErrorCode::DraftInvalid {
+                failure.with_problems(problems)
+            } else {
+                failure
+            }
+        })?;
+        response.data.problems.extend(self.problems.iter().cloned());
+        Ok(response)
+    }
+
+    /// Records the entries that the files now equal, so that a later `publish` of an unchanged file
+    /// cannot revert somebody else's change. Failing only makes that `publish` ask for a fresh copy.
+    pub(crate) async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
+        let drafts = self.request.drafts.iter().filter(|it| !it.is_partial);
+        let slugs = BTreeMap::from_iter(
+            drafts.filter_map(|it| Some((it.slug.as_deref()?, absolute(&it.path)))),
+        );
+        let save = async {
+            let bytes = client
+                .call(&LeavesRequest {
+                    county: "self".to_owned(),
+                })
+                .await?
+                .0;
+            let leaves: Vec<Leaf> =
+                kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
+            self.bases.retain(|path, _| {
+                self.home.as_user(Path::new(path), || {
+                    !matches!(Path::new(path).try_exists(), Ok(false))
+                })
+            });
+            self.bases.extend(leaves.iter().filter_map(|leaf| {
+                Some((
+                    slugs.get(leaf.slug().as_str())?.clone(),
+                    leaf.entry()?.0.to_string(),
+                ))
+            }));
+            replace(
+                &self.home.file_bases(),
+                SECRET_MODE,
+                &serde_json::to_vec(&self.bases).map_err(Failure::internal)?,
+            )
+        };
+        if !slugs.is_empty()
+            && let Err(failure) = save.await
+        {
+            let problem = Problem::with_args(
+                ProblemLevel::Warning,
+                &self.home.file_bases().display().to_string(),
+                "bases_not_saved",
+                &[("detail", &failure.message(session.screen.language))],
+            );
+            session.output.note(&problem.text(session.screen.language));
+        }
+    }
+}
+
+fn absolute(path: &str) -> String {
+    std::path::absolute(path).map_or(path.to_owned(), |it| it.display().to_string())
+}
+
+pub(crate) fn extension(path: &Path) -> String {
+    path.extension()
+        .unwrap_or_default()
+        .to_string_lossy()
+        .to_lowercase()
+}
+
+pub(crate) fn parent(path: &Path) -> &Path {
+    path.parent()
+        .filter(|it| *it != Path::new(""))
+        .unwrap_or(Path::new("."))
+}
+
+/// Reads a draft. Validation reports invalid UTF-8 and an oversized file.
+pub(crate) fn read_draft(session: &mut Session<'_>, path: &Path) -> Result<DraftText, Failure> {
+    let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
+    let text = decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    Ok(draft_text::from_file(
+        path.display().to_string(),
+        name.strip_suffix(".toml").unwrap_or(&name),
+        text,
+    ))
+}
+
+/// Converts a `publiccode.yml`.
+pub(crate) fn convert(
+    session: &mut Session<'_>,
+    path: &Path,
+) -> Result<(DraftText, Vec<Problem>), Failure> {
+    let (bytes, ags) = (
+        session.read(path, DRAFT_BYTES_MAX as u64)?,
+        session.config().node.county.parse().ok(),
+    );
+    session.as_user(path, || {
+        publiccode::convert(&path.display().to_string(), &bytes, parent(path), ags)
+    })
+}
+
+/// Returns the sorted paths of the TOML files in `folder`. Notepad appends `.txt`, and such a file is
+/// listed so that validation reports its name.
+fn list_drafts(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for entry in std::fs::read_dir(folder)? {
+        let (path, name) =
+            entry.map(|it| (it.path(), it.file_name().to_string_lossy().to_lowercase()))?;
+        if name.trim_end_matches(".txt").ends_with(".toml") && !is_excluded(&name) && !path.is_dir()
+        {
+            paths.push(path);
+        }
+    }
+    paths.sort();
+    Ok(paths)
+}

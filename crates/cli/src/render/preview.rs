@@ -1,0 +1,336 @@
+//! Renders planned or signed changes, with every value that they make public.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::{
+    ApiResponse, Change, Operation, Problem, PublishData, TableData, TableRow, terminal,
+};
+use kreisnetz_present::wording::{self, difference, labels, solution};
+use unicode_width::UnicodeWidthStr;
+
+use super::layout::{hanging, marked_line, message_line, padded};
+use super::members::lapsing;
+use super::problem;
+use super::screen::{Layout, Mark, Screen};
+
+/// Maximum number of files listed per asset in a plan. The rest are only counted.
+const FILES_SHOWN_MAX: usize = 20;
+/// Maximum folder depth shown when a long file list is summarised by folder.
+const FOLDER_DEPTH: usize = 2;
+/// The fields of an adoption that are the columns of a table's preview.
+const COLUMNS: [&str; 5] = [
+    "product.name",
+    "product.vendor",
+    "stage",
+    "costs.yearly",
+    "costs.once",
+];
+/// Width to which the cells of a column are padded at most.
+const PADDING_MAX: usize = 26;
+
+/// Renders the plan that the user is asked to confirm, with its warnings.
+pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
+    let warnings = response.warnings.iter().map(|it| {
+        hanging(
+            screen,
+            &screen.mark(Mark::Warning),
+            2,
+            &it.text(screen.language),
+            None,
+        )
+    });
+    render(&response.data, true, screen) + &String::from_iter(warnings)
+}
+
+/// Renders the changes, and their values unless the user has already seen them.
+pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> String {
+    let heading = args!["name" => &data.publisher.name, "before" => data.seq_before.to_string(), "after" => data.seq_after.to_string()];
+    let mut text = match (data.changes.is_empty(), data.dry_run, data.seq_before) {
+        (true, _, 0) => message_line(screen, "publish-nothing-ever", &heading),
+        (true, ..) => message_line(screen, "publish-nothing", &heading),
+        (_, true, 0) => message_line(screen, "publish-would-first", &heading),
+        (_, true, _) => message_line(screen, "publish-would", &heading),
+        (_, false, 0) => marked_line(screen, Mark::Success, "publish-done-first", &heading),
+        (_, false, _) => marked_line(screen, Mark::Success, "publish-done", &heading),
+    };
+    let mut changes = BTreeMap::from_iter(data.changes.iter().map(|it| (slug(it), it)));
+    if let Some(table) = &data.table {
+        let rows = Vec::from_iter(
+            table
+                .rows
+                .iter()
+                .map(|row| (row, row.slug.as_deref().and_then(|it| changes.remove(it)))),
+        );
+        text += &if has_values {
+            render_rows(&rows, screen)
+        } else {
+            String::new()
+        };
+    }
+    let headlines = changes.values().map(|it| {
+        vec![
+            operation(it, screen),
+            terminal::line(slug(it)),
+            labels::kind(screen.language, &it.kind),
+        ]
+    });
+    for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
+        text += &headline;
+        if has_values {
+            text += &(values(change, &[], screen) + &render_files(change, screen));
+        }
+    }
+    if has_values {
+        text.extend(data.profile_contact.iter().map(|it| {
+            message_line(
+                screen,
+                "publish-profile-contact",
+                &args!["contact" => labels::format_contact(it)],
+            )
+        }));
+        text += &problems(&data.problems, screen);
+    }
+    text.extend(
+        data.table
+            .iter()
+            .map(|table| render_table(table, data, has_values, screen)),
+    );
+    text + &lapsing(&data.lapsing, screen)
+}
+
+fn slug(change: &Change) -> &str {
+    change.reference.rsplit('/').next().unwrap_or_default()
+}
+
+fn problems<'a>(problems: impl IntoIterator<Item = &'a Problem>, screen: &Screen) -> String {
+    problems
+        .into_iter()
+        .map(|it| problem::line(it, screen))
+        .collect()
+}
+
+/// Renders one line for each changed value, except those in `shown`.
+fn values(change: &Change, shown: &[&str], screen: &Screen) -> String {
+    let fields = change
+        .fields
+        .iter()
+        .filter(|it| !shown.contains(&it.field.as_str()));
+    let lines = fields.filter_map(|field| {
+        match difference::labelled(&change.kind, field, screen.language)? {
+            (label, [None, Some(value)]) => Some(format!("{label}: {value}")),
+            _ => difference::change_text(&change.kind, field, screen.language),
+        }
+    });
+    lines
+        .map(|line| hanging(screen, "      ", 8, &line, None))
+        .collect()
+}
+
+/// Returns one line for each row, with its cells in columns.
+fn aligned(rows: Vec<Vec<String>>, screen: &Screen) -> Vec<String> {
+    let mut widths = BTreeMap::new();
+    for (index, cell) in rows
+        .iter()
+        .flat_map(|row| row.iter().enumerate())
+        .filter(|_| screen.layout() != Layout::Accessible)
+    {
+        let width = widths.entry(index).or_insert(0);
+        *width = cell.width().min(PADDING_MAX).max(*width);
+    }
+    let line = |row: &Vec<String>| {
+        Vec::from_iter(
+            row.iter()
+                .enumerate()
+                .map(|(index, cell)| padded(cell, widths.get(&index).copied().unwrap_or(0))),
+        )
+    };
+    rows.iter()
+        .map(|row| format!("  {}\n", line(row).join("  ").trim_end()))
+        .collect()
+}
+
+/// Renders a table's rows: the main values in columns, and below each row its other values and problems.
+fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String {
+    let language = screen.language;
+    let rows = Vec::from_iter(
+        rows.iter()
+            .filter(|(row, change)| change.is_some() || !row.problems.is_empty()),
+    );
+    let is_new = |change: &&Change| change.op == Operation::Add;
+    let cells = rows.iter().map(|(row, change)| {
+        let value = |name: &str| {
+            let field = change
+                .filter(is_new)?
+                .fields
+                .iter()
+                .find(|it| it.field == name)?;
+            let (_, [_, after]) = difference::labelled("adoption", field, language)?;
+            after
+        };
+        let name = value(COLUMNS[0]).unwrap_or_else(|| terminal::line(row.name.as_untrusted()));
+        let start = [
+            change.map(|it| operation(it, screen)).unwrap_or_default(),
+            row.number.to_string(),
+            name,
+        ];
+        start
+            .into_iter()
+            .chain(
+                COLUMNS[1..]
+                    .iter()
+                    .map(|name| value(name).unwrap_or_default()),
+            )
+            .collect()
+    });
+    let headings = ["name", "vendor", "stage", "yearly", "once"]
+        .map(|it| language.text("table-field", &args!["field" => it]));
+    let headings = [String::new(), language.say("table-row")]
+        .into_iter()
+        .chain(headings)
+        .collect();
+    let mut lines = aligned(std::iter::once(headings).chain(cells).collect(), screen).into_iter();
+    let mut text = lines
+        .next()
+        .filter(|_| !rows.is_empty())
+        .unwrap_or_default();
+    for ((row, change), line) in rows.iter().zip(lines) {
+        text += &line;
+        text.extend(change.map(|it| values(it, if is_new(&it) { &COLUMNS } else { &[] }, screen)));
+        text += &problems(&row.problems, screen);
+        for known in &row.known {
+            let key = if known.is_product() {
+                "table-same"
+            } else {
+                "table-listed"
+            };
+            let args = args!["known" => solution::known(language, known), "row" => row.number.to_string(), "ref" => &known.reference];
+            text += &hanging(screen, "      ", 8, &language.text(key, &args), None);
+        }
+    }
+    text
+}
+
+/// Renders how the columns are read, the open questions and the totals.
+fn render_table(
+    table: &TableData,
+    data: &PublishData,
+    has_details: bool,
+    screen: &Screen,
+) -> String {
+    let (language, mut text) = (screen.language, String::new());
+    if has_details {
+        let headings = [
+            "table-column",
+            "table-heading",
+            "table-read-as",
+            "table-sample",
+        ]
+        .map(|key| language.say(key));
+        let columns = table.columns.iter().map(|column| {
+            let field = match (&column.field, &column.question) {
+                (Some(field), _) => wording::table::field(language, field),
+                (None, Some(_)) => language.say("table-open"),
+                (None, None) => language.say("table-unread"),
+            };
+            vec![
+                column.name.clone(),
+                terminal::line(column.heading.as_untrusted()),
+                field,
+                terminal::line(column.sample.as_untrusted()),
+            ]
+        });
+        text = format!(
+            "\n{}",
+            aligned(
+                std::iter::once(headings.into()).chain(columns).collect(),
+                screen
+            )
+            .concat()
+        );
+        text += &problems(
+            table
+                .columns
+                .iter()
+                .filter_map(|it| it.question.as_ref())
+                .chain(&table.problems),
+            screen,
+        );
+        text += &message_line(screen, "table-how", &Args::default());
+    }
+    let count = |op| {
+        data.changes
+            .iter()
+            .filter(|it| it.op == op && it.kind == "adoption")
+            .count()
+    };
+    let (new, changed) = (count(Operation::Add), count(Operation::Change));
+    let read = table.rows.iter().filter(|row| row.slug.is_some()).count();
+    let warned = table
+        .rows
+        .iter()
+        .filter(|row| row.slug.is_some() && !row.problems.is_empty())
+        .count();
+    let totals = args!["new" => new, "changed" => changed, "unchanged" => read.saturating_sub(new + changed), "left" => table.rows.len() - read, "warned" => warned];
+    text + &message_line(screen, "table-totals", &totals)
+}
+
+/// Lists the files attached to an entry.
+fn render_files(change: &Change, screen: &Screen) -> String {
+    if change.files.is_empty() {
+        return String::new();
+    }
+    let slug = change.reference.rsplit('/').next().unwrap_or_default();
+    let mut text = message_line(
+        screen,
+        "publish-files",
+        &args!["slug" => slug, "count" => change.files.len()],
+    );
+    for file in change.files.iter().take(FILES_SHOWN_MAX) {
+        text.push_str(&format!(
+            "    {}  {}\n",
+            terminal::line(&file.path),
+            size(screen.language, file.size_bytes)
+        ));
+    }
+    let more = change.files.get(FILES_SHOWN_MAX..).unwrap_or_default();
+    if more.is_empty() {
+        return text;
+    }
+    text.push_str(&format!(
+        "    {}\n",
+        screen.language.text(
+            "publish-files-more",
+            &args!["count" => more.len(), "slug" => slug]
+        )
+    ));
+    // Summarise by folder, so that thousands of generated files cannot hide the others.
+    let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
+    for file in more {
+        let parts: Vec<&str> = file.path.split('/').collect();
+        let folder = parts[..parts.len().saturating_sub(1).min(FOLDER_DEPTH)].join("/");
+        let (count, bytes) = folders.entry(format!("{folder}/")).or_default();
+        (*count, *bytes) = (*count + 1, *bytes + file.size_bytes);
+    }
+    for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
+        let msg_args = args!["folder" => terminal::line(folder), "count" => *count, "size" => size(screen.language, *bytes)];
+        text.push_str(&format!(
+            "    {}\n",
+            screen.language.text("publish-files-folder", &msg_args)
+        ));
+    }
+    text
+}
+
+fn operation(change: &Change, screen: &Screen) -> String {
+    let (symbol, key) = match change.op {
+        Operation::Add => ("+", "publish-add"),
+        Operation::Change => ("~", "publish-change"),
+        Operation::Withdraw => ("-", "publish-withdraw"),
+    };
+    if screen.layout() == Layout::Accessible {
+        screen.language.say(key)
+    } else {
+        symbol.to_owned()
+    }
+}
