@@ -52,21 +52,20 @@ impl ProductKey {
         &self.vendor
     }
 
-    /// Whether an author who writes `self` may mean `other`. This only makes suggestions.
+    /// Whether an author who writes `self` may mean `other`: three in five trigrams of the shorter
+    /// name occur in the longer one. This only makes suggestions.
+    ///
+    /// The vendor is ignored, because offices name the maker, a reseller or an abbreviation.
     pub fn resembles(&self, other: &Self) -> bool {
-        let is_close = |a: &str, b: &str| {
-            let length = a.len().min(b.len());
-            length >= 4 && (a.contains(b) || b.contains(a))
-                || (5..=60).contains(&length)
-                    && a.len().abs_diff(b.len()) <= 2
-                    && strsim::osa_distance(a, b) <= 1
-        };
-        let has_vendor = |key: &Self| !key.vendor.is_empty();
-        let may_share_vendor = !has_vendor(self)
-            || !has_vendor(other)
-            || self.vendor == other.vendor
-            || is_close(&self.vendor, &other.vendor);
-        self.name == other.name || may_share_vendor && is_close(&self.name, &other.name)
+        let mut names = [self, other]
+            .map(|key| Vec::from_iter(key.name.chars().filter(|c| c.is_alphanumeric())));
+        names.sort_by_key(Vec::len);
+        let [short, long] = &names;
+        let shared = short
+            .windows(3)
+            .filter(|it| long.windows(3).any(|other| other == *it))
+            .count();
+        self.name == other.name || shared > 0 && 5 * shared >= 3 * short.windows(3).len()
     }
 }
 
@@ -136,7 +135,7 @@ mod tests {
         ] {
             assert!(other != product && other.resembles(&product), "{other}");
         }
-        assert!(!key("Terminus 2", "Zeiger").resembles(&product));
+        assert!(!key("Thermometer", "Uhrwerk").resembles(&product));
         assert_ne!(key("C#", ""), key("C++", ""));
     }
 
