@@ -30,9 +30,14 @@ impl ProductKey {
         {
             rest = before.trim_end_matches(is_separator);
         }
+        // Closing a gap can form another legal form, as in `Nord, A G`.
+        let normalised = normalise(rest);
+        if *normalised != *vendor {
+            return Self::new(name, Some(&normalised));
+        }
         Self {
             name: normalise(name),
-            vendor: normalise(rest),
+            vendor: normalised,
         }
     }
 
@@ -137,6 +142,15 @@ mod tests {
         }
         assert!(!key("Thermometer", "Uhrwerk").resembles(&product));
         assert_ne!(key("C#", ""), key("C++", ""));
+    }
+
+    #[test]
+    fn spaced_legal_form_leaves_the_address_valid() {
+        let product = key("Terminus", "Uhrwerk, A G");
+        assert_eq!(
+            ProductKey::from_address(&product.to_string()),
+            Some(product)
+        );
     }
 
     proptest! {
