@@ -1,161 +1,157 @@
-//! Renders a paper as a `.docx` document (ISO/IEC 29500).
+//! Renders a paper as a `.docx` document (ECMA-376, part 1). The parts that do not depend on the
+//! paper are in `docx/`. The order of elements is prescribed by the standard's schemas.
 
-use std::io::Cursor;
+use std::io::{Cursor, Write};
 
-use docx_rs::{
-    AbstractNumbering, AlignmentType, Docx, Footer, IndentLevel, Level, LevelJc, LevelText,
-    LineSpacing, NumPages, NumberFormat, Numbering, NumberingId, PageMargin, PageNum, Paragraph,
-    Run, RunFonts, Shading, SpecialIndentType, Start, Style, StyleType, Table, TableBorder,
-    TableBorderPosition, TableCellMargins, TableLayoutType, TableRow, WidthType,
-};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::terminal;
+use quick_xml::escape::escape;
 
 use super::{Block, Paper, TableCell};
 
-// Lengths are in twentieths of a point.
-const A4: (u32, u32) = (11_906, 16_838);
-const MARGIN: PageMargin = PageMargin {
-    top: 1_020,
-    left: 1_304,
-    bottom: 1_134,
-    right: 1_020,
-    header: 567,
-    footer: 567,
-    gutter: 0,
-};
-const TEXT_WIDTH: usize = A4.0 as usize - (MARGIN.left + MARGIN.right) as usize;
-
-/// Id of the numbering definition for bullet lists. docx-rs reserves the id 1.
-const BULLETS: usize = 2;
+/// Width of an A4 page between the margins in `docx/document.xml`, in twentieths of a point.
+const TEXT_WIDTH: usize = 9_582;
+const KEEP_NEXT: &str = "<w:keepNext/>";
 
 impl Paper {
     /// Renders the paper as an A4 `.docx` document.
     pub fn docx(&self) -> Result<Vec<u8>, Failure> {
-        let mut docx = blank(self.language)
-            .add_paragraph(paragraph("Body", &self.letterhead))
-            .add_paragraph(paragraph("Title", &self.title));
-        for section in &self.sections {
-            docx = docx.add_paragraph(paragraph("Heading1", &section.heading));
-            for (index, block) in section.blocks.iter().enumerate() {
-                docx = match block {
-                    Block::Paragraph(text) => {
-                        let next = section.blocks.get(index + 1);
-                        let is_caption = matches!(next, Some(Block::Table(..)));
-                        docx.add_paragraph(paragraph("Body", text).keep_next(is_caption))
-                    }
-                    Block::Note(text) => docx.add_paragraph(paragraph("Note", text)),
-                    Block::List(items) => items.iter().map(bullet).fold(docx, Docx::add_paragraph),
-                    Block::Table(headings, rows) => docx.add_table(table(headings, rows)),
-                };
-            }
-        }
-
-        // docx-rs has no API for the language, header rows or the title. Text cannot match these
-        // patterns, because its `<` is escaped.
-        let mut parts = docx.build();
         let locale = match self.language {
             Language::German => "de-DE",
             Language::English => "en-GB",
         };
-        let defaults_end = "</w:rPr></w:rPrDefault>";
-        let language = format!(r#"<w:lang w:val="{locale}" />{defaults_end}"#);
-        parts.styles = replace(&parts.styles, defaults_end, &language);
-        let first_row = "</w:tblGrid><w:tr><w:trPr>";
-        let header_row = format!("{first_row}<w:tblHeader />");
-        parts.document = replace(&parts.document, first_row, &header_row);
-        parts.doc_props.core = properties(&self.title, locale).into_bytes();
+        let say = |key| text(&self.language.say(key));
+        let styles = format!(
+            include_str!("docx/styles.xml"),
+            locale = locale,
+            note = say("office-style-note")
+        );
+        let footer = format!(
+            include_str!("docx/footer.xml"),
+            page = say("office-page"),
+            of = say("office-page-of")
+        );
+        let document = format!(include_str!("docx/document.xml"), body = self.body());
+        let properties = format!(
+            include_str!("docx/core.xml"),
+            title = text(&self.title),
+            locale = locale
+        );
+        let parts = [
+            ("[Content_Types].xml", include_str!("docx/types.xml")),
+            ("_rels/.rels", include_str!("docx/package.rels")),
+            ("docProps/core.xml", &properties),
+            (
+                "word/_rels/document.xml.rels",
+                include_str!("docx/document.rels"),
+            ),
+            ("word/document.xml", &document),
+            ("word/footer1.xml", &footer),
+            ("word/numbering.xml", include_str!("docx/numbering.xml")),
+            ("word/settings.xml", include_str!("docx/settings.xml")),
+            ("word/styles.xml", &styles),
+        ];
+        let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+        for (name, xml) in parts {
+            archive
+                .start_file(name, zip::write::SimpleFileOptions::default())
+                .map_err(Failure::internal)?;
+            archive
+                .write_all(xml.as_bytes())
+                .map_err(Failure::internal)?;
+        }
+        Ok(archive.finish().map_err(Failure::internal)?.into_inner())
+    }
 
-        let mut archive = Cursor::new(Vec::new());
-        parts.pack(&mut archive).map_err(Failure::internal)?;
-        Ok(archive.into_inner())
+    fn body(&self) -> String {
+        let mut xml =
+            paragraph("Body", "", &self.letterhead) + &paragraph("Title", "", &self.title);
+        for section in &self.sections {
+            xml += &paragraph("Heading1", "", &section.heading);
+            for (index, block) in section.blocks.iter().enumerate() {
+                let is_caption = matches!(section.blocks.get(index + 1), Some(Block::Table(..)));
+                xml += &match block {
+                    Block::Paragraph(text) => {
+                        paragraph("Body", if is_caption { KEEP_NEXT } else { "" }, text)
+                    }
+                    Block::Note(text) => paragraph("Note", "", text),
+                    Block::List(items) => items
+                        .iter()
+                        .map(|it| paragraph("ListBullet", "", it))
+                        .collect(),
+                    Block::Table(headings, rows) => table(headings, rows),
+                };
+            }
+        }
+        xml
     }
 }
 
-/// Returns a document with styles and page numbers, but no text.
-fn blank(language: Language) -> Docx {
-    // Font sizes are in half points.
-    let style = |id: &str, name: &str, size, before, after| {
-        (Style::new(id, StyleType::Paragraph).name(name))
-            .based_on("Normal")
-            .size(size)
-            .line_spacing(LineSpacing::new().before(before).after(after))
+/// Escapes `text`, and removes the control characters that XML forbids.
+fn text(text: &str) -> String {
+    escape(terminal::line(text)).into_owned()
+}
+
+/// Renders a paragraph. Its placeholders, which are in square brackets, are highlighted.
+fn paragraph(style: &str, properties: &str, content: &str) -> String {
+    let run = |properties, text: &str| match text {
+        "" => String::new(),
+        text => format!(r#"<w:r>{properties}<w:t xml:space="preserve">{text}</w:t></w:r>"#),
     };
-    let mut heading = style("Heading1", "heading 1", 23, 180, 50).outline_lvl(0);
-    heading.paragraph_property = heading.paragraph_property.keep_next(true);
-    // Word translates the names of its built-in styles.
-    let styles = [
-        style("Title", "Title", 30, 100, 60).bold(),
-        heading.bold().next("Body"),
-        style("Body", "Body Text", 20, 60, 60),
-        style("ListBullet", "List Bullet", 20, 0, 50),
-        style("Note", &language.say("office-style-note"), 16, 60, 40),
-        style("TableHeading", "Table Heading", 19, 0, 0).bold(),
-        style("TableContents", "Table Contents", 19, 0, 0),
-        style("Footer", "footer", 16, 0, 0).align(AlignmentType::Right),
-    ];
-    let dash = Level::new(
-        0,
-        Start::new(1),
-        NumberFormat::new("bullet"),
-        LevelText::new("–"),
-        LevelJc::new("left"),
-    )
-    .indent(Some(284), Some(SpecialIndentType::Hanging(284)), None, None);
-    let page_number = paragraph("Footer", &format!("{} ", language.say("office-page")))
-        .add_page_num(PageNum::new())
-        .add_run(run(&format!(" {} ", language.say("office-page-of"))))
-        .add_num_pages(NumPages::new());
-    let docx = Docx::new()
-        .page_size(A4.0, A4.1)
-        .page_margin(MARGIN)
-        .default_fonts(RunFonts::new().ascii("Calibri").hi_ansi("Calibri"))
-        .default_size(20)
-        .add_abstract_numbering(AbstractNumbering::new(BULLETS).add_level(dash))
-        .add_numbering(Numbering::new(BULLETS, BULLETS))
-        .footer(Footer::new().add_paragraph(page_number));
-    styles.into_iter().fold(docx, Docx::add_style)
+    let runs = String::from_iter(text(content).split_inclusive(']').map(|piece| {
+        let start = piece.rfind('[').filter(|_| piece.ends_with(']'));
+        let (plain, placeholder) = piece.split_at(start.unwrap_or(piece.len()));
+        run("", plain)
+            + &run(
+                r#"<w:rPr><w:highlight w:val="yellow"/></w:rPr>"#,
+                placeholder,
+            )
+    }));
+    format!(r#"<w:p><w:pPr><w:pStyle w:val="{style}"/>{properties}</w:pPr>{runs}</w:p>"#)
 }
 
-/// Creates a text run without control characters, which XML forbids.
-fn run(text: &str) -> Run {
-    Run::new().add_text(terminal::line(text))
-}
-
-fn paragraph(style: &str, text: &str) -> Paragraph {
-    Paragraph::new().style(style).add_run(run(text))
-}
-
-fn bullet(text: impl AsRef<str>) -> Paragraph {
-    paragraph("ListBullet", text.as_ref()).numbering(NumberingId::new(BULLETS), IndentLevel::new(0))
-}
-
-fn table(headings: &[String], rows: &[Vec<TableCell>]) -> Table {
+fn table(headings: &[String], rows: &[Vec<TableCell>]) -> String {
     let widths = column_widths(headings, rows);
-    let sized = |width: &usize| docx_rs::TableCell::new().width(*width, WidthType::Dxa);
-    let header = headings.iter().zip(&widths).map(|(text, width)| {
-        sized(width)
-            .shading(Shading::new().fill("E7EDF9"))
-            .add_paragraph(paragraph("TableHeading", text).keep_next(true))
-    });
-    let cell = |(cell, width): (&TableCell, &usize)| {
-        [("TableContents", &cell.text), ("Note", &cell.note)]
-            .into_iter()
-            .filter(|(_, text)| !text.is_empty())
-            .map(|(style, text)| paragraph(style, text))
-            .fold(sized(width), docx_rs::TableCell::add_paragraph)
+    let cell = |width, properties, content: String| {
+        format!(
+            r#"<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="dxa"/>{properties}</w:tcPr>{content}</w:tc>"#
+        )
     };
-    let body = (rows.iter()).map(|cells| cells.iter().zip(&widths).map(cell).collect());
-    let rows = std::iter::once(header.collect()).chain(body);
-    let rule = |position| TableBorder::new(position).size(4).color("748097");
-    Table::without_borders(rows.map(|row| TableRow::new(row).cant_split()).collect())
-        .set_border(rule(TableBorderPosition::InsideH))
-        .set_border(rule(TableBorderPosition::Bottom))
-        .margins(TableCellMargins::new().margin(50, 80, 50, 80))
-        .width(TEXT_WIDTH, WidthType::Dxa)
-        .layout(TableLayoutType::Fixed)
-        .set_grid(widths)
+    let row = |properties, cells: String| {
+        format!("<w:tr><w:trPr><w:cantSplit/>{properties}</w:trPr>{cells}</w:tr>")
+    };
+    let header = headings.iter().zip(&widths).map(|(text, width)| {
+        cell(
+            width,
+            r#"<w:shd w:val="clear" w:fill="E7EDF9"/>"#,
+            paragraph("TableHeading", KEEP_NEXT, text),
+        )
+    });
+    let body = rows.iter().map(|cells| {
+        let cells = cells
+            .iter()
+            .zip(&widths)
+            .map(|(TableCell { text, note }, width)| {
+                let note = (!note.is_empty()).then(|| paragraph("Note", "", note));
+                cell(
+                    width,
+                    "",
+                    paragraph("TableContents", "", text) + &note.unwrap_or_default(),
+                )
+            });
+        row("", cells.collect())
+    });
+    format!(
+        include_str!("docx/table.xml"),
+        width = TEXT_WIDTH,
+        grid = String::from_iter(
+            widths
+                .iter()
+                .map(|it| format!(r#"<w:gridCol w:w="{it}"/>"#))
+        ),
+        rows = row("<w:tblHeader/>", header.collect()) + &String::from_iter(body),
+    )
 }
 
 /// Returns the width of each table column, based on the length of its text.
@@ -169,24 +165,4 @@ fn column_widths(headings: &[String], rows: &[Vec<TableCell>]) -> Vec<usize> {
     let weights: Vec<usize> = (0..headings.len()).map(weight).collect();
     let total: usize = weights.iter().sum();
     weights.iter().map(|it| TEXT_WIDTH * it / total).collect()
-}
-
-fn replace(xml: &[u8], from: &str, to: &str) -> Vec<u8> {
-    String::from_utf8_lossy(xml).replace(from, to).into_bytes()
-}
-
-/// Returns the document's metadata file, `docProps/core.xml`. It replaces the file from docx-rs,
-/// which gives the author as "unknown" and the year as 1970.
-fn properties(title: &str, locale: &str) -> String {
-    let title = (terminal::line(title).replace('&', "&amp;"))
-        .replace('<', "&lt;")
-        .replace('>', "&gt;");
-    format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\
-         <cp:coreProperties \
-         xmlns:cp=\"http://schemas.openxmlformats.org/package/2006/metadata/core-properties\" \
-         xmlns:dc=\"http://purl.org/dc/elements/1.1/\">\
-         <dc:title>{title}</dc:title><dc:language>{locale}</dc:language>\
-         </cp:coreProperties>"
-    )
 }

@@ -76,6 +76,12 @@ fn exported_docx_has_the_expected_formatting() {
         let headers = rows.iter().map(|row| row.all("w:tblHeader").len());
         assert_eq!(Vec::from_iter(headers), [1, 0], "{address}");
         assert_eq!(footer.all("w:instrText")[0].text, "PAGE");
+        assert!(
+            document
+                .all("w:r")
+                .iter()
+                .all(|run| run.text.starts_with('[') != run.all("w:highlight").is_empty())
+        );
     }
 }
 
