@@ -168,7 +168,7 @@ fn list_commands_show_replicated_entries() {
     }
     let edited = on_terminal(
         uelzen,
-        "VISUAL='sed -i s/citizens/unheard-of/' kreisnetz edit lotse --yes",
+        "cd \"$KREISNETZ_HOME\"; VISUAL='sed -i s/citizens/unheard-of/' kreisnetz edit lotse --yes",
     );
     assert!(edited.contains("unheard-of"), "{edited}");
 }

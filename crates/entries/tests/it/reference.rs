@@ -159,7 +159,7 @@ fn shape(shape: &Shape) -> String {
         Shape::Url => "HTTP or HTTPS URL".to_owned(),
         Shape::Email => "role mailbox".to_owned(),
         Shape::Phone => "international telephone number".to_owned(),
-        Shape::FilePath => "path of a file or folder, relative to `drafts/SLUG/`".to_owned(),
+        Shape::FilePath => "path of a file or folder, beside the TOML file".to_owned(),
         Shape::PeerId => "peer id".to_owned(),
         Shape::Address => "multiaddress".to_owned(),
         Shape::Digest => "SHA-256, 32 bytes".to_owned(),

@@ -18,7 +18,7 @@ use super::render::{self, Missing};
 /// Result of importing a file.
 #[derive(Clone, Debug)]
 pub struct Imported {
-    /// Slug of the draft: `drafts/<slug>.toml`.
+    /// Slug of the entry.
     pub slug: String,
     /// The asset draft as TOML.
     pub draft: String,
