@@ -102,6 +102,15 @@ impl Blob {
     pub(crate) fn file_name(&self) -> String {
         format!("{}-{}", hex::encode(self.root), self.size)
     }
+
+    pub(crate) fn from_file_name(name: &str) -> Option<Self> {
+        let (root, size) = name.split_once('-')?;
+        let blob = Self {
+            root: hex::FromHex::from_hex(root).ok()?,
+            size: size.parse().ok()?,
+        };
+        (blob.file_name() == name).then_some(blob)
+    }
 }
 
 impl From<&ManifestFile> for Blob {

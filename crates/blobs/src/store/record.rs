@@ -1,6 +1,6 @@
 //! The records of the file sets that this node keeps, one file for each.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -117,7 +117,8 @@ pub struct Kept {
     /// Bytes that count against the publisher's quota.
     pub(super) claimed: u64,
     /// The files that were received for this entry.
-    pub(super) held: Arc<BTreeSet<Blob>>,
+    /// Sorted, and without duplicates.
+    pub(super) held: Arc<[Blob]>,
 }
 
 impl Kept {
@@ -205,7 +206,7 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
         manifest_bytes: record.manifest.len() as u64,
         valid: record.valid,
         claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
-        held: Arc::new(held.collect()),
+        held: sorted(held),
     };
     Some((kept, manifest))
 }
@@ -215,7 +216,7 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
     let held = manifest
         .files()
         .iter()
-        .map(|file| u8::from(kept.held.contains(&file.into())));
+        .map(|file| u8::from(kept.holds(&file.into())));
     let record = Record {
         held: ByteBuf::from(Vec::from_iter(held)),
         slug: kept.set.slug.clone(),
@@ -235,4 +236,17 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
         fs::rename(&temp, &path)
     };
     write().map_err(|error| WriteError::at(&path, error))
+}
+
+impl Kept {
+    pub(super) fn holds(&self, blob: &Blob) -> bool {
+        self.held.binary_search(blob).is_ok()
+    }
+}
+
+pub(super) fn sorted(blobs: impl Iterator<Item = Blob>) -> Arc<[Blob]> {
+    let mut blobs = Vec::from_iter(blobs);
+    blobs.sort();
+    blobs.dedup();
+    blobs.into()
 }

@@ -3,6 +3,7 @@
 //! A publisher's quota counts the sizes that its manifests claim, since a false claim then displaces
 //! only its own files. The total and the disk count the bytes that have arrived.
 
+use super::record::sorted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -88,7 +89,7 @@ impl BlobStore {
                 };
                 let versions = Vec::from_iter(records.values().filter(is_version));
                 let mut held = BTreeSet::from_iter(manifest.files().iter().map(Blob::from));
-                held.retain(|blob| versions.iter().any(|other| other.held.contains(blob)));
+                held.retain(|blob| versions.iter().any(|other| other.holds(blob)));
                 Kept {
                     set: set.clone(),
                     retention: Retention {
@@ -100,7 +101,7 @@ impl BlobStore {
                     manifest_bytes: manifest.encode().len() as u64,
                     valid: None,
                     claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
-                    held: Arc::new(held),
+                    held: held.into_iter().collect(),
                 }
             }
         };
@@ -134,14 +135,14 @@ impl BlobStore {
     /// Records that all bytes of `blobs` were received for a file set.
     pub fn hold(&self, id: &Digest, blobs: &[Blob]) -> Result<(), WriteError> {
         self.update(&mut lock(&self.kept), id, |kept| {
-            Arc::make_mut(&mut kept.held).extend(blobs);
+            kept.held = sorted(kept.held.iter().chain(blobs).copied());
             kept.received = kept.received.max(kept.held.iter().map(Blob::size).sum());
         })
     }
 
     /// Whether a file is complete, and was received for this file set.
     pub fn holds(&self, id: &Digest, blob: &Blob) -> bool {
-        self.get(id).is_some_and(|kept| kept.held.contains(blob)) && self.is_complete(blob)
+        self.get(id).is_some_and(|kept| kept.holds(blob)) && self.is_complete(blob)
     }
 
     /// Returns the number of groups at the start of a file that need not be fetched for a file set.
@@ -149,7 +150,7 @@ impl BlobStore {
     /// What was stored for another entry is fetched again. Otherwise naming a file would be enough
     /// to revive it, or to learn who has it.
     pub fn held_groups(&self, id: &Digest, blob: &Blob) -> Result<u64, WriteError> {
-        if self.get(id).is_some_and(|kept| kept.held.contains(blob)) {
+        if self.get(id).is_some_and(|kept| kept.holds(blob)) {
             self.stored_groups(blob)
         } else if self.is_complete(blob) {
             Ok(0)
@@ -254,28 +255,37 @@ impl BlobStore {
     }
 
     fn collect(&self, records: &Records) -> Result<usize, WriteError> {
-        let (mut held, mut listed) = (BTreeSet::new(), BTreeSet::new());
+        // One vector each, because a set of names for every file would fragment the heap for good.
+        let (mut held, mut awaited) = (Vec::new(), Vec::new());
         for (id, kept) in records {
-            held.extend(kept.held.iter().map(Blob::file_name));
-            if let Some(manifest) = self.manifest(id)? {
-                let blobs = manifest.files().iter().map(Blob::from);
-                // An erased set is no longer downloaded.
-                listed.extend(
-                    blobs
-                        .filter(|_| !kept.retention.is_erased)
-                        .map(|blob| blob.file_name()),
+            held.extend(kept.held.iter());
+            // An erased set is no longer downloaded.
+            if let Some(manifest) = self.manifest(id)?.filter(|_| !kept.retention.is_erased) {
+                awaited.extend(
+                    manifest
+                        .files()
+                        .iter()
+                        .map(Blob::from)
+                        .filter(|blob| !kept.holds(blob)),
                 );
             }
         }
-        listed.extend(held.iter().cloned());
-        lock(&self.partials).retain(|blob, _| listed.contains(&blob.file_name()));
+        held.sort_unstable();
+        awaited.sort_unstable();
+        let is_held = |blob: &Blob| held.binary_search(&blob).is_ok();
+        let is_listed = |blob: &Blob| is_held(blob) || awaited.binary_search(blob).is_ok();
+        lock(&self.partials).retain(|blob, _| is_listed(blob));
         // A crash can leave a temporary record behind, which contains file names.
-        sweep(
-            &self.folder.join("kept"),
-            &records.keys().map(Digest::to_string).collect(),
-        )?;
-        Ok(sweep(&self.folder.join("files"), &held)?
-            + sweep(&self.folder.join("partial"), &listed)?)
+        sweep(&self.folder.join("kept"), |name| {
+            name.parse().is_ok_and(|id| records.contains_key(&id))
+        })?;
+        let files = sweep(&self.folder.join("files"), |name| {
+            Blob::from_file_name(name).as_ref().is_some_and(is_held)
+        })?;
+        Ok(files
+            + sweep(&self.folder.join("partial"), |name| {
+                Blob::from_file_name(name).as_ref().is_some_and(is_listed)
+            })?)
     }
 
     fn disk_shortage(&self, bytes: u64) -> Result<u64, WriteError> {
@@ -381,13 +391,13 @@ fn victims(
 }
 
 /// Deletes the files in `folder` that are not in `names`, and returns their number.
-fn sweep(folder: &Path, names: &BTreeSet<String>) -> Result<usize, WriteError> {
+fn sweep(folder: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<usize, WriteError> {
     let mut count = 0;
     for file in fs::read_dir(folder).map_err(|error| WriteError::at(folder, error))? {
         let file = file.map_err(|error| WriteError::at(folder, error))?;
         let name = file.file_name().to_string_lossy().into_owned();
         let root = name.strip_suffix(".tree").unwrap_or(&name);
-        if !names.contains(root) {
+        if !is_wanted(root) {
             fs::remove_file(file.path()).map_err(|error| WriteError::at(&file.path(), error))?;
             count += usize::from(root == name);
         }
