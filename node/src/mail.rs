@@ -229,8 +229,11 @@ impl Mailer {
 
         let (mut schedule, is_weekly) = (self.schedule.clone(), config.mail.digest == "weekly");
         let planning = node.read(move |view| {
-            let items = view.all_messages(composer.language.tag())?;
+            let mut items = view.all_messages(composer.language.tag())?;
+            view.add_details(&mut items, composer.language.tag())?;
             schedule.alert(&composer, &items);
+            let proposals = kreisnetz_home::proposals::list(home.root());
+            schedule.report_proposals(&composer, proposals.submitted, proposals.returned);
             let is_due = is_synced && schedule.is_digest_due(composer.now, is_weekly);
             // An unreadable list of searches must not hold up the rest.
             let saved = searches::read(&home);
@@ -245,8 +248,7 @@ impl Mailer {
             }
             schedule.start_searches(&hits);
             if is_due {
-                let proposals = status.proposals.unwrap_or_default();
-                schedule.digest(&composer, &items, &hits, proposals);
+                schedule.digest(&composer, &items, &hits, proposals.waiting.len() as u64);
             }
             schedule
                 .outbox
@@ -365,10 +367,8 @@ fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
     }
     let data = response.data;
     let oldest = data.items.iter().map(|hit| hit.entry.updated).min();
-    let is_complete = data.not_found.is_empty();
-    let entries = (data.items.into_iter())
-        .filter(|hit| is_complete && hit.why.missing.is_empty())
-        .filter(|hit| hit.entry.publisher.admission != Admission::Own);
+    let entries =
+        (data.items.into_iter()).filter(|hit| hit.entry.publisher.admission != Admission::Own);
     Some(Hits {
         horizon: oldest.filter(|_| data.total > HITS_MAX),
         entries: entries.map(|hit| hit.entry).collect(),

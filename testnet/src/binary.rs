@@ -46,14 +46,14 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
 /// Builds a development binary for key generation, or returns `None` if `binary` already is one.
 /// Release builds refuse to generate keys from a seed.
 pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
-    is_release(binary, home)
+    is_short(binary, home)
         .then(|| build(Terminal::detect()))
         .transpose()
 }
 
 /// Returns whether `binary` is a release build. Release builds reject all `KREISNETZ_TEST_`
 /// variables.
-pub(crate) fn is_release(binary: &Path, home: &Path) -> bool {
+pub(crate) fn is_short(binary: &Path, home: &Path) -> bool {
     let probe = Node::new(binary, home).json_seeded(
         0,
         &["config", "get", "log.level"],

@@ -119,7 +119,7 @@ impl Network {
     ///
     /// Fails if the nodes run a release build, or a node does not restart.
     pub(crate) fn advance_days(&mut self, days: u16) -> Result<(), Failure> {
-        if binary::is_release(&self.testnet.binary, self.folder.path()) {
+        if binary::is_short(&self.testnet.binary, self.folder.path()) {
             return Err(Failure::FixedClock);
         }
         self.restart_with(|testnet| testnet.days_ahead += u32::from(days))

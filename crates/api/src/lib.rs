@@ -71,6 +71,7 @@ pub use response::sourcing::*;
 pub use response::status::*;
 pub use response::sync::*;
 pub use response::table::*;
+pub use response::task::*;
 pub use response::version::*;
 pub use response::web::*;
 pub use response::{ApiResponse, ApiResult, Document, Source, Warning};

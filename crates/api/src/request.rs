@@ -34,6 +34,10 @@ endpoints! {
         OverviewRequest => ApiResponse<OverviewData>, Route::get("/v1/overview");
         /// Searches all catalogs.
         SearchRequest => ApiResponse<SearchData>, Route::get("/v1/search");
+        /// Returns what counties use for a task, and what else is listed for it.
+        TaskRequest => ApiResponse<crate::TaskData>, Route::get("/v1/task");
+        /// Lists all tasks, and who has something for each.
+        TasksRequest => ApiResponse<crate::TasksData>, Route::get("/v1/tasks");
         /// Returns an entry with its adopters, costs and evaluations.
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
@@ -182,10 +186,7 @@ pub struct SearchRequest {
     pub publisher: Vec<String>,
     /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
-    /// Only solutions used by counties similar to the given county. `self` means the node's own
-    /// county. The most widely used solutions come first.
-    #[schemars(transform = like("uelzen"))]
-    pub like: Option<String>,
+
     /// Minimum number of confirmed adopters.
     #[schemars(range(max = 100))]
     pub min_adopters: Option<u64>,
@@ -244,12 +245,34 @@ pub struct CompareRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct PaperRequest {
-    /// The solutions to cover, each as `[county/]slug`. Between 1 and 4 are allowed.
+    /// The solutions to cover, each as `[county/]slug`. Between 1 and 4 are allowed. A task alone
+    /// stands for the first four solutions of its page.
     #[serde(rename = "ref")]
     #[schemars(length(min = 1, max = 4), transform = entry_ref)]
     pub references: Vec<String>,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct TaskRequest {
+    /// Id or label of the task.
+    #[schemars(transform = like("terminvergabe"))]
+    pub task: String,
+    /// The county to compare with, which need not be a member. Defaults to our own.
+    #[schemars(transform = like("uelzen"))]
+    pub like: Option<String>,
+    /// Language for titles, `de` or `en`.
+    pub lang: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct TasksRequest {
+    /// The county to compare with, which need not be a member. Defaults to our own.
+    #[schemars(transform = like("uelzen"))]
+    pub like: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

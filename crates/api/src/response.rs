@@ -38,6 +38,7 @@ pub(super) mod sourcing;
 pub(super) mod status;
 pub(super) mod sync;
 pub(super) mod table;
+pub(super) mod task;
 pub(super) mod version;
 pub(super) mod web;
 

@@ -58,6 +58,9 @@ pub trait Desk {
     fn searches(&self) -> Result<Vec<String>, Failure>;
     /// Adds or removes a saved search. Needs no approval, since nothing is published.
     fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure>;
+
+    /// Marks a message of the inbox as read, for the whole office.
+    fn mark_read(&self, id: &str) -> Result<(), Failure>;
 }
 
 /// The user name under which the node's owner appears in proposals and in the log.

@@ -140,7 +140,6 @@ impl<N: Announce> Authoring<N> {
             Change::Put { kind, .. } => kind == Kind::Recall.name(),
             Change::Withdraw { reason, .. } => reason == RECALL,
         });
-        let slugs = order.changes.iter().map(Change::slug).cloned().collect();
         let (storage, network) = (self.storage.clone(), self.network.clone());
         // This future is cancelled if the client disconnects. Use a separate task, because a stored
         // head must still be announced.
@@ -153,11 +152,7 @@ impl<N: Announce> Authoring<N> {
             Ok::<_, Failure>(signed)
         });
         let signed = signing.await.map_err(Failure::internal)??;
-        self.sources
-            .store_view
-            .index()
-            .wait_indexed(signed.head.publisher, slugs)
-            .await;
+        self.sources.store_view.index().wait_own_indexed().await;
         Ok(signed)
     }
 }

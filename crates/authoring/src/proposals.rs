@@ -57,6 +57,16 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         kreisnetz_home::searches::read(&self.proposals.home())
     }
 
+    fn mark_read(&self, id: &str) -> Result<(), Failure> {
+        let ids = serde_json::to_vec(&self.context.catalogs.read_ids_after(id)?)
+            .map_err(Failure::internal)?;
+        self.runtime.block_on(
+            self.authoring
+                .storage
+                .put_record(kreisnetz_query::READ_IDS_KEY, ids),
+        )
+    }
+
     fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure> {
         kreisnetz_home::searches::set(&self.proposals.home(), words, is_saved)
     }

@@ -235,7 +235,6 @@ impl TestNode {
             .unwrap()
             .hits
             .into_iter()
-            .filter(|hit| hit.substitutes.is_empty())
             .map(|hit| hit.reference)
             .collect()
     }

@@ -37,6 +37,11 @@ impl Template {
         self.with(key, &toml)
     }
 
+    /// Sets a field to a list of one text.
+    pub fn with_item(self, key: &str, text: &str) -> Self {
+        self.with(key, &toml::Value::from(vec![text]).to_string())
+    }
+
     /// Renders the draft.
     pub fn render(&self) -> String {
         let mut text = "# Zeilen mit # am Anfang gelten nicht.\n".to_owned();

@@ -4,6 +4,7 @@
 //! They are never replicated.
 
 use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -72,6 +73,10 @@ pub fn read<T: DeserializeOwned>(home: &Path, id: &str) -> Result<Option<T>, Fai
 pub struct Listing {
     /// Proposals that wait for approval, oldest first.
     pub waiting: Vec<ProposalItem>,
+    /// The proposals that wait for approval, each as its id and the time of its last change.
+    pub submitted: BTreeSet<String>,
+    /// The same for those that were returned to their authors.
+    pub returned: BTreeSet<String>,
     /// Files that cannot be read, or the folder if it cannot be listed.
     pub damaged: Vec<PathBuf>,
 }
@@ -92,7 +97,8 @@ pub fn list(home: &Path) -> Listing {
         state: String,
         changed: Moment,
     }
-    let (mut submitted, mut damaged) = (Vec::new(), Vec::new());
+    let (mut submitted, mut returned, mut damaged) = (Vec::new(), BTreeSet::new(), Vec::new());
+    let event = |summary: &Summary, id: &str| format!("{id} {}", summary.changed);
     let ids = ids(home).inspect_err(|_| damaged.push(home.join(FOLDER)));
     for id in ids.unwrap_or_default() {
         let Ok(stored) = read::<Stored>(home, &id) else {
@@ -100,10 +106,20 @@ pub fn list(home: &Path) -> Listing {
             continue;
         };
         let summary = stored.map(|stored| stored.summary);
+        returned.extend(
+            summary
+                .iter()
+                .filter(|it| it.state == "returned")
+                .map(|it| event(it, &id)),
+        );
         submitted.extend(summary.filter(|it| it.state == "submitted").zip(Some(id)));
     }
     damaged.sort();
     submitted.sort_by_key(|(summary, id)| (summary.changed, id.clone()));
+    let events = submitted
+        .iter()
+        .map(|(summary, id)| event(summary, id))
+        .collect();
     let items = submitted.into_iter().map(|(summary, id)| ProposalItem {
         id,
         kind: Some(summary.kind).filter(|kind| !kind.is_empty()),
@@ -113,6 +129,8 @@ pub fn list(home: &Path) -> Listing {
     });
     Listing {
         waiting: items.collect(),
+        submitted: events,
+        returned,
         damaged,
     }
 }

@@ -209,7 +209,6 @@ impl<'a> Report<'a> {
                     Cell::text(self.experience(it, usize::MAX))
                 }),
                 ("column-entry", &|(_, it)| Cell::text(&it.adoption_ref)),
-                ("ours-column-digest", &|(_, it)| Cell::text(&it.digest)),
             ],
         )
     }
@@ -230,7 +229,6 @@ impl<'a> Report<'a> {
                     Cell::text(self.finding(it, usize::MAX))
                 }),
                 ("column-entry", &|(_, it)| Cell::text(&it.reference)),
-                ("ours-column-digest", &|(_, it)| Cell::text(&it.digest)),
             ],
         )
     }

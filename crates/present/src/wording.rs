@@ -19,6 +19,7 @@ pub mod related;
 pub mod solution;
 pub mod sourcing;
 pub mod table;
+pub mod task;
 pub mod text;
 mod value;
 

@@ -99,7 +99,7 @@ impl QueryView {
     }
 
     /// Returns `None` if the adoption has just been withdrawn.
-    fn adopter(
+    pub(super) fn adopter(
         &self,
         subject: &Subject,
         known: &KnownPublisher,
@@ -120,7 +120,7 @@ impl QueryView {
             inhabitants: self.inhabitants(known)?,
             distance: distance.filter(Distance::is_similar).map(|it| it.sum()),
             adoption_ref: found.reference(),
-            digest: found.entry.digest().to_string(),
+
             updated: moment_of(known.updated_at(adoption.rev, Some(&found.entry))),
             stage: adoption.stage,
             since: adoption.since.map(Day::from),

@@ -4,6 +4,7 @@
 //! so another change to the same entry yields a new message. The hash never includes a `rev`,
 //! because a recovery resets it.
 
+use super::item::best_text;
 use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 
@@ -54,6 +55,7 @@ impl QueryView {
         items.retain(|item| {
             !item.read || (item.what == InboxKind::Recall && recalled.contains(&item.reference))
         });
+        self.add_details(&mut items, lang)?;
         let response = self.respond(InboxData {
             items,
             unread,
@@ -120,6 +122,7 @@ impl QueryView {
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
+            items.extend(self.contract_message(subject, adoption, lang)?);
             if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
                 self.add_adoption_messages(subject, adoption, lang, &mut items)?;
                 items.extend(self.notices(subject, adoption, lang)?);
@@ -143,6 +146,25 @@ impl QueryView {
             item.read = read.contains(&item.id);
         }
         Ok(items)
+    }
+
+    /// Adds what is too expensive to look up for every page: `about_title`, `contact` and `contract`.
+    pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
+        for item in items {
+            let about = item.about.as_deref().and_then(|it| self.find(it).ok());
+            item.about_title = about.as_ref().map(|it| self.title(it, lang));
+            if item.what == InboxKind::ContractEnding {
+                item.contract = about
+                    .map(|it| self.contract_notice(&it.subject(), lang))
+                    .transpose()?
+                    .flatten();
+            } else if let Ok(found) = self.find_entry(&item.reference)
+                && found.subject().0 != self.membership.own
+            {
+                item.contact = self.contact(&found, lang)?;
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn stored_read_ids(&self) -> Result<BTreeSet<String>, Failure> {
@@ -374,7 +396,13 @@ impl QueryView {
         InboxItem {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),
-            next: format!("kreisnetz show {name}"),
+            text: matches!(what, InboxKind::Answer | InboxKind::Request)
+                .then(|| best_text(found.entry.description().or(found.entry.summary()), lang))
+                .flatten(),
+            next: match what {
+                InboxKind::Request => format!("kreisnetz new --answer {name}"),
+                _ => format!("kreisnetz show {name}"),
+            },
             ..self.message(what, &name, Some(found.known), at, &key)
         }
     }
@@ -393,6 +421,8 @@ impl QueryView {
             what: kind,
             reference: reference.to_owned(),
             about: None,
+            about_title: None,
+            contact: None,
             publisher: known.map(|known| self.membership.publisher(known)),
             at,
             title: None,
@@ -400,6 +430,8 @@ impl QueryView {
             version_after: None,
             release_notes: None,
             recall: None,
+            text: None,
+            contract: None,
             stage: None,
             reason: None,
             other_users: Vec::new(),

@@ -2,53 +2,26 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_search::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
-use kreisnetz_search::{PublisherKey, Query, SearchError, SearchResults as Found};
-use kreisnetz_store::Changes;
+use kreisnetz_search::{Query, SearchError, SearchResults as Found};
 
 use super::QueryView;
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::erasure::is_deletion;
 
 impl QueryView {
-    /// Runs `query`, excluding blocked and erased entries.
+    /// Runs `query`, excluding blocked entries.
     ///
     /// # Errors
     ///
     /// `usage` if the query exceeds the index limits, `node_busy` if the index is unreadable.
     pub(super) fn search_index(&self, query: &Query) -> Result<Found, Failure> {
         let index = self.index.ensure_open()?;
-        index.catch_up();
+        let blocked = self.membership.charter.blocked_entries.iter();
         let query = Query {
-            excluded: self.excluded_entries()?,
+            excluded: blocked
+                .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
+                .collect(),
             ..query.clone()
         };
         index.search(&query).map_err(|error| search_failure(&error))
-    }
-
-    /// Returns the blocked and erased entries that a search must exclude.
-    ///
-    /// Filtering the hits is not enough. Words from these entries would still appear in
-    /// corrections, suggestions and facets.
-    fn excluded_entries(&self) -> Result<Vec<(PublisherKey, String)>, Failure> {
-        let mut excluded = Vec::from_iter(self.membership.charter.blocked_entries.clone());
-        if let Some(visible) = self.index.visible() {
-            let missed = self.reader.changes_since(visible, usize::MAX);
-            match missed.map_err(read_failure)? {
-                Changes::Since(changes) => excluded.extend(
-                    changes
-                        .into_iter()
-                        .filter(|change| change.withdrawn.as_deref().is_some_and(is_deletion))
-                        .map(|change| (change.publisher, change.slug)),
-                ),
-                // A new index is being filled from the store.
-                Changes::Rebuild if visible == 0 => {}
-                Changes::Rebuild => return Err(Failure::new(ErrorCode::NodeBusy).detail("index")),
-            }
-        }
-        Ok(excluded
-            .into_iter()
-            .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
-            .collect())
     }
 }
 

@@ -2,27 +2,18 @@
 //!
 //! Similar names, repositories and words are compared only here. They never join entries.
 
-use std::sync::LazyLock;
+use super::tasks::suggest_task;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::task::{self, Task};
 use kreisnetz_replica::derived::{Subject, links};
-use kreisnetz_search::Classifier;
 
 use super::{Context, Query, QueryView};
 
 /// Maximum number of solutions that are suggested for one product.
 const SUGGESTIONS_MAX: usize = 3;
-
-/// Suggests a task by the words of a German text.
-pub fn suggest_task(text: &str) -> Option<&'static Task> {
-    static CLASSIFIER: LazyLock<Classifier> =
-        LazyLock::new(|| Classifier::new(task::all().iter().map(Task::words)));
-    task::all().get(CLASSIFIER.classify(text)?)
-}
 
 impl QueryView {
     pub fn known(&self, request: &KnownRequest) -> Result<KnownData, Failure> {

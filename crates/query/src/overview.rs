@@ -1,5 +1,6 @@
 //! The `overview` query: members, data freshness and news.
 
+use kreisnetz_api::InboxKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
 
@@ -69,8 +70,14 @@ impl Query for OverviewRequest {
         let is_recent_start = compared_at.is_none()
             || own.is_some() && node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
         let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
+        // A recall stays for as long as it affects an adoption.
+        let recalled = view.recalled_in_use()?;
         news.retain(|item| {
-            item.what.needs_decision() || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS
+            let is_open =
+                !item.read || item.what == InboxKind::Recall && recalled.contains(&item.reference);
+            is_open
+                && (item.what.needs_decision()
+                    || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS)
         });
         Ok(view.respond(OverviewData {
             own: own.map(|own| view.membership.publisher(own)),

@@ -99,6 +99,7 @@ impl QueryView {
                 title,
                 vendor,
                 adoption: item,
+                contract_until: adoption.contract_until.map(Into::into),
                 is_due: self.confirmation_message(subject, adoption).is_some(),
                 lacks_task: adoption.is_product()
                     && own.is_some_and(|own| own.entry.tasks().next().is_none()),

@@ -10,6 +10,7 @@ use kreisnetz_api::{
 use kreisnetz_api::{CostSummary, Price};
 use kreisnetz_entries::entry::AssetView;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::State;
@@ -39,7 +40,27 @@ impl QueryView {
                 .with("number", request.references.len()));
         }
         let (mut items, mut warnings) = (Vec::<PaperItem>::new(), Vec::new());
-        for name in &request.references {
+        let lang = request.lang.as_deref().unwrap_or("en");
+        // As in `show`, only an own entry takes precedence over a task.
+        let task = match &request.references[..] {
+            [name] => task::by_label(name).filter(|_| self.find_entry(name).is_err()),
+            _ => None,
+        };
+        let mut references = request.references.clone();
+        if let Some(task) = task {
+            let used = self.task_in_use(task, self.own_county(), lang)?.used;
+            references = used
+                .into_iter()
+                .take(*ENTRY_COUNT.end())
+                .map(|it| it.entry.reference)
+                .collect();
+            if references.is_empty() {
+                return Err(Failure::new(ErrorCode::NotFound)
+                    .detail("paper_task")
+                    .with("task", task.term.label(lang)));
+            }
+        }
+        for name in &references {
             let reference = self
                 .underlying_solution(&self.find(name)?)
                 .unwrap_or_else(|| name.clone());
@@ -71,11 +92,26 @@ impl QueryView {
                 warnings.extend(response.warnings);
             }
         }
+        let first_task =
+            || task::by_id(items[0].shown.entry.tasks.first()?).filter(|it| !it.is_general());
+        let page = task
+            .or_else(first_task)
+            .map(|task| self.task_in_use(task, self.own_county(), lang))
+            .transpose()?;
+        let mut alternatives = page.map(|it| it.used).unwrap_or_default();
+        alternatives.retain(|it| {
+            items
+                .iter()
+                .all(|item| item.shown.entry.reference != it.entry.reference)
+        });
+        alternatives.truncate(*ENTRY_COUNT.end());
         let county = self.own().ok().map(|own| own.claim().full_name());
         let mut response = self.respond(PaperData {
             county: county.map(Into::into),
             day: self.today().into(),
             items,
+            task: task.map(|it| it.id().to_owned()),
+            alternatives,
         });
         warnings.dedup();
         response.warnings.extend(warnings);

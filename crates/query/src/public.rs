@@ -3,6 +3,7 @@
 //! A [`PublicView`] has no own county and knows only the publishers that are members without the
 //! local allowlist. It has no access to the home, the settings or the network.
 
+use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -199,7 +200,7 @@ impl Source for PublicView {
             require_listed(kind)?;
         }
         let mut response = redact(self.view.search(request))?;
-        for hit in &response.data.items {
+        for hit in response.data.items.iter().chain(&response.data.related) {
             require_listed(&hit.entry.kind)?;
         }
         if let Some(kinds) = response.data.facets.get_mut("kind") {
@@ -216,6 +217,22 @@ impl Source for PublicView {
         data.copies = None;
         data.files = self.files(&request.reference).unwrap_or_default();
         Ok(response)
+    }
+
+    fn task(&self, request: &TaskRequest) -> ApiResult<TaskData> {
+        Ok(self
+            .view
+            .respond(self.view.task(request).map_err(redact_failure)?))
+    }
+
+    fn tasks(&self, request: &TasksRequest) -> ApiResult<TasksData> {
+        Ok(self
+            .view
+            .respond(self.view.tasks(request).map_err(redact_failure)?))
+    }
+
+    fn add_details(&self, _: &mut [InboxItem], _: Language) -> Result<(), Failure> {
+        Ok(())
     }
 
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {

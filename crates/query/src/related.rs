@@ -2,6 +2,7 @@
 //!
 //! Any member can refer to an entry, so each county has a fixed share of the list.
 
+use super::item::best_text;
 use std::collections::BTreeSet;
 
 use kreisnetz_api::Related;
@@ -68,7 +69,13 @@ impl QueryView {
                 && !other.entry.is_discontinued()
                 && shares.take(other.known.voice())
             {
-                list.push(self.describe_related(&other, lang));
+                let is_answer = found.entry.kind() == Some(Kind::Request);
+                let text = best_text(other.entry.description().or(other.entry.summary()), lang)
+                    .filter(|_| is_answer);
+                list.push(Related {
+                    text,
+                    ..self.describe_related(&other, lang)
+                });
             }
         }
         Ok(list)
@@ -93,6 +100,7 @@ impl QueryView {
             paid: body
                 .and_then(|body| body.get("paid"))
                 .and_then(Tree::as_bool),
+            text: None,
         }
     }
 

@@ -36,7 +36,6 @@ impl QueryView {
                     limits: best_text(report.limits(), lang),
                     from,
                     until,
-                    digest: entry.digest().to_string(),
                     more,
                 })
             }));

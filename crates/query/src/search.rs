@@ -1,5 +1,7 @@
 //! The `search` query: full-text search over our own and all members' catalogs.
 
+use super::tasks::suggest_task;
+use kreisnetz_entries::task::{self, Task};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
@@ -11,12 +13,9 @@ use kreisnetz_api::{
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_search::{
-    Hit, PublisherKey, Query, SearchResults as Found, original_spelling, part_spelling,
-};
+use kreisnetz_search::{Hit, PublisherKey, Query, original_spelling};
 
 use super::filters::{SIMILAR, invalid_value, parse_sort};
-use super::like::Peers;
 use super::{Context, QueryView};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
@@ -34,16 +33,7 @@ impl QueryView {
     pub fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure> {
         let started = Instant::now();
         let mut filters = self.filters(request)?;
-        let peers = request.like.as_deref().map(|it| self.similar_members(it));
-        let peers = peers.transpose()?;
-        if let (Some(name), Some(peers)) = (&request.like, &peers) {
-            let mut slugs = peers.slugs();
-            if let Some(named) = filters.facets.get(hidden::ADOPTED_BY) {
-                slugs.retain(|slug| slug.is_empty() || named.contains(slug));
-            }
-            filters.facets.insert(hidden::ADOPTED_BY.to_owned(), slugs);
-            (filters.echoed).insert("like".to_owned(), name.as_str().into());
-        }
+
         // `node` and `vouch` entries are only found if their kind is requested.
         filters.facets.entry("kind".to_owned()).or_insert_with(|| {
             let listed = schema::names(|schema| schema.listing != Listing::Hidden);
@@ -63,9 +53,8 @@ impl QueryView {
             excluded: Vec::new(),
             solutions: self.derived.products.hits(),
             sort: parse_sort(request.sort.as_deref())?,
-            weights: match (request.sort.as_deref(), &peers) {
-                (None | Some(SIMILAR), Some(peers)) => self.peer_weights(peers),
-                (Some(SIMILAR), None) => self.similarity_scores()?,
+            weights: match request.sort.as_deref() {
+                Some(SIMILAR) => self.similarity_scores()?,
                 _ => Vec::new(),
             },
             limit: bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?,
@@ -79,24 +68,25 @@ impl QueryView {
             lang: request.lang.clone(),
         };
         let found = self.search_index(&query)?;
-        let items = self.hits(&found, request, peers.as_ref())?;
-        let guesses = found
-            .substituted_words
-            .iter()
-            .map(|word| display_spelling(word, &items, &request.q));
-        let words = found
-            .words
-            .into_iter()
-            .chain(guesses)
-            .map(UntrustedText::from)
-            .collect();
+        let items = self.hits(&found.hits, request)?;
+        let related = self.hits(&found.related, request)?;
+        let shown = || items.iter().chain(&related);
+        let mut corrections = Vec::from_iter(
+            found
+                .corrections
+                .iter()
+                .filter_map(|word| written_form(word, shown())),
+        );
+        corrections.dedup();
+        let named = (query.offset == 0 && query.limit > 0)
+            .then(|| named_task(&request.q))
+            .flatten();
+        let lang = request.lang.as_deref().unwrap_or("en");
         let signed = || (self.searched()).filter_map(|(_, known)| known.last_signed());
         let data = SearchData {
             query: request.q.clone(),
-            terms: found.terms,
-            words,
-            not_found: found.unknown,
-            suggestions: self.suggestions(&found.suggestions, &query)?,
+            words: found.words.into_iter().map(UntrustedText::from).collect(),
+            corrections,
             filters: filters.echoed,
             total: found.total,
             hidden_expired: found.hidden_expired,
@@ -105,8 +95,11 @@ impl QueryView {
             newest_catalog: signed().max().map(moment_of),
             took_ms: u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
             facets: public_facets(found.facets),
-            like: peers.as_ref().map(Peers::describe),
+            task: named
+                .map(|task| self.task_page(task, self.own_county(), lang))
+                .transpose()?,
             items,
+            related,
         };
         let is_silent = data
             .items
@@ -181,42 +174,39 @@ impl QueryView {
             .filter(|(id, _)| self.membership.is_member_or_own(id))
     }
 
-    fn hits(
-        &self,
-        found: &Found,
-        request: &SearchRequest,
-        peers: Option<&Peers<'_>>,
-    ) -> Result<Vec<SearchHit>, Failure> {
-        let mut items = Vec::with_capacity(found.hits.len());
-
-        for (rank, hit) in (request.offset + 1..).zip(&found.hits) {
-            let Ok(slug) = hit.slug.parse() else { continue };
+    fn hits(&self, found: &[Hit], request: &SearchRequest) -> Result<Vec<SearchHit>, Failure> {
+        let live = |publisher: PublisherKey, slug: &str| {
+            slug.parse().map_or(Ok(None), |slug| {
+                self.live_entry(&(PublisherId::from_bytes(publisher), slug))
+            })
+        };
+        let mut items = Vec::with_capacity(found.len());
+        for (rank, hit) in (request.offset + 1..).zip(found) {
             // The index may still contain an entry that was just withdrawn.
-            let live = self.live_entry(&(PublisherId::from_bytes(hit.publisher), slug))?;
-            if let Some(entry) = live {
-                let why = self.hit_reason(hit, &entry, request.lang.as_deref())?;
-                // A search within one catalog lists that county's own statements.
-                let entry = if request.publisher.is_empty() {
-                    self.as_solution(entry)
-                } else {
-                    entry
-                };
-                let usage = self.usage(&entry, request.lang.as_deref().unwrap_or("en"))?;
-                let subject = entry.subject();
-                // A product's snippet would not say whose text it is.
-                let snippet = snippet(hit).filter(|_| !entry.is_product);
-                let entry = self.item(&entry, request.lang.as_deref());
-                let peer_uses = peers.map(|peers| self.peer_uses(&subject, peers));
-                items.push(SearchHit {
-                    peer_uses: peer_uses.transpose()?.unwrap_or_default(),
-                    entry,
-                    rank,
-                    score: hit.score,
-                    snippet,
-                    why,
-                    usage,
-                });
+            let Some(entry) = live(hit.publisher, &hit.slug)? else {
+                continue;
+            };
+            if let Some((publisher, slug)) = &hit.found_in
+                && live(*publisher, slug)?.is_none()
+            {
+                continue;
             }
+            // A search within one catalog lists that county's own statements.
+            let entry = if request.publisher.is_empty() {
+                self.as_solution(entry)
+            } else {
+                entry
+            };
+            // A product's snippet would not say whose text it is.
+            let snippet = Some(&hit.snippet).filter(|it| !it.text.is_empty() && !entry.is_product);
+            items.push(SearchHit {
+                usage: self.usage(&entry, request.lang.as_deref().unwrap_or("en"))?,
+                entry: self.item(&entry, request.lang.as_deref()),
+                rank,
+                score: hit.score,
+                snippet: snippet.map(|it| it.text.as_str().into()),
+                marks: snippet.map(|it| it.matches.clone()).unwrap_or_default(),
+            });
         }
         Ok(items)
     }
@@ -228,28 +218,25 @@ impl crate::Query for SearchRequest {
     }
 }
 
-/// Restores the original spelling of a normalised word.
-fn display_spelling(word: &str, items: &[SearchHit], query: &str) -> String {
-    let mut texts = items
-        .iter()
-        .flat_map(|hit| std::iter::once(&hit.entry.title).chain(&hit.entry.summary));
-    if let Some(written) = texts.find_map(|text| original_spelling(word, text.as_untrusted())) {
-        return written.to_owned();
-    }
-    let compounds = query.split_whitespace().filter(|it| it.len() <= 100);
-    let mut parts = compounds.filter_map(|compound| {
-        let part = part_spelling(word, compound);
-        (compound.to_lowercase().contains(&part.to_lowercase())).then_some(part)
+/// Returns a normalised word as one of `hits` writes it. So only words of live entries are shown.
+fn written_form<'a>(
+    word: &str,
+    hits: impl Iterator<Item = &'a SearchHit>,
+) -> Option<UntrustedText> {
+    let mut texts = hits.flat_map(|hit| {
+        [&hit.entry.title]
+            .into_iter()
+            .chain(&hit.entry.summary)
+            .chain(&hit.snippet)
     });
-    parts.next().unwrap_or_else(|| word.to_owned())
+    texts
+        .find_map(|text| original_spelling(word, text.as_untrusted()))
+        .map(UntrustedText::from)
 }
 
-fn snippet(hit: &Hit) -> Option<UntrustedText> {
-    if hit.snippet.text.is_empty() {
-        None
-    } else {
-        Some(hit.snippet.text.as_str().into())
-    }
+/// Returns the task that the words of a search name.
+fn named_task(words: &str) -> Option<&'static Task> {
+    task::by_label(words).or_else(|| suggest_task(words))
 }
 
 /// Drops the internal facets that exist only for filtering.

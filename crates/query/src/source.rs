@@ -7,6 +7,7 @@ use kreisnetz_api::{
     PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
     ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
+use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_api::{KnownData, KnownRequest};
 use kreisnetz_entries::ProductKey;
 
@@ -22,6 +23,12 @@ pub trait Source {
     /// Equivalent to `kreisnetz show`.
     fn show(&self, request: &ShowRequest) -> ApiResult<ShowData>;
 
+    /// Equivalent to `kreisnetz show TASK`.
+    fn task(&self, request: &TaskRequest) -> ApiResult<TaskData>;
+    /// Equivalent to `kreisnetz list tasks`.
+    fn tasks(&self, request: &TasksRequest) -> ApiResult<TasksData>;
+    /// See [`QueryView::add_details`].
+    fn add_details(&self, items: &mut [InboxItem], language: Language) -> Result<(), Failure>;
     /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData>;
     /// Equivalent to `kreisnetz paper`.
@@ -82,6 +89,18 @@ impl Source for Context<'_> {
     fn show(&self, request: &ShowRequest) -> ApiResult<ShowData> {
         self.reject_non_members(&[&request.reference])?;
         request.run(self)
+    }
+
+    fn task(&self, request: &TaskRequest) -> ApiResult<TaskData> {
+        request.run(self)
+    }
+
+    fn tasks(&self, request: &TasksRequest) -> ApiResult<TasksData> {
+        request.run(self)
+    }
+
+    fn add_details(&self, items: &mut [InboxItem], language: Language) -> Result<(), Failure> {
+        self.catalogs.add_details(items, language.tag())
     }
 
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {

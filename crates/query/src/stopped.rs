@@ -1,5 +1,7 @@
 //! Read-only access to the catalogs of a stopped node.
 
+use kreisnetz_replica::derived::Derived;
+use kreisnetz_replica::index::watermark;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::UNIX_EPOCH;
@@ -10,7 +12,6 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_search::{Index, Searcher};
-use kreisnetz_store::Reader;
 
 use crate::QueryView;
 use kreisnetz_home::reader::last_sync;
@@ -54,7 +55,7 @@ pub fn open_stopped(
         let (home, reader) = (home.clone(), reader.clone());
         let (derived, membership) = (Arc::clone(&derived), Arc::clone(&membership));
         IndexView::on_demand(move || {
-            if let Some(searcher) = open_current_index(&home.index(), &reader)? {
+            if let Some(searcher) = open_current_index(&home.index(), &derived) {
                 return Ok(searcher);
             }
             let abort_if_starting = || {
@@ -96,15 +97,10 @@ pub fn open_stopped(
 }
 
 /// Opens the on-disk index if it is up to date with the store.
-fn open_current_index(folder: &Path, reader: &Reader) -> Result<Option<Searcher>, Failure> {
-    let sequence = reader.sequence().map_err(read_failure)?;
-    let Ok(index) = Index::open_read_only(folder) else {
-        return Ok(None);
-    };
-    Ok(index
-        .watermark()
-        .is_ok_and(|watermark| watermark == sequence)
-        .then(|| index.searcher().with_synonyms(load_synonyms(folder))))
+fn open_current_index(folder: &Path, derived: &Derived) -> Option<Searcher> {
+    let index = Index::open_read_only(folder).ok()?;
+    (index.watermark().ok()? == watermark(derived))
+        .then(|| index.searcher().with_synonyms(load_synonyms(folder)))
 }
 
 pub(super) fn modified_time(file: &Path) -> Option<Moment> {

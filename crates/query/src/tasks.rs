@@ -1,8 +1,10 @@
 //! The tasks of an entry or a product, what else there is for them, and the requests and offers
 //! that reach this county through them.
 
+use kreisnetz_search::Classifier;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{InboxItem, InboxKind, SearchRequest, TaskInfo, UntrustedText};
@@ -185,4 +187,11 @@ impl QueryView {
             .take(limit)
             .collect())
     }
+}
+
+/// Suggests a task by the words of a German text.
+pub fn suggest_task(text: &str) -> Option<&'static Task> {
+    static CLASSIFIER: LazyLock<Classifier> =
+        LazyLock::new(|| Classifier::new(task::all().iter().map(Task::words)));
+    task::all().get(CLASSIFIER.classify(text)?)
 }

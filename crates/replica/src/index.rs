@@ -1,6 +1,6 @@
 //! The search index, kept in sync with the store by a dedicated thread.
 //!
-//! The storage thread records changes in the `backlog`, the `indexer` thread applies them, and
+//! The storage thread counts changes in the `backlog`, the `indexer` thread runs the `updater`, and
 //! queries read the result through an [`IndexView`]. The index can be deleted at any time and is
 //! then rebuilt from the store.
 
@@ -12,5 +12,5 @@ pub(crate) mod updater;
 mod view;
 
 pub use document::{MIN_ADOPTERS_MAX, hidden};
-pub use updater::{SYNONYMS_FILE, index_in_memory, load_synonyms};
+pub use updater::{SYNONYMS_FILE, index_in_memory, load_synonyms, watermark};
 pub use view::{IndexState, IndexView};

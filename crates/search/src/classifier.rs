@@ -1,9 +1,8 @@
 //! Assigns a short German text to one of several classes, each given by its typical phrases.
 
-use crate::analysis::compound::{self, Matcher};
-use crate::analysis::hashes::hash;
-use crate::analysis::{self, Language, Word, words};
-use crate::thesaurus;
+use crate::analysis::{self, Language, Word, compound, stem};
+/// A stem of this length is not inside another word by chance.
+const DISTINCT_LETTERS: usize = 7;
 
 /// Compares words by their stems and as parts of compounds, like a search. It uses no spelling
 /// corrections and no synonyms.
@@ -30,14 +29,22 @@ impl Classifier {
 
     /// Returns the index of the class whose phrases cover most letters of `text`, if any occurs.
     pub fn classify(&self, text: &str) -> Option<usize> {
-        let text = analysis::words(text, Language::German);
+        let stems = |word: &str| {
+            let words = compound::parts(word).into_iter().chain([word]);
+            Vec::from_iter(words.map(|it| stem::word(it.to_owned(), Language::German).stem))
+        };
+        let text = analysis::surfaces(text, Language::German);
+        let text = Vec::from_iter(text.iter().map(|word| (word, stems(word))));
         let score = |phrases: &Vec<Vec<Word>>| {
             // The letters of each word of the text that a phrase covers.
             let mut covered = vec![0; text.len()];
             for phrase in phrases {
-                let positions = phrase
-                    .iter()
-                    .map(|word| text.iter().position(|it| contains(it, word)));
+                let positions = phrase.iter().map(|word| {
+                    text.iter().position(|(surface, stems)| {
+                        stems.contains(&word.stem)
+                            || word.stem.len() >= DISTINCT_LETTERS && surface.contains(&word.stem)
+                    })
+                });
                 for (at, word) in positions
                     .collect::<Option<Vec<_>>>()
                     .into_iter()
@@ -53,23 +60,6 @@ impl Classifier {
         let (index, score) = scores.max_by_key(|(_, score)| *score)?;
         (score > 0).then_some(index)
     }
-}
-
-/// Whether `text` is a form of `word`, or a compound with it.
-fn contains(text: &Word, word: &Word) -> bool {
-    let compound = text.surface.as_str();
-    text.stem == word.stem
-        || compound.contains(&word.stem) && {
-            let listed = thesaurus::words_in(compound);
-            // The first condition excludes inflections of the compound itself.
-            let lexicon = |part: &str| {
-                part.len() + 2 < compound.len()
-                    && (listed.contains(part)
-                        || words::is_part(part, hash(part))
-                        || thesaurus::is_everyday(part))
-            };
-            Matcher::new(word, &compound::bases(word), &lexicon).matches(compound)
-        }
 }
 
 #[cfg(test)]

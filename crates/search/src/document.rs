@@ -5,14 +5,30 @@ use std::collections::BTreeMap;
 /// Opaque publisher ID.
 pub type PublisherKey = [u8; 32];
 
+/// A cryptographic hash of a document's publisher and slug.
+#[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+pub struct DocumentId(pub(crate) u64);
+
+impl DocumentId {
+    pub fn new(publisher: &PublisherKey, slug: &str) -> Self {
+        let hash = blake3::keyed_hash(publisher, slug.as_bytes());
+        Self(u64::from_be_bytes(std::array::from_fn(|at| {
+            hash.as_bytes()[at]
+        })))
+    }
+}
+
 /// An entry to index, keyed by publisher and slug.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Document {
     pub publisher: PublisherKey,
     pub slug: String,
+    /// A hash of everything that the document was built from. See [`crate::Searcher::contents`].
+    pub fingerprint: u64,
     /// Human-readable name such as `uelzen/kuubu`. Breaks ties in ranking.
     pub reference: String,
-    /// Extra search terms, such as the publisher's name. They match only as whole words.
+    /// Extra search terms, such as the publisher's name. They match only as whole words, and make an
+    /// entry related, never a hit.
     pub labels: String,
     /// Links to related documents.
     pub family: Family,
@@ -55,7 +71,7 @@ pub struct Family {
     pub report_on: Vec<u64>,
 }
 
-/// An entry's texts in one language. Every language except English is analyzed as German.
+/// An entry's texts in one language.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct LocalText {
     /// Language tag, such as `de` or `en`.

@@ -1,5 +1,6 @@
 //! Converts a `Document` to a tantivy document.
 
+use crate::{DocumentId, glossary};
 use std::collections::BTreeSet;
 
 use tantivy::TantivyDocument;
@@ -12,11 +13,14 @@ use crate::schema::{self, FACET_SEPARATOR, Fields};
 /// Name of the facet that holds the entry's kind. Every document has it.
 const KIND: &str = "kind";
 
-/// Converts `document` to a Tantivy document. Omits the searchable words, which the text index
-/// stores separately.
+/// Converts `document` to a Tantivy document.
 pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocument {
     let mut doc = TantivyDocument::with_capacity(2048);
-    doc.add_text(fields.key, schema::key(&document.publisher, &document.slug));
+    doc.add_u64(
+        fields.id,
+        DocumentId::new(&document.publisher, &document.slug).0,
+    );
+    doc.add_u64(fields.fingerprint, document.fingerprint);
     doc.add_bytes(fields.publisher, &document.publisher);
     doc.add_text(fields.slug, &document.slug);
     doc.add_text(fields.reference, &document.reference);
@@ -52,6 +56,17 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
         .filter(|link| link.len() <= FACET_VALUE_BYTES_MAX)
     {
         doc.add_text(fields.link, link);
+    }
+    doc.add_text(fields.labels.field, &document.labels);
+    for text in document
+        .texts
+        .iter()
+        .chain(&glossary::translate(&document.texts))
+    {
+        let texts = [&text.title, &text.other, &text.summary, &text.description];
+        for (class, text) in fields.classes.iter().zip(texts) {
+            doc.add_text(class.field, text);
+        }
     }
     for text in &document.texts {
         add_passages(&mut doc, text, fields);

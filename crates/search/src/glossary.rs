@@ -4,7 +4,6 @@
 //! therefore apply to them at no cost to the query. The language tag does not select a glossary,
 //! because many `publiccode.yml` files declare French or Italian text as English.
 
-use std::borrow::Cow;
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
@@ -38,32 +37,31 @@ static GLOSSARY: LazyLock<Glossary> = LazyLock::new(|| {
     glossary
 });
 
-/// Returns `texts`, plus a German translation if there is no German summary or description.
-pub(crate) fn with_german(texts: &[LocalText]) -> Cow<'_, [LocalText]> {
-    let is_german = |text: &&LocalText| text.lang == "de" || text.lang.starts_with("de-");
-    let has_prose = |text: &LocalText| !text.summary.is_empty() || !text.description.is_empty();
-    let foreign = texts.iter().filter(|text| !is_german(text));
-    if texts.iter().filter(is_german).any(has_prose) || foreign.clone().next().is_none() {
-        return Cow::Borrowed(texts);
-    }
+/// Returns German words for `texts`, unless one of them has a German summary or description.
+pub(crate) fn translate(texts: &[LocalText]) -> Option<LocalText> {
+    let is_german = |text: &LocalText| {
+        text.lang.starts_with("de")
+            && [&text.summary, &text.description]
+                .iter()
+                .any(|it| analysis::language_of(it) == Some(Language::German))
+    };
     let translate = |class: fn(&LocalText) -> &String| {
         let mut german = Vec::new();
-        for text in foreign.clone() {
+        for text in texts {
             GLOSSARY.translate(class(text), &mut german);
         }
         german.sort_unstable();
         german.dedup();
-        german.join(" ")
+        german.join("\n")
     };
-    let german = LocalText {
+    (!texts.iter().any(is_german)).then(|| LocalText {
         lang: "de".to_owned(),
         title: String::new(),
         summary: translate(|text| &text.summary),
         description: translate(|text| &text.description),
         // A translated name is a guess, so it counts only as a keyword.
-        other: [translate(|text| &text.title), translate(|text| &text.other)].join(" "),
-    };
-    texts.iter().cloned().chain([german]).collect()
+        other: [translate(|text| &text.title), translate(|text| &text.other)].join("\n"),
+    })
 }
 
 impl Glossary {

@@ -7,11 +7,11 @@ use std::sync::Arc;
 
 use tantivy::directory::MmapDirectory;
 use tantivy::directory::error::{LockError, OpenReadError};
-use tantivy::{IndexBuilder, TantivyDocument, TantivyError};
+use tantivy::{TantivyDocument, TantivyError};
 
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
-use crate::text_index::TextPlugin;
+use crate::tokenizer::{self, WordTokenizer};
 use crate::writer::{PAYLOAD_MARKER, WriteError, Writer, payload};
 
 #[derive(Debug, thiserror::Error)]
@@ -57,19 +57,16 @@ impl Index {
         fs::create_dir_all(dir).map_err(|error| directory_error(dir, &error))?;
         let directory = MmapDirectory::open(dir).map_err(|error| directory_error(dir, &error))?;
         if !tantivy::Index::exists(&directory).map_err(|error| directory_error(dir, &error))? {
-            return Self::create(builder().open_or_create(directory))
-                .map_err(|error| open_error(dir, error));
+            return Self::create(tantivy::Index::open_or_create(
+                directory,
+                schema::schema().0,
+            ))
+            .map_err(|error| open_error(dir, error));
         }
         probe_files(dir).map_err(|error| directory_error(dir, &error))?;
-        let inner = open(directory).map_err(|error| open_error(dir, error))?;
+        let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
         verify(&inner, dir)?;
         Self::with_searcher(inner).map_err(|error| open_error(dir, error))
-    }
-
-    /// Like [`open_or_create`](Self::open_or_create), but creates nothing.
-    pub fn open_existing(dir: &Path) -> Result<Self, OpenError> {
-        probe_files(dir).map_err(|error| directory_error(dir, &error))?;
-        Self::open_read_only(dir)
     }
 
     /// Opens an existing index for searching.
@@ -83,14 +80,15 @@ impl Index {
         if !tantivy::Index::exists(&directory).map_err(|error| directory_error(dir, &error))? {
             return Err(OpenError::Missing(dir.to_owned()));
         }
-        let inner = open(directory).map_err(|error| open_error(dir, error))?;
+        let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
         verify(&inner, dir)?;
         Self::with_searcher(inner).map_err(|error| open_error(dir, error))
     }
 
     /// Creates an empty in-memory index, for tests and temporary data.
     pub fn in_memory() -> Result<Self, WriteError> {
-        Self::create(builder().create_in_ram()).map_err(WriteError::from)
+        Self::create(Ok(tantivy::Index::create_in_ram(schema::schema().0)))
+            .map_err(WriteError::from)
     }
 
     /// Opens the writer, which locks the directory until it is dropped.
@@ -99,12 +97,7 @@ impl Index {
     ///
     /// Returns [`WriteError::Locked`] if a writer already exists in any process.
     pub fn writer(&self) -> Result<Writer, WriteError> {
-        Writer::open(&self.inner, self.searcher.clone(), 1)
-    }
-
-    /// Opens the writer with two indexing threads. This is faster but needs twice the memory.
-    pub fn parallel_writer(&self) -> Result<Writer, WriteError> {
-        Writer::open(&self.inner, self.searcher.clone(), 2)
+        Writer::open(&self.inner, self.searcher.clone())
     }
 
     /// Returns a search handle that is cheap to clone and usable from any thread.
@@ -112,7 +105,7 @@ impl Index {
         self.searcher.clone()
     }
 
-    /// Returns the store position up to which the index has been committed.
+    /// Returns the value of the last [`Writer::commit`], or 0 for a new index.
     pub fn watermark(&self) -> Result<u64, OpenError> {
         let metas = self
             .inner
@@ -124,31 +117,24 @@ impl Index {
     }
 
     fn create(inner: tantivy::Result<tantivy::Index>) -> tantivy::Result<Self> {
-        let inner = inner?;
-        let mut writer = inner.writer_with_options::<TantivyDocument>(crate::writer::options(1))?;
+        let index = Self::with_searcher(inner?)?;
+        let mut writer = index
+            .inner
+            .writer_with_options::<TantivyDocument>(crate::writer::options())?;
         let mut first = writer.prepare_commit()?;
         first.set_payload(&payload(0));
         first.commit()?;
-        drop(writer);
-        Self::with_searcher(inner)
+        Ok(index)
     }
 
     fn with_searcher(inner: tantivy::Index) -> tantivy::Result<Self> {
+        inner
+            .tokenizers()
+            .register(tokenizer::NAME, WordTokenizer::default());
         let fields: Arc<Fields> = Arc::new(schema::schema().1);
         let searcher = Searcher::open(&inner, fields)?;
         Ok(Self { inner, searcher })
     }
-}
-
-fn builder() -> IndexBuilder {
-    let builder = tantivy::Index::builder().schema(schema::schema().0);
-    builder.register_plugin(Arc::new(TextPlugin))
-}
-
-fn open(directory: MmapDirectory) -> tantivy::Result<tantivy::Index> {
-    let mut index = tantivy::Index::open(directory)?;
-    index.register_plugin(Arc::new(TextPlugin));
-    Ok(index)
 }
 
 fn parse_payload(payload: Option<&str>) -> Result<u64, OpenError> {

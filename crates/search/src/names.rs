@@ -12,7 +12,12 @@ const COUNTY_PREFIXES: [&str; 4] = ["kreis", "landkreis", "lk", "stadt"];
 pub(crate) fn document_terms(document: &Document) -> Vec<u64> {
     let publisher = document.reference.split('/').next().unwrap_or_default();
     let titles = document.texts.iter().filter(|text| !text.title.is_empty());
-    let titles = titles.map(|text| term('t', &format!("{publisher} {}", text.title)));
+    let titles = titles.flat_map(|text| {
+        [
+            term('t', &format!("{publisher} {}", text.title)),
+            title_term(&text.title),
+        ]
+    });
     titles.chain([term('r', &document.reference)]).collect()
 }
 
@@ -22,12 +27,17 @@ pub(crate) fn query_terms(text: &str) -> [u64; 2] {
     [term('r', text), term('t', text)]
 }
 
+/// Returns the index term of the entries whose title has exactly the words of `text`.
+pub(crate) fn title_term(text: &str) -> u64 {
+    term('x', text)
+}
+
 /// Hashes the words in `text`, ignoring their order. A cryptographic hash is used so that
 /// publishers cannot craft collisions.
 fn term(class: char, text: &str) -> u64 {
     let folded = fold(text, Language::German);
     let mut words: Vec<&str> = folded
-        .split(|c: char| !c.is_alphanumeric())
+        .split(|c: char| !c.is_alphanumeric() && !matches!(c, '#' | '+'))
         .filter(|word| {
             !word.is_empty()
                 && !COUNTY_PREFIXES.contains(word)
@@ -35,7 +45,8 @@ fn term(class: char, text: &str) -> u64 {
         })
         .collect();
     words.sort_unstable();
-    words.dedup();
+    // A title may name its publisher again, but a title that repeats a word is another title.
+    words.dedup_by(|one, other| one == other && class != 'x');
     let hash = blake3::hash(format!("{class} {}", words.join(" ")).as_bytes());
     u64::from_be_bytes(std::array::from_fn(|at| hash.as_bytes()[at]))
 }

@@ -41,7 +41,7 @@ pub struct Query {
     pub allowed_publishers: Option<BTreeSet<PublisherKey>>,
     /// Groups of publishers. The publishers in a group share one limit on hits per page.
     pub allied_publishers: Vec<Vec<PublisherKey>>,
-    /// Entries to ignore entirely, including for corrections, suggestions and counts.
+    /// Entries to ignore entirely, including for corrections and counts.
     pub excluded: Vec<(PublisherKey, String)>,
     pub sort: Sort,
     /// Entries pinned above all other hits, as `(publisher, slug, weight)`. Higher weights rank
@@ -74,17 +74,11 @@ pub struct Query {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SearchResults {
-    /// The stems that were searched, in query order.
-    pub terms: Vec<String>,
-    /// The query words that were searched, as typed, plus their synonyms.
+    /// The query words as typed, and their synonyms that some entry has.
     pub words: Vec<String>,
-    /// Words that were searched in place of query words that had no match. Their spelling is
-    /// normalized; see [`crate::original_spelling`].
-    pub substituted_words: Vec<String>,
-    /// Query words that match no entry in any form, regardless of filters.
-    pub unknown: Vec<String>,
-    /// Other words to try if the query matches nothing. Some may be in normalized spelling.
-    pub suggestions: Vec<String>,
+    /// The words that were searched in place of misspelled ones. They are normalized; see
+    /// [`crate::original_spelling`].
+    pub corrections: Vec<String>,
     /// Number of matches across all pages, excluding hidden ones.
     pub total: u64,
     /// Number of matches hidden because they have expired.
@@ -94,6 +88,9 @@ pub struct SearchResults {
     pub facets: BTreeMap<String, Vec<(String, u64)>>,
     /// The requested page of hits.
     pub hits: Vec<Hit>,
+    /// The best entries that have only some words, a part of a word, a loose synonym or a label. They
+    /// are not counted, and only the first page has them.
+    pub related: Vec<Hit>,
 }
 
 /// A matching document.
@@ -107,37 +104,10 @@ pub struct Hit {
     pub score: f64,
     /// Excerpt showing the match.
     pub snippet: Snippet,
-    /// The replacements for query words that did not match literally.
-    pub substitutes: Vec<Substitute>,
-    /// Query words that did not match.
-    pub missing: Vec<String>,
+
     /// Set if the query matched a related document instead of the hit itself. Holds that document's
     /// publisher and slug.
     pub found_in: Option<(PublisherKey, String)>,
-    /// Number of other matching documents collapsed into this hit.
-    pub collapsed: u64,
-}
-
-/// Words that matched in place of a query word.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Substitute {
-    /// The original query word.
-    pub original: String,
-    /// The words that matched in place of `original`, possibly in normalized form. Use
-    /// [`crate::original_spelling`] to recover their spelling.
-    pub found: Vec<String>,
-    pub relation: Relation,
-}
-
-/// How a replacement word relates to the query word.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Relation {
-    Synonym,
-    Correction,
-    /// A component of a compound word in the query.
-    Part,
-    /// A word with a similar meaning.
-    Related,
 }
 
 /// A plain-text excerpt with the positions of the matches.

@@ -160,8 +160,8 @@ pub(crate) fn page(
             };
             let row = &rows[document];
             let boost = boost_factor(row, query.now);
-            // Dampen the boost for partial matches, which may be off topic.
-            let boost = if found.is_partial {
+            // Dampen the boost for related entries, which may be off topic.
+            let boost = if found.tier == Tier::Related {
                 boost.sqrt()
             } else {
                 boost

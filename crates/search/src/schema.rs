@@ -1,65 +1,28 @@
 //! Index schema, field weights and format version.
 
+use crate::{DocumentId, tokenizer};
 use tantivy::Term;
 use tantivy::schema::{FAST, Field, INDEXED, STORED, STRING, Schema, TextOptions};
+use tantivy::schema::{IndexRecordOption, TextFieldIndexing};
 
 use crate::document::PublisherKey;
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 9;
+pub(crate) const INDEX_VERSION: u32 = 10;
 
 /// Separates a facet's name from its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
 
-/// The scoring parameters of a class of text, such as title or summary.
+/// A class of text, such as title or summary, with its scoring parameters.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TextClass {
+    pub(crate) field: Field,
     /// Score multiplier.
     pub(crate) weight: f32,
-    /// Typical length of this kind of text, in words. BM25 uses it instead of the actual average,
-    /// so that scores do not depend on deleted documents.
-    pub(crate) typical_words: f32,
-}
-
-/// A bit set of text classes, such as title or summary. The title has the highest bit.
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
-pub(crate) struct ClassMask(u8);
-
-impl ClassMask {
-    pub(crate) const COUNT: usize = 1 << CLASSES;
-
-    /// Returns a mask with only one text class set. `index` is its position in [`Fields::classes`].
-    pub(crate) const fn from_class(index: usize) -> Self {
-        Self(1 << (CLASSES - 1 - index))
-    }
-
-    /// Decodes a mask from the lowest [`CLASSES`] bits.
-    pub(crate) fn from_bits(bits: u32) -> Self {
-        Self(bits as u8 & (Self::COUNT as u8 - 1))
-    }
-
-    pub(crate) fn to_bits(self) -> u32 {
-        self.0.into()
-    }
-
-    /// Converts the mask to an array index.
-    pub(crate) fn to_index(self) -> usize {
-        self.0.into()
-    }
-
-    /// Converts an array index to a mask.
-    pub(crate) fn from_index(index: usize) -> Self {
-        Self::from_bits(u32::try_from(index).unwrap_or_default())
-    }
-
-    pub(crate) fn merge(&mut self, other: Self) {
-        self.0 |= other.0;
-    }
-
-    pub(crate) fn contains(self, class: usize) -> bool {
-        self.0 & Self::from_class(class).0 != 0
-    }
+    /// Typical number of terms. BM25 uses it instead of the actual average, so that scores do not
+    /// depend on deleted documents.
+    pub(crate) typical_terms: u64,
 }
 
 /// Number of separately weighted classes of text, such as title and summary.
@@ -68,9 +31,10 @@ pub(crate) const CLASSES: usize = 4;
 /// Handles to the schema's fields.
 #[derive(Clone, Debug)]
 pub(crate) struct Fields {
-    /// Primary key: publisher and slug.
-    pub(crate) key: Field,
-    /// The 32-byte publisher key, for filtering and deleting by publisher.
+    /// The [`DocumentId`].
+    pub(crate) id: Field,
+    pub(crate) fingerprint: Field,
+    /// The 32-byte publisher key, for filtering.
     pub(crate) publisher: Field,
     pub(crate) slug: Field,
     pub(crate) reference: Field,
@@ -92,14 +56,15 @@ pub(crate) struct Fields {
     pub(crate) report_on: Field,
     /// Source text for snippets, one `language\ntext` value per passage.
     pub(crate) passage: Field,
-    /// Scoring parameters for each class of text, in the order title, other, summary, description.
+    /// In the order title, other, summary, description.
     pub(crate) classes: [TextClass; CLASSES],
+    pub(crate) labels: TextClass,
 }
 
 impl Fields {
     /// Returns the primary key term of an entry.
     pub(crate) fn key_term(&self, publisher: &PublisherKey, slug: &str) -> Term {
-        Term::from_field_text(self.key, &key(publisher, slug))
+        Term::from_field_u64(self.id, DocumentId::new(publisher, slug).0)
     }
 
     pub(crate) fn facet_term(&self, name: &str, value: &str) -> Term {
@@ -109,6 +74,8 @@ impl Fields {
 
 /// Names of the fast fields.
 pub(crate) mod column {
+    pub(crate) const ID: &str = "id";
+    pub(crate) const FINGERPRINT: &str = "fingerprint";
     pub(crate) const PUBLISHER: &str = "publisher";
     pub(crate) const REFERENCE: &str = "reference";
     pub(crate) const FACET: &str = "facet";
@@ -123,17 +90,6 @@ pub(crate) mod column {
     pub(crate) const REPORT_ON: &str = "report_on";
 }
 
-pub(crate) fn key(publisher: &PublisherKey, slug: &str) -> String {
-    let mut key: String = publisher
-        .iter()
-        .flat_map(|byte| [byte >> 4, byte & 15])
-        .filter_map(|nibble| char::from_digit(nibble.into(), 16))
-        .collect();
-    key.push('/');
-    key.push_str(slug);
-    key
-}
-
 pub(crate) fn facet(name: &str, value: &str) -> String {
     format!("{name}{FACET_SEPARATOR}{value}")
 }
@@ -141,19 +97,29 @@ pub(crate) fn facet(name: &str, value: &str) -> String {
 /// Builds the schema for [`INDEX_VERSION`] and its field handles.
 pub(crate) fn schema() -> (Schema, Fields) {
     let mut builder = Schema::builder();
-    let class = |weight, typical_words| TextClass {
-        weight,
-        typical_words,
+    let mut class = |name, weight, typical_terms| {
+        let indexing = TextFieldIndexing::default()
+            .set_tokenizer(tokenizer::NAME)
+            .set_index_option(IndexRecordOption::WithFreqsAndPositions);
+        let field =
+            builder.add_text_field(name, TextOptions::default().set_indexing_options(indexing));
+        TextClass {
+            field,
+            weight,
+            typical_terms,
+        }
     };
     let classes = [
-        class(4.0, 4.0),
-        class(2.4, 12.0),
-        class(2.0, 12.0),
-        class(1.0, 80.0),
+        class("title", 4.0, 12),
+        class("other", 2.4, 36),
+        class("summary", 2.0, 36),
+        class("description", 1.0, 240),
     ];
+    let labels = class("labels", 1.0, 60);
     let fields = Fields {
-        key: builder.add_text_field("key", STRING),
-        publisher: builder.add_bytes_field(column::PUBLISHER, INDEXED | FAST | STORED),
+        id: builder.add_u64_field(column::ID, INDEXED | FAST),
+        fingerprint: builder.add_u64_field(column::FINGERPRINT, FAST),
+        publisher: builder.add_bytes_field(column::PUBLISHER, FAST | STORED),
         slug: builder.add_text_field("slug", STORED),
         reference: builder.add_text_field(
             column::REFERENCE,
@@ -173,6 +139,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         report_on: builder.add_u64_field(column::REPORT_ON, FAST),
         passage: builder.add_text_field("passage", STORED),
         classes,
+        labels,
     };
     (builder.build(), fields)
 }

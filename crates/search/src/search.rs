@@ -1,28 +1,23 @@
-//! Query execution: matching, filtering, collapsing, ranking and explaining hits.
+//! Query execution: matching, filtering, collapsing and ranking.
 
-use tantivy::TantivyDocument;
-use tantivy::schema::{Field, Value};
-
-use crate::document::PublisherKey;
 use crate::document_filter::{self, Visibility};
 use crate::facets::FacetCounts;
 use crate::families::{self, Member};
-use crate::interpret::Interpreter;
-use crate::limits::SUGGESTIONS_MAX;
+use crate::limits::RELATED_MAX;
 use crate::matching::{Matches, Tier};
-use crate::positions::positions;
-use crate::query::{Hit, Query, Relation, SearchError, SearchResults, Substitute};
-use crate::query_word::Certainty;
+use crate::scoring::Corpus;
 use crate::snapshot::Snapshot;
-use crate::synonyms::Synonyms;
-use crate::term_expr::HighlightTerms;
-use crate::{ranking, snippet};
+use crate::{
+    Hit, PublisherKey, Query, SearchError, SearchResults, Sort, Synonyms, ranking, snippet,
+};
+use tantivy::TantivyDocument;
+use tantivy::schema::{Field, Value};
 
 /// State of one query against one snapshot.
 struct Search<'a> {
     snapshot: &'a Snapshot,
     query: &'a Query,
-    matches: Matches,
+    matches: &'a Matches,
     /// The visibility of each document, or `None` for documents that do not match the query.
     visibility: Vec<Option<Visibility>>,
     /// The documents that are grouped under another document.
@@ -45,12 +40,7 @@ pub(crate) fn execute(
     query: &Query,
 ) -> Result<SearchResults, SearchError> {
     let admitted = document_filter::admitted(snapshot, query)?;
-    let interpreter = Interpreter {
-        snapshot,
-        admitted: &admitted,
-        synonyms,
-    };
-    let mut matches = Matches::find_all(&query.text, &interpreter)?;
+    let mut matches = Matches::find_all(&query.text, &Corpus::new(snapshot, &admitted), synonyms)?;
     let members = if query.collapse {
         snapshot.members()?
     } else {
@@ -58,38 +48,48 @@ pub(crate) fn execute(
     };
     matches.inherit(members, &admitted);
     let solutions = snapshot.solutions(&query.solutions)?;
-    if !query.text.trim().is_empty() {
+    let has_words = !query.text.trim().is_empty();
+    if has_words {
         matches.inherit(&families::fold(&solutions, |at| admitted[at]), &admitted);
     }
-    let visibility = document_filter::visibilities(snapshot, query, |document| {
-        matches.by_document[document].is_some()
-    })?;
-    let search = Search {
-        snapshot,
-        query,
-        matches,
-        visibility,
-        members,
-        solutions: &solutions,
+    let tier = |document: usize| matches.by_document[document].map(|found| found.tier);
+    let search_from = |lowest| {
+        let visibility =
+            document_filter::visibilities(snapshot, query, |at| tier(at) >= Some(lowest))?;
+        Ok::<_, SearchError>(Search {
+            snapshot,
+            query,
+            matches: &matches,
+            visibility,
+            members,
+            solutions: &solutions,
+        })
     };
 
+    let search = search_from(Tier::Hit)?;
     let selection = search.select(None)?;
-    let page = ranking::page(
-        snapshot,
-        query,
-        &selection.visible,
-        &search.matches.by_document,
-    )?;
-    let hits = page
-        .into_iter()
-        .map(|(document, score)| search.hit(document, score, &selection));
+    let mut related = Vec::new();
+    if has_words && query.offset == 0 && query.limit > 0 {
+        let mut documents = search_from(Tier::Related)?.select(None)?.visible;
+        documents.retain(|document| tier(*document) == Some(Tier::Related));
+        related = search.page(
+            &documents,
+            &Query {
+                limit: RELATED_MAX,
+                sort: Sort::Relevance,
+                weights: Vec::new(),
+                ..query.clone()
+            },
+        )?;
+    }
     Ok(SearchResults {
         total: selection.visible.len() as u64,
         hidden_expired: selection.hidden_expired,
         facets: search.facets(&selection)?,
-        hits: hits.collect::<tantivy::Result<_>>()?,
-        suggestions: search.suggestions(&interpreter)?,
-        ..search.describe_words()
+        hits: search.page(&selection.visible, query)?,
+        related,
+        words: matches.words,
+        corrections: matches.corrections,
     })
 }
 
@@ -132,7 +132,9 @@ impl Search<'_> {
         }
         Ok(Selection {
             represented,
-            visible: positions(&passing, |state| *state == Some(Visibility::Visible)),
+            visible: (0..passing.len())
+                .filter(|at| passing[*at] == Some(Visibility::Visible))
+                .collect(),
             collapsed,
             hidden_expired: passing
                 .iter()
@@ -177,58 +179,14 @@ impl Search<'_> {
         Ok(facets)
     }
 
-    /// Sorts the query words into searched, substituted and unknown words. The returned results
-    /// contain no hits yet.
-    fn describe_words(&self) -> SearchResults {
-        let mut results = SearchResults::default();
-        for word in &self.matches.words {
-            if word.readings.is_empty() {
-                results.unknown.push(word.token.text.clone());
-            }
-            for reading in word
-                .readings
-                .iter()
-                .filter(|reading| reading.certainty >= Certainty::Close)
-            {
-                let list = match reading.relation {
-                    None | Some(Relation::Synonym) => &mut results.words,
-                    Some(_) => &mut results.substituted_words,
-                };
-                extend_unique(list, &reading.words);
-                for expansion in reading.expr.expansions() {
-                    extend_unique(
-                        &mut results.terms,
-                        expansion.stems.iter().map(|(_, stem)| stem),
-                    );
-                }
-            }
-        }
-        results
+    fn page(&self, documents: &[usize], query: &Query) -> tantivy::Result<Vec<Hit>> {
+        let page = ranking::page(self.snapshot, query, documents, &self.matches.by_document)?;
+        page.into_iter()
+            .map(|(document, score)| self.hit(document, score))
+            .collect()
     }
 
-    fn suggestions(&self, interpreter: &Interpreter<'_>) -> tantivy::Result<Vec<String>> {
-        let mut suggestions = Vec::new();
-        if self.matches.by_document.iter().any(Option::is_some) {
-            return Ok(suggestions);
-        }
-        let specific = self.matches.words.iter().filter(|word| !word.is_generic);
-        for reading in specific.clone().filter_map(|word| word.readings.first()) {
-            extend_unique(&mut suggestions, &reading.words);
-        }
-        for part in specific
-            .filter(|word| word.readings.is_empty())
-            .flat_map(|word| &word.token.parts)
-        {
-            extend_unique(
-                &mut suggestions,
-                &interpreter.similar_prefix_words(&part.german)?,
-            );
-        }
-        suggestions.truncate(SUGGESTIONS_MAX);
-        Ok(suggestions)
-    }
-
-    fn hit(&self, document: usize, score: f64, selection: &Selection) -> tantivy::Result<Hit> {
+    fn hit(&self, document: usize, score: f64) -> tantivy::Result<Hit> {
         let fields = &self.snapshot.fields;
         let source =
             self.matches.by_document[document].map_or(document, |found| found.source as usize);
@@ -236,40 +194,19 @@ impl Search<'_> {
         let member = (source != document)
             .then(|| self.snapshot.stored(source))
             .transpose()?;
-        let (mut highlights, mut substitutes, mut missing) =
-            (HighlightTerms::default(), Vec::new(), Vec::new());
-        for word in &self.matches.words {
-            let typed = word.token.text.clone();
-            let Some(reading) = word.reading(source) else {
-                missing.extend((!word.is_generic).then_some(typed));
-                continue;
-            };
-            for expansion in reading.expr.expansions() {
-                highlights.stems.extend(expansion.stems.iter().cloned());
-                highlights.compounds.extend(expansion.compounds.clone());
-            }
-            substitutes.extend(reading.relation.map(|relation| Substitute {
-                original: typed,
-                found: reading.words.clone(),
-                relation,
-            }));
-        }
-        let passages = member.as_ref().unwrap_or(&stored).get_all(fields.passage);
-        let passages: Vec<&str> = passages.filter_map(|value| value.as_str()).collect();
+        let passages = Vec::from_iter(
+            stored
+                .get_all(fields.passage)
+                .filter_map(|value| value.as_str()),
+        );
         let (publisher, slug) = self.key(&stored);
         Ok(Hit {
             publisher,
             slug,
             reference: text(&stored, fields.reference),
             score,
-            snippet: snippet::build(&passages, &highlights, self.query.lang.as_deref()),
-            substitutes,
-            missing,
+            snippet: snippet::build(&passages, &self.matches.terms, self.query.lang.as_deref()),
             found_in: member.as_ref().map(|member| self.key(member)),
-            collapsed: (selection.collapsed.iter())
-                .chain(&selection.represented)
-                .filter(|member| member.solution == document)
-                .count() as u64,
         })
     }
 
@@ -288,12 +225,4 @@ fn text(stored: &TantivyDocument, field: Field) -> String {
         .and_then(|value| value.as_str())
         .unwrap_or_default()
         .to_owned()
-}
-
-fn extend_unique<'a>(list: &mut Vec<String>, words: impl IntoIterator<Item = &'a String>) {
-    for word in words {
-        if !list.contains(word) {
-            list.push(word.clone());
-        }
-    }
 }

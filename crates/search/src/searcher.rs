@@ -1,13 +1,11 @@
 //! Read access to the index.
 
-use std::collections::BTreeSet;
+use crate::DocumentId;
+use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, PoisonError, RwLock};
 
-use tantivy::directory::error::OpenReadError;
 use tantivy::schema::{IndexRecordOption, Value};
-use tantivy::{
-    DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, TantivyError, Term,
-};
+use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
 
 use crate::document::PublisherKey;
 use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORE_CACHE_BLOCKS};
@@ -17,9 +15,16 @@ use crate::search;
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
 
-/// Maximum number of attempts to reload the index. A reload is retried if segments disappear while
-/// the snapshot is being opened.
-const RELOADS_MAX: usize = 8;
+/// The documents in an index.
+#[derive(Debug, Default)]
+pub struct Contents {
+    /// The [fingerprint](crate::Document::fingerprint) of each searchable document.
+    pub fingerprints: HashMap<DocumentId, u64>,
+    /// The documents whose words are in the files, including removed ones that have not been purged.
+    pub on_disk: HashSet<DocumentId>,
+    /// Whether the files hold a removed document, or an earlier version of one.
+    pub has_removed: bool,
+}
 
 /// A handle for searching the last commit. Clones are cheap and share state.
 ///
@@ -44,7 +49,7 @@ impl Searcher {
         let reader: IndexReader = builder
             .doc_store_cache_num_blocks(STORE_CACHE_BLOCKS)
             .try_into()?;
-        let snapshot = load_snapshot(&reader, &fields, None)?;
+        let snapshot = Snapshot::new(reader.searcher(), Arc::clone(&fields));
         Ok(Self {
             reader,
             fields,
@@ -69,7 +74,10 @@ impl Searcher {
     pub fn reload(&self) -> Result<(), SearchError> {
         self.reader.reload()?;
         let mut current = self.current.write().unwrap_or_else(PoisonError::into_inner);
-        *current = Arc::new(load_snapshot(&self.reader, &self.fields, Some(&current))?);
+        *current = Arc::new(Snapshot::new(
+            self.reader.searcher(),
+            Arc::clone(&self.fields),
+        ));
         Ok(())
     }
 
@@ -141,33 +149,24 @@ impl Searcher {
         Ok(found)
     }
 
-    /// Returns the slugs of a publisher's documents, including removed documents that are still on
-    /// disk.
-    ///
-    /// `slug` restricts the lookup to one entry.
-    pub fn slugs_on_disk(
-        &self,
-        publisher: &PublisherKey,
-        slug: Option<&str>,
-    ) -> Result<BTreeSet<String>, SearchError> {
-        let term = match slug {
-            Some(slug) => self.fields.key_term(publisher, slug),
-            None => Term::from_field_bytes(self.fields.publisher, publisher),
-        };
-        let (snapshot, mut documents) = (self.snapshot(), Vec::new());
-        snapshot.for_each_with(&term, |document| documents.push(document))?;
-        let mut slugs = BTreeSet::new();
-        for document in documents {
-            let stored = snapshot.stored(document)?;
-            let slug = stored.get_first(self.fields.slug);
-            slugs.extend(slug.and_then(|value| value.as_str()).map(str::to_owned));
+    /// Lists the documents of the last commit, so that the caller can find what is out of date.
+    pub fn contents(&self) -> Result<Contents, SearchError> {
+        let mut contents = Contents::default();
+        for segment in self.snapshot().searcher.segment_readers() {
+            contents.has_removed |= segment.has_deletes();
+            let ids = segment.fast_fields().u64(column::ID)?;
+            let fingerprints = segment.fast_fields().u64(column::FINGERPRINT)?;
+            for document in 0..segment.max_doc() {
+                let id = DocumentId(ids.first(document).unwrap_or_default());
+                contents.on_disk.insert(id);
+                if !segment.is_deleted(document) {
+                    contents
+                        .fingerprints
+                        .insert(id, fingerprints.first(document).unwrap_or_default());
+                }
+            }
         }
-        Ok(slugs)
-    }
-
-    /// Whether a committed document may contain `term`. Returns `true` if the index is unreadable.
-    pub(crate) fn may_contain(&self, term: &Term) -> bool {
-        self.snapshot().is_alive(term).unwrap_or(true)
+        Ok(contents)
     }
 
     fn snapshot(&self) -> Arc<Snapshot> {
@@ -176,27 +175,6 @@ impl Searcher {
             .unwrap_or_else(PoisonError::into_inner)
             .clone()
     }
-}
-
-/// Creates a snapshot of the reader's segments.
-///
-/// Tantivy opens its own files under a lock, but the text index is opened afterwards. If a merge
-/// has deleted a segment in between, this reloads the reader and tries again.
-fn load_snapshot(
-    reader: &IndexReader,
-    fields: &Arc<Fields>,
-    previous: Option<&Snapshot>,
-) -> tantivy::Result<Snapshot> {
-    let open = || Snapshot::new(reader.searcher(), Arc::clone(fields), previous);
-    for _ in 0..RELOADS_MAX {
-        match open() {
-            Err(TantivyError::OpenReadError(OpenReadError::FileDoesNotExist(_))) => {
-                reader.reload()?;
-            }
-            result => return result,
-        }
-    }
-    open()
 }
 
 fn validate_query(query: &Query) -> Result<(), SearchError> {

@@ -1,12 +1,10 @@
 //! Snippet selection and highlighting.
 
-use std::ops::Range;
-
-use crate::analysis::groups::{self, Group};
-use crate::analysis::{self, Language};
+use crate::analysis::{Language, fold::fold, groups};
 use crate::limits::SNIPPET_CHARS_MAX;
-use crate::query::Snippet;
-use crate::term_expr::HighlightTerms;
+use crate::{Snippet, tokenizer};
+use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// Number of characters shown before the first match.
 const CHARS_BEFORE_MATCH: usize = 40;
@@ -17,7 +15,7 @@ const CHARS_BEFORE_MATCH: usize = 40;
 /// used.
 pub(crate) fn build(
     passages: &[&str],
-    highlights: &HighlightTerms,
+    highlights: &BTreeSet<String>,
     preferred: Option<&str>,
 ) -> Snippet {
     let mut passages: Vec<(&str, String)> = passages
@@ -28,7 +26,7 @@ pub(crate) fn build(
     passages.sort_by_key(|(lang, _)| (preferred != Some(*lang), *lang != "de"));
     let matched = passages
         .iter()
-        .map(|(lang, text)| (text, matches(text, Language::from_tag(lang), highlights)))
+        .map(|(_, text)| (text, matches(text, highlights)))
         .find(|(_, matches)| !matches.is_empty());
     match (matched, passages.first()) {
         (Some((text, matches)), _) => truncate(text, matches),
@@ -41,40 +39,39 @@ fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-fn matches(text: &str, language: Language, highlights: &HighlightTerms) -> Vec<Range<usize>> {
-    if highlights.is_empty() {
-        return Vec::new();
-    }
-    groups::split(text)
-        .flat_map(|group| matches_in(text, &group, language, highlights))
-        .collect()
-}
-
-fn matches_in(
-    text: &str,
-    group: &Group,
-    language: Language,
-    highlights: &HighlightTerms,
-) -> Vec<Range<usize>> {
-    let has_match = |range: &Range<usize>| {
-        analysis::surfaces(&text[range.clone()], language)
-            .into_iter()
-            .any(|surface| highlights.contains(language, surface))
-    };
-    let parts: Vec<Range<usize>> = group
-        .parts
+fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
+    let starts = highlights
         .iter()
-        .filter(|part| has_match(part))
-        .cloned()
-        .collect();
-    match (parts.is_empty(), group.parts.first(), group.parts.last()) {
-        (true, Some(first), Some(last))
-            if group.parts.len() > 1 && has_match(&(first.start..last.end)) =>
+        .map(|term| term.trim_start_matches(['+', '~']));
+    let starts = Vec::from_iter(starts.map(|stem| &stem[..stem.floor_char_boundary(3)]));
+    let is_marked = |raw: &str| {
+        // Most words can be ruled out without splitting them.
+        let folded = fold(raw, Language::German);
+        starts.iter().any(|start| folded.contains(start))
+            && tokenizer::terms(raw)
+                .iter()
+                .any(|term| highlights.contains(term))
+    };
+    let mut marks = Vec::new();
+    for group in groups::split(text) {
+        let before = marks.len();
+        marks.extend(
+            group
+                .parts
+                .iter()
+                .filter(|part| is_marked(&text[(*part).clone()]))
+                .cloned(),
+        );
+        if let [first, .., last] = &group.parts[..]
+            && marks.len() == before
+            && is_marked(&String::from_iter(
+                group.parts.iter().map(|part| &text[part.clone()]),
+            ))
         {
-            std::iter::once(first.start..last.end).collect()
+            marks.push(first.start..last.end);
         }
-        _ => parts,
     }
+    marks
 }
 
 /// Truncates a passage at word boundaries around its first match.
@@ -127,16 +124,8 @@ fn window(text: &str, first_match: usize) -> Range<usize> {
 mod tests {
     use super::*;
 
-    fn bus() -> HighlightTerms {
-        let stems = [
-            (Language::German, "bus".to_owned()),
-            (Language::German, "burgerbus".to_owned()),
-        ]
-        .into();
-        HighlightTerms {
-            stems,
-            ..HighlightTerms::default()
-        }
+    fn bus() -> BTreeSet<String> {
+        ["bus".to_owned(), "+bus".to_owned()].into()
     }
 
     #[test]
@@ -181,13 +170,10 @@ mod tests {
     fn falls_back_to_preferred_language() {
         let passages = ["de\nEin Plan.", "en\nA plan."];
         assert_eq!(
-            build(&passages, &HighlightTerms::default(), Some("en")).text,
+            build(&passages, &BTreeSet::new(), Some("en")).text,
             "A plan."
         );
-        assert_eq!(
-            build(&passages, &HighlightTerms::default(), None).text,
-            "Ein Plan."
-        );
+        assert_eq!(build(&passages, &BTreeSet::new(), None).text, "Ein Plan.");
         assert_eq!(build(&[], &bus(), None), Snippet::default());
     }
 }

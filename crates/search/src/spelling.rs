@@ -23,26 +23,6 @@ pub fn original_spelling<'a>(word: &str, text: &'a str) -> Option<&'a str> {
         .find(|written| is_same(written))
 }
 
-/// Restores the spelling of a compound's part: *borse* in *Ehrenamtsbörse* becomes *Börse*.
-pub fn part_spelling(part: &str, compound: &str) -> String {
-    let folded = |text| fold::fold(text, Language::German);
-    let mut suffixes = compound.char_indices().map(|(at, _)| &compound[at..]);
-    let written = suffixes
-        .find(|rest| folded(*rest).starts_with(part))
-        .and_then(|rest| {
-            (part.len()..=rest.len())
-                .filter_map(|end| rest.get(..end))
-                .find(|text| folded(*text) == part)
-        });
-    let mut letters = written.unwrap_or(part).chars();
-    letters
-        .next()
-        .into_iter()
-        .flat_map(char::to_uppercase)
-        .chain(letters)
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

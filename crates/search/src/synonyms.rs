@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::analysis::{self, QueryForm};
+use crate::analysis::{self, Form};
 
 /// Maximum size of a synonym file in bytes.
 pub const SYNONYMS_BYTES_MAX: usize = 256 * 1024;
@@ -23,7 +23,7 @@ pub struct Synonyms {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Synonym {
-    pub(crate) form: QueryForm,
+    pub(crate) form: Form,
     /// Whether this synonym matches only as a whole word, not as part of a compound.
     pub(crate) excludes_compounds: bool,
 }

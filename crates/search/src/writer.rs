@@ -1,26 +1,22 @@
 //! Adds and removes documents, and commits the changes.
 
-use std::collections::HashSet;
-use std::hash::BuildHasher;
+use crate::DocumentId;
 use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
+use tantivy::query::TermSetQuery;
 
 use tantivy::directory::error::LockError;
 use tantivy::index::{SegmentId, SegmentMeta};
 use tantivy::indexer::IndexWriterOptions;
-use tantivy::query::AllQuery;
 use tantivy::{IndexWriter, TantivyError, Term};
 
-use crate::document::{Document, PublisherKey};
+use crate::document::Document;
+use crate::entry;
 use crate::limits::WRITER_BUFFER_BYTES;
-use crate::queue::{Queue, QueuedDocument, Texts};
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
-use crate::{entry, glossary};
 
-/// Suffix of the commit payload while a purge is pending.
-const PURGE_MARKER: &str = " purge";
 /// Number of failed merges after which a purge is aborted.
 const PURGE_FAILURES_MAX: u32 = 16;
 /// How long to wait for the directory lock. tantivy releases it by closing the file, so it outlives
@@ -52,14 +48,9 @@ impl From<TantivyError> for WriteError {
 ///
 /// Uncommitted changes are discarded on drop.
 pub struct Writer {
-    inner: IndexWriter<QueuedDocument>,
-    queue: Queue,
-    /// Hashes of the keys added since the last commit.
-    added: HashSet<u64>,
+    inner: IndexWriter,
     fields: Fields,
     searcher: Searcher,
-    /// Whether removed documents have yet to be erased from disk. Persisted with each commit.
-    needs_purge: bool,
 }
 
 impl std::fmt::Debug for Writer {
@@ -69,15 +60,11 @@ impl std::fmt::Debug for Writer {
 }
 
 impl Writer {
-    pub(crate) fn open(
-        index: &tantivy::Index,
-        searcher: Searcher,
-        threads: usize,
-    ) -> Result<Self, WriteError> {
+    pub(crate) fn open(index: &tantivy::Index, searcher: Searcher) -> Result<Self, WriteError> {
         let deadline = Instant::now() + LOCK_TIMEOUT;
         let inner = loop {
             match index
-                .writer_with_options(options(threads))
+                .writer_with_options(options())
                 .map_err(WriteError::from)
             {
                 Err(WriteError::Locked) if Instant::now() < deadline => sleep(LOCK_POLL_INTERVAL),
@@ -87,63 +74,34 @@ impl Writer {
         // Remove the files that an interrupted commit left behind. Their names would collide with
         // the files of the next commit.
         inner.garbage_collect_files().wait()?;
-        // `replace` needs the last commit, which another writer may have made.
-        (searcher.reload()).map_err(|error| WriteError::Failed(error.to_string()))?;
-        let payload = index.load_metas()?.payload;
         Ok(Self {
-            needs_purge: payload.is_some_and(|payload| payload.ends_with(PURGE_MARKER)),
             inner,
-            queue: Queue::default(),
-            added: HashSet::new(),
             fields: schema::schema().1,
             searcher,
         })
     }
 
-    /// Adds a document, replacing any with the same publisher and slug. Takes effect at
-    /// [`Writer::commit`].
+    /// Adds a document. An earlier one with its id must be removed first.
     ///
-    /// # Errors
-    ///
-    /// Returns [`WriteError::Failed`] if the indexing thread has stopped. The index must then be
-    /// reopened.
-    pub fn replace(&mut self, document: &Document) -> Result<(), WriteError> {
-        // A pending deletion takes about a kilobyte, so avoid it for new entries.
-        let key = self.fields.key_term(&document.publisher, &document.slug);
-        if !self.added.insert(self.added.hasher().hash_one(&key)) || self.searcher.may_contain(&key)
-        {
-            self.inner.delete_term(key);
-        }
-        let texts = Texts {
-            texts: glossary::with_german(&document.texts).into_owned(),
-            labels: document.labels.clone(),
-        };
-        let document = entry::to_tantivy(document, &self.fields);
-        self.inner.add_document(self.queue.admit(document, texts))?;
+    /// Documents queue up in memory, so commit after a few megabytes of text.
+    pub fn add(&mut self, document: &Document) -> Result<(), WriteError> {
+        self.inner
+            .add_document(entry::to_tantivy(document, &self.fields))?;
         Ok(())
     }
 
-    /// Removes an entry, if present.
-    pub fn remove(&mut self, publisher: &PublisherKey, slug: &str) {
+    /// Removes the documents with these ids that were added before.
+    pub fn remove(&mut self, ids: impl IntoIterator<Item = DocumentId>) -> Result<(), WriteError> {
+        let terms = ids
+            .into_iter()
+            .map(|id| Term::from_field_u64(self.fields.id, id.0));
         self.inner
-            .delete_term(self.fields.key_term(publisher, slug));
-    }
-
-    pub fn remove_publisher(&mut self, publisher: &PublisherKey) {
-        self.inner
-            .delete_term(Term::from_field_bytes(self.fields.publisher, publisher));
-    }
-
-    /// Removes every document. Unless the index was already empty, it is flagged so that the
-    /// deleted data is later purged from disk.
-    pub fn remove_all(&mut self) -> Result<(), WriteError> {
-        self.needs_purge |= self.searcher.num_documents() > 0;
-        self.inner.delete_query(Box::new(AllQuery))?;
+            .delete_query(Box::new(TermSetQuery::new(terms)))?;
         Ok(())
     }
 
-    /// Atomically persists all changes and makes them visible. `watermark` records how much of the
-    /// store has been indexed.
+    /// Atomically persists all changes and makes them visible. `watermark` is the caller's name for
+    /// the state that has been indexed.
     ///
     /// Syncing takes a few milliseconds regardless of the number of changes, so commit in batches.
     ///
@@ -152,31 +110,18 @@ impl Writer {
     /// Returns [`WriteError::Failed`] on failure. The previous commit remains intact.
     pub fn commit(&mut self, watermark: u64) -> Result<(), WriteError> {
         let mut prepared = self.inner.prepare_commit()?;
-        let mark = if self.needs_purge { PURGE_MARKER } else { "" };
-        prepared.set_payload(&(payload(watermark) + mark));
+        prepared.set_payload(&payload(watermark));
         prepared.commit()?;
         self.searcher
             .reload()
-            .map_err(|error| WriteError::Failed(error.to_string()))?;
-        self.added = HashSet::new();
-        Ok(())
-    }
-
-    /// Requests that removed documents be erased from disk. The next commit persists the request.
-    pub fn request_purge(&mut self) {
-        self.needs_purge = true;
-    }
-
-    /// Whether a purge was requested and has not happened yet.
-    pub fn needs_purge(&self) -> bool {
-        self.needs_purge
+            .map_err(|error| WriteError::Failed(error.to_string()))
     }
 
     /// Commits, then erases the removed documents from disk. Blocks while segments are rewritten.
     ///
     /// # Errors
     ///
-    /// Returns [`WriteError::Failed`] on failure. A requested purge then remains pending.
+    /// Returns [`WriteError::Failed`] on failure.
     pub fn purge(&mut self, watermark: u64) -> Result<(), WriteError> {
         self.commit(watermark)?;
         let mut failures = 0;
@@ -190,7 +135,7 @@ impl Writer {
             }
         }
         self.inner.garbage_collect_files().wait()?;
-        self.needs_purge = false;
+
         self.commit(watermark)
     }
 
@@ -200,8 +145,7 @@ impl Writer {
         Ok(found.map(SegmentMeta::id))
     }
 
-    /// Waits for background merges and closes the writer. Used for benchmarks and graceful
-    /// shutdown.
+    /// Waits for background merges and closes the writer.
     ///
     /// # Errors
     ///
@@ -214,9 +158,9 @@ impl Writer {
     }
 }
 
-pub(crate) fn options(threads: usize) -> IndexWriterOptions {
+pub(crate) fn options() -> IndexWriterOptions {
     IndexWriterOptions::builder()
-        .num_worker_threads(threads)
+        .num_worker_threads(1)
         .memory_budget_per_thread(WRITER_BUFFER_BYTES)
         .num_merge_threads(1)
         .build()

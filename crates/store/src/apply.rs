@@ -17,17 +17,13 @@ use crate::tables::{
     BLOCKED, CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES,
     LOSERS, META, META_OWN,
 };
-use crate::{
-    Base, LOSERS_MAX, StorageError, changes, entries, erasure, identities, record, superseded,
-};
+use crate::{Base, LOSERS_MAX, StorageError, entries, erasure, identities, record, superseded};
 
 /// Outcome of an accepted update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum ApplyOutcome {
     /// The update was stored and is now the publisher's current catalog.
     Stored {
-        /// Sequence number of the last change in the store.
-        sequence: u64,
         /// Number of changed or removed leaves.
         changed: usize,
         /// Whether the update won a fork and the losing catalog was kept.
@@ -130,9 +126,7 @@ pub(crate) fn apply(
         superseded::trim(transaction, LOSERS, &head.publisher, 0)?;
     }
     write_head(transaction, head)?;
-    let sequence = changes::append(transaction, update.head(), &difference, &blocked)?;
     Ok(Ok(ApplyOutcome::Stored {
-        sequence,
         changed: difference.put.len() + difference.removed.len(),
         has_loser,
     }))

@@ -8,13 +8,10 @@ use kreisnetz_identity::{PublisherId, Timestamp};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::alarm;
-use crate::difference::Difference;
 use crate::rows::decode_leaf;
 use crate::rows::{blocked_slugs, leaf_range, mask_blocked, read_leaves, stored_head};
 use crate::tables::{BLOCKED, CONFLICTS, FORMER, HEAD_HISTORY, HEADS, LAST_OWN, LEAVES, LOSERS};
-use crate::{
-    ReadError, Reader, StorageError, Store, changes, database, entries, erasure, superseded,
-};
+use crate::{ReadError, Reader, StorageError, Store, database, entries, erasure, superseded};
 
 impl Store {
     /// Permanently blocks entries and deletes all their versions. Returns the newly blocked
@@ -61,10 +58,9 @@ impl Store {
         publisher: &PublisherId,
     ) -> Result<Option<Vec<Slug>>, StorageError> {
         let transaction = database::begin_write(self.database())?;
-        let Some(head) = stored_head(&transaction, publisher)? else {
-            return Ok(None);
-        };
-        if erasure::is_own(&transaction, publisher)? {
+        if stored_head(&transaction, publisher)?.is_none()
+            || erasure::is_own(&transaction, publisher)?
+        {
             return Ok(None);
         }
         let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, publisher)?;
@@ -73,18 +69,13 @@ impl Store {
         entries::release(&transaction, &leaves)?;
         superseded::trim(&transaction, LOSERS, publisher, 0)?;
         remove_rows(&transaction, publisher)?;
-        let difference = Difference {
-            removed: leaves.iter().map(Leaf::slug).cloned().collect(),
-            ..Difference::default()
-        };
-        changes::append(&transaction, head.claims(), &difference, &blocked)?;
+
         erasure::require_rewrite(&transaction)?;
         transaction.commit()?;
-        Ok(Some(difference.removed))
+        Ok(Some(leaves.iter().map(Leaf::slug).cloned().collect()))
     }
 
-    /// Replaces the list of [former members](Reader::former_members). The change log shows the entries
-    /// of a new one as deleted, and those of a readmitted one as published.
+    /// Replaces the list of [former members](Reader::former_members).
     ///
     /// # Errors
     ///
@@ -95,31 +86,7 @@ impl Store {
     ) -> Result<(), StorageError> {
         let transaction = database::begin_write(self.database())?;
         let mut table = transaction.open_table(FORMER)?;
-        let mut changed = BTreeSet::from_iter(former.keys().copied());
-        for row in table.iter()? {
-            let publisher = PublisherId::from_bytes(*row?.0.value());
-            if !changed.remove(&publisher) {
-                changed.insert(publisher);
-            }
-        }
-        for publisher in changed {
-            let Some(head) = stored_head(&transaction, &publisher)? else {
-                continue;
-            };
-            let leaves = read_leaves(&transaction.open_table(LEAVES)?, &publisher)?;
-            let put = Vec::from_iter(leaves.iter().filter(|leaf| leaf.entry().is_some()));
-            let hidden = put.iter().filter(|_| former.contains_key(&publisher));
-            let hidden = hidden.map(|leaf| leaf.slug().clone()).collect();
-            changes::append(
-                &transaction,
-                head.claims(),
-                &Difference {
-                    put,
-                    ..Difference::default()
-                },
-                &hidden,
-            )?;
-        }
+
         table.retain(|_, _| false)?;
         for (publisher, since) in former {
             table.insert(publisher.as_bytes(), since.as_seconds())?;
@@ -160,9 +127,9 @@ fn delete_entries(
     publisher: &PublisherId,
     slugs: &BTreeSet<Slug>,
 ) -> Result<(), StorageError> {
-    let Some(head) = stored_head(transaction, publisher)? else {
+    if stored_head(transaction, publisher)?.is_none() {
         return Ok(());
-    };
+    }
     erasure::detach(transaction, publisher, slugs)?;
     if erasure::is_own(transaction, publisher)? {
         alarm::drop_lost(transaction, slugs)?;
@@ -171,12 +138,7 @@ fn delete_entries(
     let mut live = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
     live.retain(|leaf| leaf.entry().is_some() && slugs.contains(leaf.slug()));
     entries::release(transaction, &live)?;
-    let difference = Difference {
-        put: live.iter().collect(),
-        replaced: slugs.clone(),
-        ..Difference::default()
-    };
-    changes::append(transaction, head.claims(), &difference, slugs)?;
+
     Ok(())
 }
 

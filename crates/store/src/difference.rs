@@ -12,13 +12,11 @@ use crate::rows::{decode_leaf, leaf_range};
 use crate::tables::LEAVES;
 
 /// The differences between an updated catalog and the stored version.
-#[derive(Default)]
 pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
     pub(crate) removed: Vec<Slug>,
-    /// Slugs whose live entry is replaced or removed by the update.
-    pub(crate) replaced: BTreeSet<Slug>,
+
     /// Slugs with a new revision number but unchanged content.
     pub(crate) renumbered: BTreeSet<Slug>,
     /// Change in the reference count of each entry.
@@ -33,7 +31,7 @@ impl<'a> Difference<'a> {
             refcount_deltas: refcount_changes(&put, &[], blocked),
             put,
             removed: Vec::new(),
-            replaced: BTreeSet::new(),
+
             renumbered: BTreeSet::new(),
         }
     }
@@ -65,7 +63,7 @@ impl<'a> Difference<'a> {
             renumbered: renumbered(&put, &old),
             put,
             removed: update.removed().to_vec(),
-            replaced: live_slugs(&old),
+
             refcount_deltas,
         })
     }
@@ -99,15 +97,10 @@ impl<'a> Difference<'a> {
             renumbered: renumbered(&put, &old),
             put,
             removed,
-            replaced: live_slugs(&old),
+
             refcount_deltas,
         })
     }
-}
-
-fn live_slugs(leaves: &[Leaf]) -> BTreeSet<Slug> {
-    let live = leaves.iter().filter(|leaf| leaf.entry().is_some());
-    live.map(|leaf| leaf.slug().clone()).collect()
 }
 
 /// Returns the slugs of the leaves that were only renumbered: their content is the same in `new`

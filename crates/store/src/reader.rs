@@ -18,11 +18,11 @@ use crate::rows::{
 };
 use crate::tables::{
     BLOCKED, ENTRIES, ENTRY_PLACES, HEAD_HISTORY, HEADS, IDENTITIES, KEPT, LEAVES, META,
-    META_NETWORK, META_OWN, META_SEQUENCE, PEER_MEMORY,
+    META_NETWORK, META_OWN, PEER_MEMORY,
 };
 use crate::{
-    Base, Changes, DeltaStream, OpenError, ReadError, StorageError, StoredCatalog, changes,
-    database, entries, identities, pins, record,
+    Base, DeltaStream, OpenError, ReadError, StorageError, StoredCatalog, database, entries,
+    identities, pins, record,
 };
 
 /// Read handle to the store. Each method call sees its own consistent snapshot.
@@ -354,20 +354,6 @@ impl Reader {
         };
         let blocked = self.blocked_in(&transaction, publisher)?;
         DeltaStream::new(&transaction, database, head, leaves, blocked).map(Some)
-    }
-
-    /// Returns up to `limit` changes after the sequence number `watermark`. Pass 0 to start at the
-    /// beginning.
-    pub fn changes_since(&self, watermark: u64, limit: usize) -> Result<Changes, ReadError> {
-        Ok(changes::since(&self.begin()?, watermark, limit)?)
-    }
-
-    /// Returns the sequence number of the last change.
-    pub fn sequence(&self) -> Result<u64, ReadError> {
-        Ok(record::read_number(
-            &self.begin()?.open_table(META)?,
-            META_SEQUENCE,
-        )?)
     }
 
     /// Returns the value saved under `name` by [`Store::put_peer_state`](crate::Store::put_peer_state).

@@ -89,7 +89,7 @@ fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), Stor
         ($($table:ident)+) => { $(copy_table(from, to, tables::$table)?;)+ };
     }
     copy_all!(
-        BLOCKED CHANGES CONFLICTS ENTRIES ENTRY_PLACES FORMER HEADS HEAD_HISTORY IDENTITIES
+        BLOCKED CONFLICTS ENTRIES ENTRY_PLACES FORMER HEADS HEAD_HISTORY IDENTITIES
         KEPT LAST_OWN LEAVES LOSERS LOST META OWN_HEADS
         PEER_MEMORY  TRUSTED
     );

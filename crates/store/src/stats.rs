@@ -3,8 +3,8 @@
 use kreisnetz_catalog::{Leaf, parse_head};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
-use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LAST_OWN, LEAVES, LOSERS, META, META_SEQUENCE};
-use crate::{ReadError, Reader, StorageError, alarm, entries, record, superseded};
+use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LAST_OWN, LEAVES, LOSERS, META};
+use crate::{ReadError, Reader, StorageError, alarm, entries, superseded};
 
 /// Statistics about the contents of the store.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -17,8 +17,6 @@ pub struct StoreStats {
     pub entries: u64,
     /// Total size of all entries in bytes, as stated in the signed heads.
     pub entry_bytes: u64,
-    /// Sequence number of the last change.
-    pub sequence: u64,
 }
 
 impl Reader {
@@ -38,7 +36,6 @@ impl Reader {
             leaves: transaction.open_table(LEAVES)?.len()?,
             entries: count_entries(&transaction)?,
             entry_bytes,
-            sequence: record::read_number(&transaction.open_table(META)?, META_SEQUENCE)?,
         })
     }
 

@@ -10,9 +10,9 @@ use redb::{Database, StorageBackend};
 
 use crate::open::require_current_layout;
 use crate::tables::{
-    BLOCKED, CHANGES, CONFLICTS, ENTRIES, ENTRY_PLACES, FORMAT, FORMER, HEAD_HISTORY, HEADS,
-    IDENTITIES, LAST_OWN, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN,
-    META_SEQUENCE, OWN_HEADS, PEER_MEMORY, TRUSTED,
+    BLOCKED, CONFLICTS, ENTRIES, ENTRY_PLACES, FORMAT, FORMER, HEAD_HISTORY, HEADS, IDENTITIES,
+    LAST_OWN, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN, OWN_HEADS,
+    PEER_MEMORY, TRUSTED,
 };
 use crate::{
     ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WriteBatch,
@@ -281,7 +281,7 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     transaction.open_table(ENTRY_PLACES)?;
     transaction.open_table(IDENTITIES)?;
     transaction.open_table(PEER_MEMORY)?;
-    transaction.open_table(CHANGES)?;
+
     transaction.open_table(CONFLICTS)?;
     transaction.open_table(LOSERS)?;
     transaction.open_table(OWN_HEADS)?;
@@ -294,7 +294,6 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     let mut meta = transaction.open_table(META)?;
     record::write(&mut meta, META_FORMAT, &FORMAT.to_be_bytes())?;
     record::write(&mut meta, META_NETWORK, network.as_bytes())?;
-    record::write(&mut meta, META_SEQUENCE, &0_u64.to_be_bytes())?;
     drop(meta);
     Ok(transaction.commit()?)
 }

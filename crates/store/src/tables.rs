@@ -87,20 +87,6 @@ pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lo
 /// Metadata of the store. The `META_…` constants define the keys and the formats of their values.
 pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
 
-/// The change log. Each row contains (publisher, signing time, changes).
-///
-/// The key is the sequence number of the row's last change.
-pub(crate) const CHANGES: TableDefinition<'_, u64, (Id, u64, Vec<LoggedChange<'_>>)> =
-    TableDefinition::new("changes_1");
-
-/// One item of the change log, as stored in a table. The four fields are:
-///
-/// - The slug.
-/// - The revision number of the new leaf, or 0 if there is no new leaf.
-/// - Whether the change replaces a live entry.
-/// - The reason, if the change is a withdrawal.
-pub(crate) type LoggedChange<'a> = (&'a str, u64, bool, Option<&'a str>);
-
 /// Metadata key for the layout version of the store, a `u64`. The current version is [`FORMAT`].
 pub(crate) const META_FORMAT: &str = "format";
 /// Metadata key for the CBOR-encoded alarm, if one is active.
@@ -114,11 +100,9 @@ pub(crate) const META_OWN: &str = "own";
 /// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. If the key is
 /// absent, the sum is computed from that table.
 pub(crate) const META_REFERENCES: &str = "references";
-/// Metadata key for the sequence number of the last change, a `u64` that starts at 0.
-pub(crate) const META_SEQUENCE: &str = "sequence";
 
 /// Current layout version.
-pub const FORMAT: u64 = 3;
+pub const FORMAT: u64 = 4;
 
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;

@@ -210,7 +210,7 @@ async function adopt (entry) {
   await clara.awaits(entry, () => clara.page.locator('main img').count())
   await clara.awaits(entry, () => clara.page.locator('a[href$="/files/Anleitung.pdf"]').count())
   assert.deepEqual(await clara.download('a[href$="/files/Anleitung.pdf"]'), PDF)
-  await clara.sees('nicht angegeben; Bedingungen beim Anbieter erfragen')
+  await clara.sees('nicht angegeben; Bedingungen beim Herausgeber erfragen')
   await clara.press('Beschlussvorlage erstellen')
   assert((await clara.download('a[href*="paper.docx"]')).includes('word/document.xml'))
 
@@ -221,7 +221,7 @@ async function adopt (entry) {
   await clara.press('Weiter zur Vorschau')
   await publish()
   await clara.press(TITLE)
-  await clara.sees('interessiert sich für')
+  await clara.sees('1 Kreis prüft es')
 
   await clara.page.goto(entry)
   await clara.press('Unsere Nutzung ändern')
@@ -288,7 +288,7 @@ async function remainingTasks (entry) {
     await anna.press('Weiter zur Vorschau')
     await submitAndApprove(approve)
   }
-  await bernd.press('Alle Vorschläge und Protokoll')
+  await bernd.press('Beitragen', 'Alle Vorschläge und Protokoll')
   await bernd.sees('zurückgegeben von bernd', 'eingereicht von anna')
   await bernd.check('log')
 
@@ -302,12 +302,8 @@ async function remainingTasks (entry) {
   await publish()
   await anna.awaits('/entries?q=Wohngeldantrag', 'Wohngeldantrag online')
   await anna.press('Wohngeldantrag online', 'Antworten')
-  await anna.fill({ 'Was können wir': 'Wir zeigen gern, wie unser Antrag aufgebaut ist.' })
-  await anna.press('Entfernen')
-  await anna.fill({ 'Eintrag 1': 'Wohngeldantrag' })
-  await anna.press('Suchen: Eintrag')
+  await anna.fill({ 'Unsere Antwort': 'Wir zeigen gern, wie unser Antrag aufgebaut ist.' })
   await anna.check('answer')
-  await anna.tick('Wohngeldantrag online (Frage, Lüchow-Dannenberg)')
   await anna.press('Weiter zur Vorschau')
   await anna.sees('Wohngeldantrag online (Lüchow-Dannenberg)', 'zur Freigabe')
 
@@ -318,14 +314,14 @@ async function remainingTasks (entry) {
   await clara.press('Weiter zur Vorschau')
   await publish()
 
-  await clara.press('Strategie')
+  await clara.press('Beitragen', 'Strategie')
   await clara.fill({ Titel: 'Digitalstrategie 2030', Von: '2026-01-01', 'Aus allen Aufgaben': 'Ehrenamtsbörse' })
   await clara.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Strategie.pdf', mimeType: 'application/pdf', buffer: PDF })
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Strategie.pdf', 'Ehrenamtsbörse')
   await publish()
 
-  await clara.press('Softwareliste hochladen')
+  await clara.press('Beitragen', 'Softwareliste hochladen')
   await clara.check('table')
   const table = 'Name;Hersteller;Kosten jährlich\nAktenplan;Muster AG;2.400\n;Ohne Namen GmbH;\n'
   await clara.page.getByLabel('Tabelle').setInputFiles({ name: 'Software.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
@@ -337,6 +333,7 @@ async function remainingTasks (entry) {
   await clara.sees('noch nicht veröffentlicht', '2.856')
   await publish()
 
+  await clara.press('Beitragen')
   const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))
   for (const path of [...kinds, '/edit/entries/county', '/edit/vouch', '/edit/searches']) {
     assert((await clara.page.goto(path)).ok(), path)

@@ -85,6 +85,7 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         ["proposals", id] => return preview::page(editor, id, None),
         ["proposals", id, "form"] => return form::stored(editor, id),
         ["searches"] => return searches::page(editor),
+        ["news"] => return crate::pages::news::page(editor.ui).map(Outcome::Page),
         ["new", kind] => new(layout::writable(kind).ok_or_else(not_found)?),
         ["answer"] => new(Kind::Offer),
         ["use"] => match reference {
@@ -108,8 +109,9 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         ["undo"] => Action::Undo,
         _ => return Err(not_found()),
     };
-    let is_release = matches!(segments, ["entries", _, "release"]);
-    form::blank(editor, &action, is_release)
+    let is_short = matches!(segments, ["entries", _, "release"])
+        || segments == ["answer"] && reference.is_some();
+    form::blank(editor, &action, is_short)
 }
 
 fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Outcome, Failure> {
@@ -117,6 +119,10 @@ fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Out
         ["proposals", id] => preview::decide(editor, id, form),
         ["proposals", id, "form"] => input::save(editor, id, form),
         ["searches"] => searches::change(editor, form),
+        ["news"] => {
+            editor.desk.mark_read(input::text(form, "done"))?;
+            Ok(Outcome::SeeOther(editor.ui.to("/edit/news")))
+        }
         _ => rejection(editor.ui, Rejection::Method, form).map(Outcome::Page),
     }
 }

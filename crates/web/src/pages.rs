@@ -15,3 +15,4 @@ pub(crate) mod publisher;
 pub(crate) mod search;
 pub(crate) mod start;
 pub(crate) mod status;
+pub(crate) mod task;

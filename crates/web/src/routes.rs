@@ -1,5 +1,6 @@
 //! URL routing.
 
+use crate::pages::task;
 use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use percent_encoding::percent_decode_str;
@@ -60,7 +61,13 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         (["product", ..], _)
-        | (["" | "about" | "accessibility" | "easy"] | ["publishers", _], "")
+        | (
+            ["" | "about" | "accessibility" | "easy"]
+            | ["publishers", _]
+            | ["tasks"]
+            | ["tasks", _],
+            "",
+        )
         | (["entries"], "" | "xlsx" | "json")
         | (["entries", _, _], "" | "json")
         | (["compare" | "map"], "" | "xlsx")
@@ -122,6 +129,8 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["product", _, ..], _) => {
             entry::page(ui, &percent_decode_str(&ui.path[1..]).decode_utf8_lossy())
         }
+        (["tasks"], "") => task::list(ui),
+        (["tasks", id], "") => task::page(ui, id),
         (["compare"], "") => compare::page(ui),
         (["compare"], "xlsx") => compare::workbook(ui),
         (["record"], "") => paper::record_page(ui),

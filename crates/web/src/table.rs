@@ -50,6 +50,24 @@ pub(crate) struct Detail {
     pub(crate) lines: Vec<Vec<Span>>,
 }
 
+impl Table {
+    pub(crate) fn without_empty_columns(mut self) -> Self {
+        for column in (1..self.headings.len()).rev() {
+            if self
+                .rows
+                .iter()
+                .all(|row| row.cells[column].text.is_empty() && row.cells[column].note.is_empty())
+            {
+                self.headings.remove(column);
+                self.rows
+                    .iter_mut()
+                    .for_each(|row| drop(row.cells.remove(column)));
+            }
+        }
+        self
+    }
+}
+
 impl Row {
     pub(crate) fn new(cells: Vec<Cell>, is_ours: bool) -> Self {
         Self {

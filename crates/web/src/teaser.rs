@@ -18,9 +18,7 @@ pub(crate) struct Teaser {
     pub(crate) summary: String,
     /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
-    pub(crate) why: String,
-    /// Additional notes about the solution.
-    pub(crate) notes: Vec<String>,
+
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,
     pub(crate) is_picked: bool,
@@ -52,11 +50,7 @@ impl Teaser {
         facts.push(Span::plain(&costs::brief(language, hit)));
         facts.push(Span::plain(&labels::mirror(language, entry)));
         facts.retain(|fact| !fact.text.is_empty());
-        let peers = hit.peer_uses.iter();
-        let notes = peers.map(|peer| solution::peer_use(language, peer));
-
         Self {
-            notes: notes.collect(),
             reference: entry.reference.clone(),
             href: ui.entry_href(&entry.reference),
             logo,
@@ -64,7 +58,7 @@ impl Teaser {
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),
             passage: passage(hit).unwrap_or_default(),
-            why: hit.why.text(language),
+
             facts,
             is_comparable: entry.is_adoptable() || ui.all("kind") == [entry.kind.as_str()],
             is_picked: ui.all("ref").contains(&entry.reference),
@@ -73,12 +67,12 @@ impl Teaser {
 }
 
 fn passage(hit: &SearchHit) -> Option<Vec<Span>> {
-    if hit.why.marks.is_empty() || hit.snippet == hit.entry.summary {
+    if hit.marks.is_empty() || hit.snippet == hit.entry.summary {
         return None;
     }
     let text = hit.snippet.as_ref()?.as_untrusted();
     let (mut spans, mut consumed) = (Vec::new(), 0);
-    for mark in &hit.why.marks {
+    for mark in &hit.marks {
         spans.push(Span::plain(text.get(consumed..mark.start)?));
         spans.push(Span {
             is_strong: true,

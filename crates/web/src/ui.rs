@@ -182,11 +182,12 @@ impl<'a> Ui<'a> {
         self.href(path, self.pairs())
     }
 
+    /// Returns the URL of an entry, a product or a task.
     pub(crate) fn entry_href(&self, reference: &str) -> String {
-        let folder = if ProductKey::from_address(reference).is_some() {
-            ""
-        } else {
-            "/entries"
+        let folder = match ProductKey::from_address(reference) {
+            Some(_) => "",
+            None if kreisnetz_entries::task::by_id(reference).is_some() => "/tasks",
+            None => "/entries",
         };
         self.to(&format!("{folder}/{}", encode_segments(reference)))
     }
@@ -356,7 +357,11 @@ impl Ui<'_> {
         let item = |key, path| Link::new(self.say(key), self.to(path)).current(self.path == path);
         let news = Some(self.overview.news.len() as u64).filter(|count| *count > 0);
         if !self.has_county() {
-            let mut menu = vec![item("web-search", "/entries"), item("web-counties", "/map")];
+            let mut menu = vec![
+                item("web-search", "/entries"),
+                item("tasks-title", "/tasks"),
+                item("web-counties", "/map"),
+            ];
             menu.extend(
                 self.is_public()
                     .then(|| item("web-public-connect", "/connect")),
@@ -365,6 +370,7 @@ impl Ui<'_> {
         }
         vec![
             item("web-search", "/entries"),
+            item("tasks-title", "/tasks"),
             item("web-news", "/new").note(news.map(|count| self.number(count)).unwrap_or_default()),
             item("ours-title", "/ours"),
             item("web-counties", "/map"),

@@ -3,6 +3,8 @@
 //! Foreign text appears only in the details of a section. Details are wrapped and indented, and
 //! their links are defanged, so they cannot pass for a heading or a link of ours.
 
+use kreisnetz_entries::ProductKey;
+use kreisnetz_present::wording::labels;
 use std::collections::BTreeSet;
 use std::time::SystemTime;
 
@@ -60,6 +62,20 @@ impl Composer {
         self.message(Audience::Staff, &subject, sections)
     }
 
+    /// Says that proposals were submitted or returned. Titles and authors are only for signed-in users.
+    pub(super) fn proposal_event(&self, event: &str, count: usize) -> Message {
+        let subject = self
+            .language
+            .text(&format!("mail-{event}"), &args!["count" => count]);
+        let section = Section {
+            heading: subject.clone(),
+            details: vec![self.language.say(&format!("mail-{event}-text"))],
+            next: self.link("/edit/proposals"),
+            origin: None,
+        };
+        self.message(Audience::Staff, &subject, vec![section])
+    }
+
     pub(super) fn alarm(&self, check: &Check) -> Message {
         let subject = self.language.say("mail-subject-alarm");
         // The hint applies only to a false alarm, so it must not appear as the next step.
@@ -93,8 +109,18 @@ impl Composer {
 
     pub(super) fn item(&self, item: &InboxItem) -> Section {
         let language = self.language;
-        let label = language.say(&format!("web-news-label-{}", item.what.name()));
-        let summary = notices::summary(language, item, item.about.as_deref().unwrap_or_default());
+        // A county's name comes from the official list. Any other name is foreign text.
+        let county = item
+            .publisher
+            .as_ref()
+            .and_then(labels::county_of)
+            .map(|it| it.name());
+        let values = args!["what" => item.what.name(), "county" => county.map_or_else(|| language.say("mail-partner"), str::to_owned)];
+        let summary = notices::summary(
+            language,
+            item,
+            &item.about_title.as_ref().map(line).unwrap_or_default(),
+        );
         let versions = (item.version_after.as_ref()).map(|after| match &item.version_before {
             Some(before) => args!["before" => before, "after" => after],
             None => args!["before" => "none", "after" => after],
@@ -104,9 +130,16 @@ impl Composer {
             title.filter(|title| !summary.contains(title)),
             Some(summary),
             versions.map(|values| language.text("mail-versions", &values)),
+            language.try_text(&format!("mail-to-do-{}", item.what.name()), &args![]),
+            item.contact.as_ref().map(|it| {
+                language.text(
+                    "mail-contact",
+                    &args!["contact" => labels::format_contact(it)],
+                )
+            }),
         ];
         Section {
-            heading: format!("{label}: {}", defang(&item.reference)),
+            heading: language.text("mail-heading", &values),
             details: details.iter().flatten().map(|it| defang(it)).collect(),
             next: Some(self.entry_link(&item.reference)),
             origin: Some(Origin::Inbox(item.id.clone())),
@@ -114,7 +147,7 @@ impl Composer {
     }
 
     pub(super) fn hit(&self, words: &str, entry: &Entry) -> Section {
-        let values = args!["words" => words, "ref" => &entry.reference];
+        let values = args!["words" => words];
         let title = quoted(self.language, &entry.title, SUMMARY_CHARS);
         let title = format!("{title}, {}", line(&entry.publisher.name));
         let summary = (entry.summary.iter()).map(|it| truncate_words(&line(it), SUMMARY_CHARS));
@@ -185,6 +218,7 @@ impl Composer {
             created: self.now,
             subject: terminal::line(&format!("[{}] {subject}", self.node)),
             sections,
+            greeting: self.language.say("mail-greeting"),
             footer: self.language.say("mail-footer"),
             delivered_to: BTreeSet::new(),
         }
@@ -196,13 +230,18 @@ impl Composer {
 
     fn entry_link(&self, reference: &str) -> String {
         let segments: Vec<String> = reference.split('/').map(encode_path).collect();
-        let link = self.link(&format!("/entries/{}", segments.join("/")));
+        let folder = if ProductKey::from_address(reference).is_some() {
+            ""
+        } else {
+            "/entries"
+        };
+        let link = self.link(&format!("{folder}/{}", segments.join("/")));
         link.unwrap_or_else(|| format!("kreisnetz show {}", defang(reference)))
     }
 }
 
 pub(super) fn body(message: &Message) -> String {
-    let mut lines = Vec::new();
+    let mut lines = vec![message.greeting.clone(), String::new()];
     for section in &message.sections {
         lines.push(terminal::line(&section.heading));
         let details = section.details.iter().flat_map(|text| wrap(text));

@@ -37,6 +37,7 @@ pub(super) struct Message {
     pub(super) created: u64,
     pub(super) subject: String,
     pub(super) sections: Vec<Section>,
+    pub(super) greeting: String,
     pub(super) footer: String,
     pub(super) delivered_to: BTreeSet<String>,
 }

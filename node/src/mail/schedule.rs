@@ -96,6 +96,8 @@ pub(super) struct Schedule {
     /// ID of the last reported alarm about misuse of our signing key.
     alarm: Option<String>,
     searches: BTreeMap<String, KnownHits>,
+    /// The submissions and the returns of proposals that were reported.
+    proposals: [BTreeSet<String>; 2],
 }
 
 impl Schedule {
@@ -149,13 +151,15 @@ impl Schedule {
     }
 
     /// Queues alerts for new urgent inbox items, one message per county. On the very first call,
-    /// only recalls trigger an alert.
+    /// only recalls and contracts trigger an alert.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
             self.last_digest = Some(now);
             self.digested = ids(items.iter());
-            self.alerted = ids(items.iter().filter(|item| item.what != InboxKind::Recall));
+            self.alerted = ids(items.iter().filter(|item| {
+                !matches!(item.what, InboxKind::Recall | InboxKind::ContractEnding)
+            }));
         }
         let urgent = || items.iter().filter(|item| is_urgent(item.what));
         // Forget vanished items, so that a recall that returns after its all-clear is new.
@@ -176,6 +180,25 @@ impl Schedule {
             if is_allowed && self.outbox.push(composer.alert(&items)) {
                 times.push(now);
                 self.alerted.extend(ids(items.into_iter()));
+            }
+        }
+    }
+
+    /// Queues a message for newly submitted proposals, and one for newly returned ones.
+    pub(super) fn report_proposals(
+        &mut self,
+        composer: &Composer,
+        submitted: BTreeSet<String>,
+        returned: BTreeSet<String>,
+    ) {
+        let events = [(submitted, "submitted"), (returned, "returned")];
+        for (reported, (current, event)) in self.proposals.iter_mut().zip(events) {
+            if current.is_subset(reported)
+                || self
+                    .outbox
+                    .push(composer.proposal_event(event, current.len()))
+            {
+                *reported = current;
             }
         }
     }
@@ -258,6 +281,7 @@ const fn is_urgent(kind: InboxKind) -> bool {
             | InboxKind::Blocked
             | InboxKind::PublisherReturned
             | InboxKind::FilesChanged
+            | InboxKind::ContractEnding
     )
 }
 

@@ -160,7 +160,7 @@ fn mail_digest_has_an_item_limit_per_county() {
         panic!("two messages")
     };
     assert!(first.contains("b/e0") && first.contains("listed here: 490"));
-    assert!(second.starts_with("2 proposals are waiting for approval.\n\n-- "));
+    assert!(second.starts_with("Hello,\n\n2 proposals are waiting for approval.\n\n-- "));
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn erased_text_is_removed_from_queued_messages() {
     schedule.outbox.redact("outdated", |_, _| Some(Vec::new()));
     assert!(!json!(schedule).to_string().contains("Secret"));
     schedule.outbox.redact("outdated", |_, _| None);
-    assert!(drain(&mut schedule)[0].contains("a/e0\n  | outdated\n"));
+    assert!(drain(&mut schedule)[0].contains("that we use\n  | outdated\n"));
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn untrusted_text_cannot_forge_lines_or_links() {
     );
     item.title = Some(title.into());
     let text = body(&at(0).alert(&[&item]));
-    let (section, _) = text.split_once("\n\n").unwrap();
+    let section = text.split("\n\n").nth(1).unwrap();
     let ours = section.lines().filter(|line| !line.starts_with("  | "));
     assert_eq!(ours.count(), 2, "{text}");
     assert!(
@@ -330,4 +330,38 @@ async fn reports_outcome_of_sendmail_delivery() {
         text.contains("\nSubject: [kreisnetz] Test message\n"),
         "{text}"
     );
+}
+
+#[test]
+fn each_contract_reminder_is_mailed_once() {
+    // The first reminder was due before the node had ever run.
+    let mut schedule = Schedule::default();
+    for (days, reminder, mails) in [
+        (0, 12, 1),
+        (1, 12, 0),
+        (200, 6, 1),
+        (201, 6, 0),
+        (300, 3, 1),
+    ] {
+        let items = [item("contract_ending", "a", reminder)];
+        schedule.alert(&at(days * DAY), &items);
+        schedule.digest(&at(days * DAY), &items, &BTreeMap::new(), 0);
+        assert_eq!(drain(&mut schedule).len(), mails, "day {days}");
+        schedule = serde_json::from_value(json!(schedule)).unwrap();
+    }
+}
+
+#[test]
+fn submitted_and_returned_proposals_are_mailed_at_once() {
+    let mut schedule = started();
+    let mut mails = |submitted: &[&str], returned: &[&str]| {
+        let [submitted, returned] =
+            [submitted, returned].map(|ids| ids.iter().map(|id| (*id).to_owned()).collect());
+        schedule.report_proposals(&at(1), submitted, returned);
+        drain(&mut schedule).concat()
+    };
+    assert!(mails(&["a 1"], &[]).contains("A proposal awaits approval"));
+    assert_eq!(mails(&["a 1"], &[]), "");
+    assert!(mails(&[], &["a 2"]).contains("A proposal has been returned"));
+    assert!(mails(&["a 3"], &[]).contains("awaits approval"));
 }

@@ -204,7 +204,7 @@ impl County {
                 .await?;
             // Like the daemon, wait for the index while the head propagates.
             let (index, own) = (self.shelf.index(), self.publisher);
-            tokio::spawn(async move { index.wait_indexed(own, slugs).await });
+            tokio::spawn(async move { index.wait_own_indexed().await });
             Ok(signed)
         })
     }

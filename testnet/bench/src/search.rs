@@ -263,7 +263,7 @@ fn ours(folder: &Path, documents: &[Document]) -> anyhow::Result<Searcher> {
     let index = Index::open_or_create(folder)?;
     let mut writer = index.writer()?;
     for (number, document) in documents.iter().enumerate() {
-        writer.replace(document)?;
+        writer.add(document)?;
         if number % COMMIT_EVERY == COMMIT_EVERY - 1 {
             writer.commit(1)?;
         }

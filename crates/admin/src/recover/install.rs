@@ -105,7 +105,7 @@ impl Installation<'_> {
         for folder in [home.blobs(), home.index()] {
             create_folder(&folder, FOLDER_MODE)?;
         }
-        // The new store reuses sequence numbers that an old index has already seen.
+        // An old index may hold words of entries that the new store lacks.
         index::folder::clear(&home.index()).map_err(|error| io_failure(&home.index(), &error))?;
         store::create(home, self.signer.identity())
     }

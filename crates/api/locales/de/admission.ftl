@@ -68,7 +68,7 @@ hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
 
-vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Anbieters in keiner Suche mehr.
+vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Herausgebers in keiner Suche mehr.
 vouch-withdraw-go-on = Bürgschaft zurücknehmen? [j/N]
 pending-hidden =
     { $count ->
@@ -83,11 +83,11 @@ hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
 vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Identität dieses AGS: { $id }
 lapsing =
     { $count ->
-        [one] Dadurch verliert 1 Anbieter die Mitgliedschaft; seine
-       *[other] Dadurch verlieren { $count } Anbieter die Mitgliedschaft; ihre
+        [one] Dadurch verliert 1 Herausgeber die Mitgliedschaft; seine
+       *[other] Dadurch verlieren { $count } Herausgeber die Mitgliedschaft; ihre
     } Einträge erscheinen dann in keiner Suche mehr:
 lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit kreisnetz pending.
-recover-vouches = Ihre Bürgschaften für diese Anbieter enden: { $names }
+recover-vouches = Ihre Bürgschaften für diese Herausgeber enden: { $names }
 trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/N]
 counts-duplicate = nein: eine andere gilt diesem AGS
 counts-over_limit = nein: Höchstzahl überschritten

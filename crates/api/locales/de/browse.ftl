@@ -22,17 +22,17 @@ list-column-topic = Handlungsfeld
 list-column-name = Name
 list-column-land = Land
 list-column-distance = km
-list-next-views = kreisnetz liste alle (oder themen, kreise, ähnliche, neueste, meistgenutzt)
+list-next-views = kreisnetz liste alle (oder aufgaben, andere, kreise, neueste, meistgenutzt)
 list-next-topic = kreisnetz liste { $name }
 list-next-show = kreisnetz zeige { $name }
 list-next-profile = kreisnetz zeige { $name }/county
 list-next-all = kreisnetz zeige { $name } --all
-show-also-county = „{ $name }“ ist auch ein Anbieter: kreisnetz zeige { $county }/
+show-also-county = „{ $name }“ ist auch ein Herausgeber: kreisnetz zeige { $county }/
 show-also-entry = „{ $name }“ ist auch ein Eintrag: kreisnetz zeige { $ref }
 
 error-usage-list = Eine Liste „{ $value }“ gibt es nicht
 hint-usage-list =
-    möglich sind themen, kreise, nachbarn, ähnliche, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
+    möglich sind themen, kreise, nachbarn, aufgaben, andere, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
     danach suchen: kreisnetz suche { $words }
 error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
 hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
@@ -90,7 +90,7 @@ hint-unknown_command-log =
 hint-unknown_command-diff =
     zwei Einträge nebeneinander: kreisnetz vergleiche EINTRAG EINTRAG
     was ein Kreis anbietet und nutzt: kreisnetz zeige KREIS
-    was ähnliche Kreise nutzen: kreisnetz liste ähnliche
+    was ähnliche Kreise nutzen: kreisnetz liste andere
     Änderungen seit Ihrer Nachnutzung: kreisnetz zeige EINTRAG --diff
     Ihre unveröffentlichten Änderungen: kreisnetz veröffentlichen --dry-run
 hint-unknown_command-approve =
@@ -115,8 +115,8 @@ help-command-list =
       themen               die Handlungsfelder mit der Zahl ihrer Einträge
       kreise               alle Mitglieder
       nachbarn [KREIS]     die Mitglieder in der Nähe Ihres Kreises oder von KREIS
-      ähnliche [KREIS]     was ähnliche Kreise nutzen, von wem, zu welchem Preis;
-                           weitere Wörter grenzen ein: ähnliche E-Akte
+      aufgaben             die Aufgaben, zu denen etwas eingetragen ist
+      andere [KREIS]       was ähnliche Kreise haben, Ihrer aber nicht
       neueste              zuletzt angelegte oder geänderte Einträge
       meistgenutzt         Einträge, die die meisten Kreise nutzen
       alle                 alle Einträge

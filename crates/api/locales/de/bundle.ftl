@@ -3,11 +3,11 @@
 error-usage-publiccode_software = { $ref } ist keine Software
 error-usage-publiccode_repository = { $ref } nennt keine Adresse des Quelltexts, die publiccode.yml verlangt
 error-usage-publiccode_contractor = { $ref } wird vertraglich gepflegt, nennt aber keine Einrichtung oder kein Vertragsende
-error-usage-publiccode_contact = Weder { $ref } noch der Anbieter nennt eine Kontaktstelle
+error-usage-publiccode_contact = Weder { $ref } noch der Herausgeber nennt eine Kontaktstelle
 error-usage-publiccode_language = { $ref } nennt seine Sprachen nicht mit Kürzeln wie de oder en
 error-usage-publiccode_description = { $ref } hat keine Beschreibung mit mindestens 150 Zeichen, die publiccode.yml verlangt
 error-usage-publiccode_missing = In { $ref } fehlt die Angabe „{ $field }“, die publiccode.yml verlangt
-hint-usage-publiccode = das kann nur der Anbieter ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
+hint-usage-publiccode = das kann nur der Herausgeber ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 
 export-done =
     { $file }: { $catalogs ->
@@ -55,7 +55,7 @@ import-refused =
         [one] 1 Katalog wurde
        *[other] { $count } Kataloge wurden
     } nicht übernommen:
-import-nobody = unbekannter Anbieter
+import-nobody = unbekannter Herausgeber
 import-cut_off = die Datei ist abgeschnitten; kopieren Sie sie neu und wiederholen Sie den Befehl
 import-altered = die Datei wurde nachträglich verändert; übernommen wurden nur geprüfte Kataloge
 import-next = Weiter: derselbe Befehl ohne --dry-run
@@ -63,14 +63,14 @@ import-next = Weiter: derselbe Befehl ohne --dry-run
 refused-encoding_invalid = das Datenformat ist ungültig
 refused-unknown_version = er erfordert eine neuere Version von kreisnetz
 refused-network_mismatch = er gehört zu einem anderen Netz
-refused-not_admitted = sein Anbieter ist nicht aufgenommen
-refused-signature_invalid = die Signatur stammt nicht vom Anbieter
+refused-not_admitted = sein Herausgeber ist nicht aufgenommen
+refused-signature_invalid = die Signatur stammt nicht vom Herausgeber
 refused-bad_identity = seine Identität ist ungültig
 refused-hash_mismatch = die Einträge weichen von den signierten ab
 refused-internal = er ließ sich nicht mit Ihrem Katalog zusammenführen; der Grund steht im Protokoll des Knotens
 refused-cut_off = er ist in der Datei nur unvollständig enthalten
 
-warning-no_export_url = Dateien ohne Abrufadresse wurden weggelassen: { $where }; der Anbieter kann dafür export_url im Eintrag „node“ eintragen
+warning-no_export_url = Dateien ohne Abrufadresse wurden weggelassen: { $where }; der Herausgeber kann dafür export_url im Eintrag „node“ eintragen
 warning-bundle_cut_off = das Bündel ist abgeschnitten
 warning-bundle_altered = das Bündel wurde nachträglich verändert
 

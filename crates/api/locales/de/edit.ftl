@@ -17,7 +17,7 @@ edit-none-open = Zurzeit ist kein Vorschlag offen.
 edit-log = Protokoll
 edit-log-text = Die letzten Vorgänge. Das Protokoll bleibt in unserem Haus.
 edit-column-proposal = Vorschlag
-edit-column-state = Zustand
+edit-column-state = Stand
 edit-column-editors = Bearbeitet von
 edit-column-changed = Zuletzt geändert
 edit-column-event = Vorgang
@@ -95,7 +95,7 @@ edit-offer-title = Antwort auf „{ $title }“
 
 edit-version = derzeit Version { $value }
 edit-optional = { $value } (freiwillig)
-edit-required-when = Erforderlich im Zustand: { $value }.
+edit-required-when = Erforderlich beim Stand: { $value }.
 edit-chars-min = Mindestens { $value } Zeichen.
 edit-lines = Eine Angabe je Zeile.
 edit-place = Name des Kreises oder achtstelliger Gemeindeschlüssel.
@@ -116,6 +116,7 @@ edit-label-offer-description = Was können wir berichten oder anbieten?
 edit-hint-request-title = Wenige Worte genügen, etwa „Wohngeldantrag online“.
 edit-label-request-description = Was möchten wir wissen?
 edit-label-adoption-description = Hinweis für andere Kreise
+edit-hint-adoption-contract_until = Zwölf, sechs und drei Monate vorher werden wir daran erinnert.
 edit-hint-adoption-experience = Was läuft gut, was war schwierig?
 edit-label-costs-covers = Was ist in den Beträgen enthalten?
 edit-label-costs-estimate = Die Beträge sind geschätzt
@@ -257,7 +258,7 @@ edit-item-links = Link
 edit-preview = Vorschau
 edit-by = Vorschlag von { $value }
 edit-published-entry = Zum veröffentlichten Eintrag
-edit-lead-approve = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben. Sie werden im Namen des Hauses veröffentlicht.
+edit-lead-approve = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben, denn sie erscheinen im Namen des Hauses.
 edit-lead-submit = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben und reichen Sie den Vorschlag dann zur Freigabe ein.
 edit-lead-waiting = Der Vorschlag ist eingereicht und wartet auf die Freigabe.
 edit-lead-four-eyes = Der Vorschlag ist eingereicht. Nach dem Vier-Augen-Prinzip muss ihn jemand freigeben, der nicht daran mitgearbeitet hat.
@@ -292,7 +293,7 @@ edit-return-now = Zurückgeben
 edit-comment-missing = Bitte schreiben Sie dazu, was geändert werden soll.
 edit-changed-meanwhile = Es wurde nichts veröffentlicht, weil sich der Vorschlag oder der Eintrag inzwischen geändert hat. Bitte prüfen Sie den neuen Stand.
 edit-warning-recall_unexplained = Bitte rufen Sie die Lösung zusätzlich mit einer Begründung zurück. Erst dann werden alle betroffenen Kreise gewarnt.
-edit-warning-recalled = Der Anbieter hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
+edit-warning-recalled = Der Herausgeber hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
 
 ## Errors in a form
 

@@ -31,11 +31,6 @@ heading-same-vendor = Vom Hersteller
 sourcing-paid = gegen Entgelt
 sourcing-free = kostenfrei
 heading-notes = Bemerkungen
-sourcing-count =
-    { $name } ({ $count ->
-        [one] 1 Kreis
-       *[other] { $count } Kreise
-    })
 sourcing-provider = Dienstleister: { $name }
 sourcing-until = Vertrag bis { $day }
 sourcing-more = und { $count } weitere

@@ -62,7 +62,7 @@ error-usage-address =
 error-usage-doctor_target = „{ $value }“ ist weder eine Datei noch eine Adresse wie https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480
 error-usage-stage = Ein Wechsel von „{ TERM($before, of: "stage") }“ zu „{ TERM($stage, of: "stage") }“ ist nicht möglich
 error-usage-slug = „{ $value }“ ist als Name nicht zulässig; erlaubt sind a bis z, Ziffern und Bindestriche, etwa rufbus-app
-error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie nur Einträge anderer Anbieter
+error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie nur Einträge anderer Herausgeber
 error-usage-compare_number = Vergleichen lassen sich 2 bis 6 Einträge, nicht { $number }
 error-usage-table_ending = Tabellen werden als .xlsx geschrieben, das auch LibreOffice öffnet
 error-usage-compare_kinds = Einträge dieser Arten lassen sich nicht miteinander vergleichen: { TERM($kinds, of: "kind") }
@@ -92,7 +92,7 @@ error-files_incomplete-held_bytes = Erst { $held_bytes } von { $total_bytes } By
 
 error-not_found = Unter diesem Namen wurde nichts gefunden
 error-not_found-ref = Einen Eintrag { $ref } gibt es nicht
-error-not_found-county = Einen Kreis oder Anbieter „{ $county }“ gibt es nicht
+error-not_found-county = Einen Kreis oder Herausgeber „{ $county }“ gibt es nicht
 error-not_found-no_catalog = Von { $county } liegt hier noch kein Katalog vor
 error-not_found-version = { $ref } gibt es hier nicht in der Version { $version }
 error-not_found-adoption = Dieser Kreis nutzt { $ref } nicht
@@ -106,8 +106,8 @@ error-not_found-host = Der Hostname { $host } ist nicht freigegeben; tragen Sie 
 error-not_found-route = Die Steuerschnittstelle kennt { $route } nicht
 
 error-withdrawn = Der Eintrag wurde zurückgezogen
-error-withdrawn-reason = { $ref } wurde vom Anbieter zurückgezogen: { TERM($reason, of: "withdraw-reason") }
-error-withdrawn-ref = { $ref } wurde vom Anbieter zurückgezogen
+error-withdrawn-reason = { $ref } wurde vom Herausgeber zurückgezogen: { TERM($reason, of: "withdraw-reason") }
+error-withdrawn-ref = { $ref } wurde vom Herausgeber zurückgezogen
 
 error-expectation_failed = Der Katalog hat sich inzwischen geändert
 error-expectation_failed-expected = Der Katalog steht bei Nr. { $actual }, nicht { $expected }
@@ -133,8 +133,8 @@ error-exists-link = { $path } ist eine Verknüpfung oder keine gewöhnliche Date
 
 error-vouch_limit = Die Höchstzahl an Bürgschaften ist erreicht
 
-error-recalled = Der Eintrag wurde vom Anbieter zurückgerufen
-error-recalled-ref = { $ref } wurde vom Anbieter zurückgerufen
+error-recalled = Der Eintrag wurde vom Herausgeber zurückgerufen
+error-recalled-ref = { $ref } wurde vom Herausgeber zurückgerufen
 
 error-declined = Abgebrochen; es wurde nichts geändert
 
@@ -202,21 +202,21 @@ error-permission_denied-socket = Keine Berechtigung: { $socket }
 error-permission_denied-key_file = Der Schlüssel { $file } darf nicht gelesen werden
 error-permission_denied-owner = { $home } gehört { $owner }; { $user } darf den Knoten darin nicht starten
 
-error-signature_invalid = Eine Signatur stammt nicht vom Anbieter
+error-signature_invalid = Eine Signatur stammt nicht vom Herausgeber
 error-signature_invalid-publisher = Eine Signatur stammt nicht von { $publisher }
 
 error-hash_mismatch = Der Inhalt weicht vom signierten ab
 error-hash_mismatch-path = { $path }: Der Inhalt weicht vom signierten ab
-error-hash_mismatch-checksum = Die Dateiliste des Anbieters nennt eine falsche Prüfsumme (SHA-256); die Dateien werden nicht herausgegeben
+error-hash_mismatch-checksum = Die Dateiliste des Herausgebers nennt eine falsche Prüfsumme (SHA-256); die Dateien werden nicht herausgegeben
 
 error-encoding_invalid = Die Daten haben ein ungültiges Format
 error-encoding_invalid-manifest = Die Dateiliste verletzt eine Regel: { $why } ({ $reason })
 error-encoding_invalid-entry_files = { $ref } verletzt die Regeln für Einträge; die Dateien werden weder abgerufen noch herausgegeben
 
-error-not_admitted = Der Anbieter ist nicht aufgenommen
+error-not_admitted = Der Herausgeber ist nicht aufgenommen
 error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
-error-blocked = Der Eintrag oder sein Anbieter ist gesperrt
+error-blocked = Der Eintrag oder sein Herausgeber ist gesperrt
 error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
@@ -241,7 +241,7 @@ error-disk_full-others = Auf dem Datenträger ist zu wenig Platz für Kataloge a
 error-disk_full-path = Der Datenträger ist voll: { $path }
 
 error-quota = Das Kontingent ist erschöpft
-error-quota-publisher = Von den Dateien eines Anbieters verwahrt ein Knoten höchstens { $limit } Bytes
+error-quota-publisher = Von den Dateien eines Herausgebers verwahrt ein Knoten höchstens { $limit } Bytes
 error-quota-total = Die für andere verwahrten Dateien belegen bereits { $limit } Bytes (assets.total)
 
 error-store_damaged = Die Datenbank ist beschädigt

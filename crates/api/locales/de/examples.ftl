@@ -36,7 +36,7 @@ help-examples-search =
 help-examples-list =
     kreisnetz liste themen
     kreisnetz liste neueste --topic Verkehr
-    kreisnetz liste ähnliche uelzen
+    kreisnetz liste andere uelzen
 
 help-examples-show =
     kreisnetz zeige uelzen/kuubu

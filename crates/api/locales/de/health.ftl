@@ -61,11 +61,11 @@ check-restart_needed = diese geänderten Einstellungen gelten erst nach einem Ne
 check-restart_needed-hint = sudo systemctl restart kreisnetz
 check-not_admitted =
     { $cause ->
-        [charter] die Satzung sperrt diesen Anbieter
+        [charter] die Satzung sperrt diesen Herausgeber
         [unfounded] das Netz ist noch nicht gegründet
         [rival] Mitglied mit diesem AGS ist eine andere Identität
-        [stopped] nach dem hier gespeicherten Stand ist dieser Anbieter kein Mitglied, weil Bürgschaften fehlen
-       *[vouches] dieser Anbieter ist kein Mitglied, weil Bürgschaften fehlen
+        [stopped] nach dem hier gespeicherten Stand ist dieser Herausgeber kein Mitglied, weil Bürgschaften fehlen
+       *[vouches] dieser Herausgeber ist kein Mitglied, weil Bürgschaften fehlen
     }; andere sehen den Katalog nicht
 check-not_admitted-hint =
     { $cause ->
@@ -75,7 +75,7 @@ check-not_admitted-hint =
         [stopped] neue Bürgschaften abrufen: kreisnetz sync; was dann noch fehlt, zeigt kreisnetz pending
        *[vouches] Kreise um eine Bürgschaft bitten; was fehlt, zeigt kreisnetz pending
     }
-check-recalled = vom Anbieter zurückgerufen und bei Ihnen im Einsatz: { $names }
+check-recalled = vom Herausgeber zurückgerufen und bei Ihnen im Einsatz: { $names }
 check-recalled-hint = kreisnetz zeige { $first }
 check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries ->
         [0] 0
@@ -87,11 +87,11 @@ check-files_to_delete-hint = zum Löschen: kreisnetz adopt { $first } --stage en
 check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }
 check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: kreisnetz trust KREIS --block
 check-store_full = die Kataloge haben die Höchstgröße des Bestands erreicht; am größten sind { $names }
-check-store_full-hint = sprechen Sie diese oder einen Treuhänder an, oder sperren Sie einen Anbieter hier: kreisnetz trust KREIS --block
+check-store_full-hint = sprechen Sie diese oder einen Treuhänder an, oder sperren Sie einen Herausgeber hier: kreisnetz trust KREIS --block
 check-copies_full = der Platz für die Dateien anderer ist belegt, vor allem durch { $names }
 check-copies_full-hint = andere Kreise springen ein; wenn Sie mehr verwahren möchten, erhöhen Sie assets.total
 check-undelivered = ein neuerer Katalog wurde angekündigt, ließ sich aber nicht abrufen: { $names }
-check-undelivered-hint = der Knoten versucht es weiter; bleibt es dabei, geben Sie dem Anbieter Bescheid
+check-undelivered-hint = der Knoten versucht es weiter; bleibt es dabei, geben Sie dem Herausgeber Bescheid
 check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
 check-few_copies-hint = diesen Knoten laufen lassen und sichern; kreisnetz doctor zeigt, ob er andere erreicht, kreisnetz zeige { $first } die Kopien
 

@@ -202,7 +202,7 @@ help-command-adopt =
       -o, --to ORDNER      die Dateien dort speichern, mit SHA256SUMS
       --update             die aktuelle Version als eingesetzt vermerken
       --publish-version[=nein]  die sonst private Version veröffentlichen
-      --despite-recall     trotz eines Rückrufs durch den Anbieter
+      --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
 
 help-command-download =
@@ -293,7 +293,7 @@ help-command-vouch =
 help-command-pending =
     kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
 
-    Zeigt Anbieter, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
+    Zeigt Herausgeber, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
     melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
     kreisnetz hilfe admission.
 
@@ -363,8 +363,8 @@ help-command-charter =
         --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
         --drop KREIS             dieses Mitglied braucht Bürgschaften
         --address KREIS=HOST     ersetzt die Adressen eines Treuhänders; mehrfach
-        --block KREIS|EINTRAG    sperrt einen Anbieter oder endgültig einen Eintrag
-        --unblock KREIS          hebt die Sperre eines Anbieters auf
+        --block KREIS|EINTRAG    sperrt einen Herausgeber oder endgültig einen Eintrag
+        --unblock KREIS          hebt die Sperre eines Herausgebers auf
         --merge DATEI            führt das Netz dieser Satzung mit Ihrem zusammen
         --name NAME              der Name des Netzes
       charter sign DATEI         zeigt die Änderungen und unterzeichnet sie
@@ -572,6 +572,8 @@ help-command-new =
     Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage.
 
       --title WORTE        der Titel
+      --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe
+      --answer REF         statt ART: beantwortet die Frage eines anderen Kreises
 help-command-edit =
     kreisnetz bearbeiten NAME: ändert einen eigenen Eintrag im Editor
 

@@ -43,7 +43,7 @@ hint-vouch_limit =
     bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie eine Bürgschaft
     zurück: kreisnetz bürgen KREIS --withdraw
 hint-recalled =
-    fragen Sie den Anbieter; der Kontakt steht in der Anzeige
+    fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
     trotzdem nachnutzen: --despite-recall
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
@@ -83,7 +83,7 @@ hint-permission_denied-system = die Einstellungen des Rechners gehören root: su
 hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner (chown { $runs_as }, bei einem FAT-Stick mount -o uid={ $runs_as }); /root ist dafür ungeeignet
 hint-signature_invalid = aus anderer Quelle noch einmal holen
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-hash_mismatch-checksum = den Anbieter bitten, die Dateien neu zu veröffentlichen
+hint-hash_mismatch-checksum = den Herausgeber bitten, die Dateien neu zu veröffentlichen
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
 hint-encoding_invalid-entry_files = die Gründe nennt: kreisnetz zeige { $ref }
 hint-not_admitted = kreisnetz hilfe admission

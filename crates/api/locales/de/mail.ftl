@@ -14,13 +14,13 @@ mail-subject-lost = Nachrichten sind möglicherweise verloren gegangen
 mail-test = Diese Nachricht wurde mit „kreisnetz doctor“ versandt. Sie müssen nichts tun.
 mail-lost = Die Datei mail.json im Datenordner war nicht lesbar und wurde neu angelegt. Bitte prüfen Sie den Datenträger und lesen Sie den Posteingang: kreisnetz posteingang
 mail-outdated = Diese Nachricht konnte erst verspätet zugestellt werden und ist inzwischen überholt. Bitte sehen Sie sich den aktuellen Stand an.
-mail-footer = Diese Nachricht wurde automatisch von kreisnetz versandt. Zeilen mit einem senkrechten Strich können Texte anderer Anbieter enthalten. Empfänger und Häufigkeit stellt Ihre IT ein.
+mail-footer = Diese Nachricht wurde automatisch von kreisnetz versandt. Zeilen mit einem senkrechten Strich können Texte anderer Herausgeber enthalten. Empfänger und Häufigkeit stellt Ihre IT ein.
 mail-versions =
     { $before ->
         [none] Angeboten wird Version { $after }.
        *[other] Angeboten wird Version { $after }; bei uns ist Version { $before } vermerkt.
     }
-mail-hit = Neuer Treffer zu „{ $words }“: { $ref }
+mail-hit = Neuer Treffer zu „{ $words }“
 mail-more-hits = Weitere neue Treffer zu „{ $words }“: { $count }
 mail-more-items = Weitere Nachrichten, die hier nicht aufgeführt sind: { $count }
 mail-proposals =
@@ -79,3 +79,48 @@ searches-words = Suchbegriffe
 searches-save = Suche speichern
 searches-remove = Entfernen
 searches-link = Neue Treffer per E-Mail erhalten
+mail-heading =
+    { $what ->
+        [recall] { $county } warnt vor einer Lösung, die wir nutzen
+        [recall_other] { $county } warnt vor anderen Versionen einer Lösung, die wir nutzen
+        [all_clear] { $county } gibt Entwarnung
+        [blocked] Eine Lösung, die wir nutzen, wurde gesperrt
+        [publisher_returned] { $county } ist nach langer Pause wieder aktiv
+        [files_changed] { $county } hat Dateien ohne neue Version geändert
+        [refused] Einer unserer Einträge ist fehlerhaft
+        [withdrawn] { $county } hat eine Lösung zurückgezogen, die wir nutzen
+        [discontinued] { $county } hat eine Lösung eingestellt, die wir nutzen
+        [unavailable] Eine Lösung, die wir nutzen, ist nicht mehr verfügbar
+        [maintenance_ended] Eine Lösung, die wir nutzen, wird nicht mehr gewartet
+        [maintenance_ending] Die Wartung einer Lösung, die wir nutzen, endet bald
+        [publisher_silent] { $county } war längere Zeit nicht aktiv
+        [continued] { $county } führt eine Lösung fort, die wir nutzen
+        [new_identity] { $county } ist dem Netz neu beigetreten
+        [contract_ending] Einer unserer Verträge läuft aus
+        [confirm_due] Bitte bestätigen Sie, dass wir eine Lösung weiter nutzen
+        [new_version] { $county } hat eine neue Version veröffentlicht
+        [revised] { $county } hat einen Eintrag überarbeitet
+        [answer] { $county } hat geantwortet
+        [request] { $county } hat eine Frage
+        [offer] { $county } bietet Hilfe an
+        [report] { $county } hat einen Bericht veröffentlicht
+       *[adoption] { $county } meldet sich zu einer unserer Lösungen
+    }
+mail-partner = Ein Partner des Netzes
+mail-greeting = Guten Tag,
+mail-contact = Für Rückfragen: { $contact }
+mail-to-do-recall = Bitte lassen Sie die IT prüfen, ob wir eine betroffene Version einsetzen.
+mail-to-do-contract_ending = Bitte prüfen Sie die Kündigungsfrist und ob der Vertrag verlängert oder neu vergeben werden soll.
+mail-to-do-request = Wenn Sie helfen können, antworten Sie bitte auf der Seite der Frage.
+mail-submitted =
+    { $count ->
+        [one] Ein Vorschlag wartet auf die Freigabe
+       *[other] { $count } Vorschläge warten auf die Freigabe
+    }
+mail-submitted-text = Bitte prüfen Sie die Vorschau. Geben Sie den Vorschlag frei oder mit einem Hinweis zurück.
+mail-returned =
+    { $count ->
+        [one] Ein Vorschlag wurde zurückgegeben
+       *[other] { $count } Vorschläge wurden zurückgegeben
+    }
+mail-returned-text = Wenn er von Ihnen stammt, lesen Sie bitte den Hinweis, überarbeiten Sie den Vorschlag und reichen Sie ihn erneut ein.

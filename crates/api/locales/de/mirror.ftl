@@ -58,21 +58,13 @@ solution-used-by = genutzt von { $names }
 compare-vendor = Hersteller
 compare-address = Adresse
 
-like-similar = Das nutzen Kreise, die { $county } nach Einwohnerzahl und Dichte ähneln: { $names }
-like-closest = Kein Mitglied ähnelt { $county } nach Einwohnerzahl und Dichte. Am nächsten kommen: { $names }
-like-nobody = Hier ist kein Mitglied bekannt, das sich mit { $county } vergleichen lässt und eine Nutzung angegeben hat.
-like-provider = über { $provider }
-like-no-costs = Kosten nicht angegeben
-like-no-hits = Diese Kreise haben dazu nichts angegeben. In allen Katalogen suchen: kreisnetz suche { $words }
-like-no-entries = Diese Kreise haben dazu nichts angegeben. Alle Einträge: kreisnetz liste alle
-like-column = Ähnliche Kreise
-web-like = Was nutzen ähnliche Kreise?
+like-similar = Vergleich für { $county }. Nach Einwohnerzahl und Dichte ähnlich sind: { $names }.
+like-closest = Vergleich für { $county }. Kein Mitglied ist nach Einwohnerzahl und Dichte ähnlich. Am nächsten kommen: { $names }.
+like-nobody = Vergleich für { $county }. Bisher hat kein vergleichbarer Kreis etwas eingetragen.
 web-like-label = Kreis oder kreisfreie Stadt
 web-like-button = Anzeigen
-web-like-filter = Kreise wie { $value }
-web-like-own = Kreise wie unser Kreis
 web-products = Produkte
-error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „ähnliche“ fehlt daher der Kreis
-hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste ähnliche uelzen
+error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „andere“ fehlt daher der Kreis
+hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste andere uelzen
 
 problem-mirror_withdrawn = übersprungen, weil { $slug } zurückgezogen oder gesperrt wurde

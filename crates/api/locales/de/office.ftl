@@ -74,7 +74,6 @@ ours-column-unconfirmed = Kreise mit unbestätigtem Betrieb
 ours-column-preparing = Kreise mit Interesse oder in Vorbereitung
 ours-column-ended = Kreise mit beendeter Nutzung
 ours-column-statement = Angabe
-ours-column-digest = Prüfsumme des Eintrags
 
 ours-report-title = Bericht über Angebot und Nachnutzung digitaler Lösungen
 ours-report-letterhead = { $county } · [Förderkennzeichen] · Stand { $day }

@@ -9,14 +9,8 @@ paper-title-choice = Auswahl einer Lösung für [Vorhaben]
 paper-name = „{ $title }“ ({ $publisher })
 paper-occasion = Anlass
 paper-occasion-text = [Welcher Bedarf besteht und warum jetzt zu entscheiden ist.] Die Verwaltung hat geprüft, ob sich dafür eine vorhandene Lösung nachnutzen lässt.
-paper-occasion-product = [Welcher Bedarf besteht und warum jetzt zu entscheiden ist.] Die Verwaltung hat die Angaben dazu in kreisnetz ausgewertet.
-paper-solutions =
-    Geprüfte { $count ->
-        [one] Lösung
-       *[other] Lösungen
-    } und Kosten
+paper-occasion-product = [Welcher Bedarf besteht und warum jetzt zu entscheiden ist.] Die Verwaltung hat ausgewertet, was andere Kreise in kreisnetz eingetragen haben.
 paper-once = Einmalig
-paper-figures = Die Nutzer von { $name } geben an:
 paper-vendor-open = Hersteller nicht genannt
 paper-year = Im Jahr
 paper-experience = Erfahrungen anderer Kreise
@@ -39,33 +33,33 @@ paper-amount = [Betrag]
 paper-sources = Quellen
 paper-retrieved = Signierte Einträge in kreisnetz, abgerufen am { $day }: { $sources }.
 paper-version = Version { $version }
-paper-source = { $ref }, signiert von { $name } am { $day }, Prüfsumme { $digest }
+paper-source = { $ref }, signiert von { $name } am { $day }
 paper-more-sources =
     { $count ->
         [one] ein weiterer Eintrag
        *[other] { $count } weitere Einträge
     } zu { $name }
-paper-report = { $ref } vom { $day }, Prüfsumme { $digest }
+paper-report = { $ref } vom { $day }
 
 open-none = Aus den Angaben in kreisnetz ergeben sich keine offenen Punkte; sie sind nicht geprüft.
 open-recalled = Vor einem Beschluss ist zu klären, ob der Rückruf die vorgesehene Version betrifft.
-open-discontinued = Der Anbieter führt die Lösung derzeit nicht fort.
+open-discontinued = Der Herausgeber führt die Lösung derzeit nicht fort.
 open-mirrored = Die Angaben stammen aus einem öffentlichen Verzeichnis; der Hersteller hat sie nicht signiert.
-open-silent = Der Anbieter ist seit dem { $day } in kreisnetz inaktiv; die Wartung ist zu klären.
-open-unchanged = Die Angaben sind seit dem { $day } unverändert und beim Anbieter zu bestätigen.
+open-silent = Der Herausgeber ist seit dem { $day } in kreisnetz inaktiv; die Wartung ist zu klären.
+open-unchanged = Die Angaben sind seit dem { $day } unverändert und beim Herausgeber zu bestätigen.
 open-expired = Die Frist ist abgelaufen.
 open-unfinished = Die Lösung ist noch nicht fertig.
 open-unused = Kein anderer Kreis hat gemeldet, dass er die Lösung betreibt.
-open-costs-unknown = Die Kosten sind beim Anbieter zu erfragen.
+open-costs-unknown = Die Kosten sind beim Herausgeber zu erfragen.
 open-costs-incomplete = Weniger als drei Kreise haben einmalige und laufende Kosten angegeben; ein Angebot ist einzuholen.
 open-costs-estimated = Die Kosten enthalten Schätzungen; ein Angebot ist einzuholen.
 open-unmaintained = Eine Wartung ist nicht zugesagt.
 open-maintenance-ends = Die Wartung nach dem { $day } ist zu vereinbaren.
-open-accessibility-unknown = Zur vorgeschriebenen Barrierefreiheit fehlt eine Angabe.
+open-accessibility-unknown = Ob die Lösung barrierefrei ist, ist noch zu klären.
 open-accessibility-lacking = Die vorgeschriebene Barrierefreiheit ist noch nicht erreicht.
 open-special-data = Es werden besonders geschützte Daten verarbeitet (Art. 9 DSGVO); eine Datenschutz-Folgenabschätzung ist zu prüfen.
 open-personal-data = Es werden personenbezogene Daten verarbeitet; eine Datenschutz-Folgenabschätzung ist zu prüfen.
-open-privacy-unknown = Ob personenbezogene Daten verarbeitet werden, ist offen.
+open-privacy-unknown = Ob personenbezogene Daten verarbeitet werden, ist noch zu klären.
 
 paper-written = Öffnen Sie die Datei mit Word oder LibreOffice und ergänzen Sie die Stellen in eckigen Klammern.
 paper-as-file = Als Datei für Word und LibreOffice: derselbe Befehl mit -o vorlage.docx
@@ -89,7 +83,7 @@ record-filter =
         [kind] Art
         [topic] Handlungsfeld
         [land] Land
-        [publisher] Anbieter
+        [publisher] Herausgeber
         [evidence] Nachweis
         [operating_model] Betrieb
         [audience] Zielgruppe
@@ -114,7 +108,6 @@ record-hits = Die Suche ergab { $total } Treffer.
 record-no-solution = Eine Lösung, die zu allen Suchbegriffen passt, wurde in diesen Katalogen nicht gefunden.
 record-no-solution-listed = Unter ihnen ist keine Lösung, die zu allen Suchbegriffen passt.
 record-solutions = Lösungen ({ $count }):
-record-partial = Lösungen, die nur teilweise zu den Suchbegriffen passen ({ $count }):
 record-requests = Fragen anderer Kreise ({ $count }):
 record-others = Sonstige Einträge ({ $count }):
 record-first = Aufgeführt sind die ersten { $shown }.
@@ -122,6 +115,6 @@ record-expired = Abgelaufene Einträge sind nicht mitgezählt ({ $count }).
 record-source = Quelle
 record-changed = Stand
 record-limits = Aussagekraft
-record-limits-text = Die Kataloge enthalten nur, was die Mitglieder dort veröffentlicht haben. Weitere Lösungen kann es unter anderen Bezeichnungen, bei anderen Stellen oder am Markt geben. Die Suche ersetzt keine Markterkundung.
+record-limits-text = Die Kataloge enthalten nur, was die Mitglieder dort veröffentlicht haben. Weitere Lösungen kann es unter anderen Bezeichnungen, bei anderen Stellen oder am Markt geben. Allgemeine Wörter wie „digital“ oder „App“ müssen in einem Treffer nicht vorkommen. Die Suche ersetzt keine Markterkundung.
 record-assessment = Bewertung
 record-assessment-text = [Was daraus für das Vorhaben folgt.] [Datum, Unterschrift]

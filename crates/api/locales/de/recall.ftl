@@ -33,7 +33,7 @@ recall-other = Als eingesetzt ist Version { $version } vermerkt; der Rückruf ne
 show-version-current = aktuell
 show-version-ours = bei Ihnen im Einsatz
 show-versions-note = Weitere frühere Versionen verzeichnet der Katalog nicht.
-notice-files_changed = Die Dateien von { $entry } wurden geändert, die Version { $version } aber nicht. Bitte fragen Sie den Anbieter, bevor Sie sie einspielen.
+notice-files_changed = Die Dateien von { $entry } wurden geändert, die Version { $version } aber nicht. Bitte fragen Sie den Herausgeber, bevor Sie sie einspielen.
 notice-release = { $name } hat Version { $version } von { $entry } veröffentlicht. Neu ist: { $notes }
 
 inbox-what-recall_other = Rückruf anderer Versionen
@@ -51,7 +51,7 @@ warning-files_changed = Die Dateien von { $where } wurden seit Ihrer Nachnutzung
 warning-recall_unexplained = Nennen Sie den Grund; erst dann werden auch Kreise gewarnt, die den Eintrag nur als Produkt führen: kreisnetz rückruf { $where } --reason TEXT
 warning-recall_notation = „{ $where }“ ist keine Versionsnummer wie 2.1.0, 2.0-2.1.3 oder <2.2; vorsichtshalber gelten auch andere und künftige Versionen als betroffen
 warning-recall_not_current = Die veröffentlichte Version { $where } ist von diesem Rückruf nicht erfasst; bitte prüfen Sie, ob das so gemeint ist
-error-withdrawn-recall = { $ref } wurde vom Anbieter zurückgerufen: { $text }
+error-withdrawn-recall = { $ref } wurde vom Herausgeber zurückgerufen: { $text }
 error-usage-recall_text = Geben Sie entweder den Grund an (--reason TEXT) oder die Entwarnung (--all-clear TEXT)
 error-usage-recall_kind = { $ref } lässt sich nicht nachnutzen und daher nicht zurückrufen; ziehen Sie den Eintrag zurück: kreisnetz zurückziehen NAME
 error-usage-recall_versions = { $ref } hat keine Versionen; lassen Sie --versions weg

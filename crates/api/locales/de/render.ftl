@@ -18,7 +18,7 @@ admission-disputed = AGS umstritten
 admission-blocked = gesperrt
 freshness-current = aktuell
 freshness-unchanged = unverändert seit { $day }
-freshness-silent = Anbieter inaktiv seit { $day }
+freshness-silent = Herausgeber inaktiv seit { $day }
 freshness-left = ausgetreten am { $day }
 freshness-expired = abgelaufen
 freshness-withdrawn = zurückgezogen
@@ -27,7 +27,7 @@ column-entry = Eintrag
 column-kind = Art
 column-updated = Stand
 column-standing = Status
-column-publisher = Anbieter
+column-publisher = Herausgeber
 column-title = Titel
 column-county = Kreis
 column-state = Zustand
@@ -37,7 +37,7 @@ column-reconciled = Abgeglichen
 column-address = Adresse
 column-peer = Knoten
 column-reason = Grund
-column-stage = Stufe
+column-stage = Stand
 column-since = Seit
 column-version = Version
 column-confirmed = Bestätigt
@@ -73,26 +73,15 @@ search-found-words =
        *[other] { $catalogs } Kataloge
     }, { $ms } ms (gesucht: { $words })
 search-hidden = { $found }. { $count } abgelaufene: --all
-search-not-found = Nicht gefunden: { $words }
-search-substitute =
-    { $relation ->
-        [part] { $found } aus „{ $typed }“
-        [related] { $found }, verwandt mit „{ $typed }“
-       *[other] { $found } statt „{ $typed }“
-    }
-search-missing = ohne { $words }
-search-found-in = gefunden über „{ $title }“
 search-narrow = Eingrenzen, in Klammern die Treffer:
 search-more = { $shown } von { $total } angezeigt; weiter mit --offset { $offset }
 search-hidden-only = Abgelaufene Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
 search-next = Weiter: kreisnetz zeige { $ref }
 search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene Einträge
-search-next-word = Treffer gibt es mit: kreisnetz suche { $word }
 search-next-request =
     So fragen Sie alle Kreise:
       kreisnetz neu Frage --title "{ $words }"
 search-next-record = Vermerk für die Akte: kreisnetz vorlage --search "{ $words }"
-search-why = Hinweis
 
 show-command = kreisnetz zeige { $ref }
 show-files = Dateien
@@ -114,11 +103,11 @@ show-link = Verweis
 show-signed = Signiert
 show-signature = { $name }, Nr. { $seq }, { $day }
 show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
-show-silent = Anbieter inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
+show-silent = Herausgeber inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
 publisher-silent = Inaktiv seit
 publisher-left = Ausgetreten am
-warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Anbieter sind aktiv; siehe kreisnetz status
-show-withdrawn = vom Anbieter zurückgezogen
+warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv; siehe kreisnetz status
+show-withdrawn = vom Herausgeber zurückgezogen
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
 
 status-state = Status
@@ -155,16 +144,16 @@ status-replica-reconciled =
         [one] 1 Eintrag
        *[other] { $entries } Einträge
     } von { $publishers ->
-        [one] 1 Anbieter
-       *[other] { $publishers } Anbietern
+        [one] 1 Herausgeber
+       *[other] { $publishers } Herausgebern
     }, abgeglichen { $ago }
 status-replica-never =
     { $entries ->
         [one] 1 Eintrag
        *[other] { $entries } Einträge
     } von { $publishers ->
-        [one] 1 Anbieter
-       *[other] { $publishers } Anbietern
+        [one] 1 Herausgeber
+       *[other] { $publishers } Herausgebern
     }, seit dem Start noch nicht abgeglichen
 status-members = Mitglieder
 status-members-count = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren
@@ -300,7 +289,7 @@ adoptions-count =
     { $count ->
         [one] 1 Nachnutzung
        *[other] { $count } Nachnutzungen
-    }, { $newer } mit einer anderen Version beim Anbieter
+    }, { $newer } mit einer anderen Version beim Herausgeber
 adoptions-next = Weiter: kreisnetz zeige { $ref }
 
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
@@ -420,10 +409,10 @@ inbox-what-answer = Antwort
 warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Dateien werden nicht herausgegeben
 warning-files_not_listed = Die Dateiliste konnte nicht abgerufen werden: { $where }
 warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldungen
-warning-recalled = { $where } wurde vom Anbieter ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
+warning-recalled = { $where } wurde vom Herausgeber ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 
-show-recalled = Vom Anbieter ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Anbieter nach.
+show-recalled = Vom Herausgeber ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Herausgeber nach.
 show-diff =
     Geändert seit der nachgenutzten Version: { $count ->
         [one] 1 Feld

@@ -25,7 +25,7 @@ web-download-text-slow = Bitte laden Sie diese Seite neu. Die Übertragung wird 
 web-download-title-space = Für die Dateien zu { $value } fehlt Speicherplatz
 web-download-text-space = Sie sind zurzeit zu groß für einen Abruf über diese Seite. Bitte wenden Sie sich an die IT.
 web-download-title-refused = Die Dateien zu { $value } werden nicht herausgegeben
-web-download-text-refused = Der Eintrag oder seine Dateien haben die Prüfung nicht bestanden. Bitte wenden Sie sich an den Anbieter.
+web-download-text-refused = Der Eintrag oder seine Dateien haben die Prüfung nicht bestanden. Bitte wenden Sie sich an den Herausgeber.
 
 problem-config_wrong_url = „{ $key }“ ist { $value }; erlaubt: eine vollständige Internetadresse, wie https://www.kreis.example/impressum
 problem-config_wrong_site = „{ $key }“ ist { $value }; erlaubt: eine Internetadresse ohne Parameter, wie https://www.kreis.example/katalog/

@@ -1,17 +1,17 @@
 ## Nachrichten an Nachnutzer
 
 notice-discontinued = { $name } hat { $entry } eingestellt.
-notice-erased = Der Anbieter hat { $ref } zur Löschung zurückgezogen ({ $reason }). Der Knoten blendet die Dateien aus und löscht sie, sobald Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
+notice-erased = Der Herausgeber hat { $ref } zur Löschung zurückgezogen ({ $reason }). kreisnetz blendet die Dateien aus und löscht sie, sobald Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
 notice-blocked =
     { $source ->
-        [policy] Der Anbieter von { $ref } ist durch die lokale Regel dieses Knotens gesperrt.
-       *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Anbieter gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
-    } Rückrufe dazu erreichen Sie nicht mehr. Der Knoten blendet den Eintrag und seine Dateien aus. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls beenden Sie die Nachnutzung und löschen anderswo gespeicherte oder installierte Kopien.
+        [policy] Der Herausgeber von { $ref } ist durch unsere IT gesperrt.
+       *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Herausgeber gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
+    } Rückrufe dazu erreichen Sie nicht mehr. kreisnetz blendet den Eintrag und seine Dateien aus. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls beenden Sie die Nachnutzung und löschen anderswo gespeicherte oder installierte Kopien.
 notice-unavailable = { $entry } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen. Rückrufe erreichen Sie von dort nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten.
 notice-maintenance_ended = Die Wartung von { $entry } endete am { $day }.
 notice-maintenance_ending = Die Wartung von { $entry } endet am { $day }.
-notice-publisher_silent = { $name }, der Anbieter von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
-notice-publisher_returned = { $name }, der Anbieter von { $entry }, ist wieder im Netz aktiv. Davor stammte die letzte hier bekannte Veröffentlichung vom { $day }. Bitte fragen Sie dort nach, ob neue Fassungen echt sind, bevor Sie sie einsetzen.
+notice-publisher_silent = { $name }, der Herausgeber von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
+notice-publisher_returned = { $name }, der Herausgeber von { $entry }, ist wieder im Netz aktiv. Davor stammte die letzte hier bekannte Veröffentlichung vom { $day }. Bitte fragen Sie dort nach, ob neue Fassungen echt sind, bevor Sie sie einsetzen.
 notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-new_identity = { $name } veröffentlicht { $entry } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
 other-users = Weitere Nachnutzer: { $mailboxes }
@@ -22,8 +22,8 @@ inbox-what-blocked = gesperrt
 inbox-what-unavailable = nicht verfügbar
 inbox-what-maintenance_ended = Wartung beendet
 inbox-what-maintenance_ending = Wartung endet
-inbox-what-publisher_silent = Anbieter inaktiv
-inbox-what-publisher_returned = Anbieter nach langer Pause aktiv
+inbox-what-publisher_silent = Herausgeber inaktiv
+inbox-what-publisher_returned = Herausgeber nach langer Pause aktiv
 inbox-what-continued = fortgeführt
 inbox-what-new_identity = neue Identität
 inbox-what-revised = überarbeitet
@@ -32,20 +32,20 @@ web-news-label-blocked = Gesperrt
 web-news-label-unavailable = Nicht mehr verfügbar
 web-news-label-maintenance_ended = Wartung beendet
 web-news-label-maintenance_ending = Wartung endet
-web-news-label-publisher_silent = Anbieter inaktiv
-web-news-label-publisher_returned = Anbieter nach langer Pause aktiv
+web-news-label-publisher_silent = Herausgeber inaktiv
+web-news-label-publisher_returned = Herausgeber nach langer Pause aktiv
 web-news-label-continued = Vom Rechtsnachfolger fortgeführt
 web-news-label-new_identity = Neue Identität
 web-news-label-revised = Überarbeitet
 web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
 
-warning-discontinued = Der Anbieter hat { $where } eingestellt
+warning-discontinued = Der Herausgeber hat { $where } eingestellt
 warning-succeeded = Rechtsnachfolger des Kreises, der diesen Eintrag veröffentlicht hat: { $where }
 warning-continued = Dieser Eintrag führt { $where } fort. Den alten Eintrag sehen Sie, wenn Sie @VERSION an dessen Namen anhängen
 
 check-support_ending = von Ihnen nachgenutzt, aber die Wartung ist nicht mehr gesichert: { $names }
 check-support_ending-hint = kreisnetz posteingang nennt die weiteren Nachnutzer; die Warnung endet, wenn die Nachricht als gelesen markiert ist
-help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Anbieter ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
+help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
 
 ## Alte Einträge bestätigen
 
@@ -65,7 +65,7 @@ hint-usage-no_succession = Nur Kreise haben Rechtsnachfolger, und Partner haben 
 warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig wären oder ihr Name vergeben ist: { $where }
 warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder Rechtsnachfolger als Sie. Übertragen Sie diese mit kreisnetz bearbeiten county; sonst werden Verweise nicht weitergeleitet
 warning-files_not_taken_over = Veröffentlicht, aber die Dateien konnten noch nicht abgerufen oder gespeichert werden: { $where }. Wiederholen Sie den Befehl später; eine neue Identität muss dafür unter Umständen erst aufgenommen sein
-warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Anbieters ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
+warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Herausgebers ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
 warning-predecessor_returns = Ohne diesen Eintrag führen Verweise wieder zu { $where }, und dessen Nachnutzer werden nicht benachrichtigt. Ziehen Sie ihn mit dem Wiederherstellungsblatt des alten Kreises ebenfalls zurück
 
 ## Der letzte Katalogstand

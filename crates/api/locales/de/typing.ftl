@@ -53,7 +53,7 @@ hint-usage-show_output =
     ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.docx
     die beiliegenden Dateien: kreisnetz zeige { $ref } --files
 
-error-not_found-unqualified = „{ $typed }“ gibt es bei { $publishers }; nennen Sie auch den Anbieter
+error-not_found-unqualified = „{ $typed }“ gibt es bei { $publishers }; nennen Sie auch den Herausgeber
 failure-example = zum Beispiel: { $line }
 hint-node_not_running-peers =
     wer teilnimmt: kreisnetz liste kreise

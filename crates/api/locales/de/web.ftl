@@ -34,8 +34,7 @@ web-outdated =
 ## Start
 
 web-start = Was andere Kreise schon gelöst haben
-web-start-examples = Zum Beispiel
-web-start-hint = Sie können auch einen Ort oder eine ganze Frage eingeben.
+web-start-hint = Geben Sie eine Aufgabe, ein Produkt oder einen Ort ein, etwa Terminvergabe.
 web-start-empty = Es ist noch keine Lösung eingetragen.
 web-start-members =
     { $value ->
@@ -45,13 +44,10 @@ web-start-members =
 web-start-fresh = Zuletzt veröffentlicht
 web-need-open = Offene Fragen
 web-need-all = Alle Fragen
-web-by-topic = Nach Handlungsfeld
-web-all-entries = Alle Einträge
 
 ## Search
 
 web-search-label = Wonach suchen Sie?
-web-search-unknown = Zu { $value } wurde nichts gefunden. Sie sehen die Treffer zu den übrigen Suchbegriffen.
 web-search-expired =
     Auch { $value ->
         [one] einen abgelaufenen Eintrag
@@ -105,16 +101,13 @@ web-table = Als Tabelle (Excel, LibreOffice)
 web-table-first = Die ersten { $value } als Tabelle (Excel, LibreOffice)
 web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
-web-nothing-broader = Allgemeiner suchen
-web-nothing-words = Treffer gibt es zu
-web-nothing-topic = Möglicherweise heißt die Lösung anders oder ist noch nicht eingetragen. Suchen Sie nach dem Thema oder blättern Sie im Katalog:
 web-nothing-ask = Andere Kreise fragen
-web-nothing-request = Ihre Frage erreicht alle Kreise im Netz.
+web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
 web-nothing-draft = Frage stellen
 
 ## Entry
 
-web-recalled = Vom Anbieter zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
+web-recalled = Vom Herausgeber zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
 web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
 web-newer = Seit unserer Nachnutzung ist eine neue Version erschienen.
 web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
@@ -134,10 +127,6 @@ web-action-all-clear = Entwarnung geben
 web-action-withdraw = Aus dem Katalog zurückziehen
 web-action-files = Dateien
 web-action-compare = Vergleichen
-web-unstated = Bisher liegen keine Angaben { $value } vor.
-web-unstated-use = zur Nutzung in anderen Kreisen
-web-unstated-costs = zu den Kosten
-web-unstated-reports = zu Erprobungen oder Evaluationen
 web-figure-counties =
     { $value ->
         [0] Kein Kreis
@@ -163,8 +152,8 @@ web-licence-permissive = frei nutzbar und veränderbar
 web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
 web-licence-public-domain = frei, ohne Bedingungen
 web-licence-open-data = frei nutzbar, meist mit Quellenangabe
-web-licence-not-open = Bedingungen beim Anbieter erfragen
-web-licence-unstated = nicht angegeben; Bedingungen beim Anbieter erfragen
+web-licence-not-open = Bedingungen beim Herausgeber erfragen
+web-licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
 licence-unstated = Lizenz nicht angegeben
 web-adopters = Nutzende Kreise
 web-adopters-caption = Die Angaben stammen von den Kreisen selbst.
@@ -176,7 +165,7 @@ web-away =
         [one] in unserer Nähe
        *[other] etwa { $value } km entfernt
     }
-web-stage = Stufe
+web-stage = Stand
 web-ask = Kontakt
 web-costs = Kosten
 web-findings = Erfahrungsberichte
@@ -190,11 +179,11 @@ web-command-adopt = kreisnetz nachnutzen { $value }
 web-command-update = kreisnetz nachnutzen { $value } --update
 web-files-and-verification = Dateien und Prüfung
 web-verify = Echtheit prüfen
-web-signature = { $name } hat den Katalog mit diesem Eintrag am { $day } elektronisch signiert (Katalog Nr. { $seq }). Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
+web-signature = { $name } hat diesen Eintrag am { $day } elektronisch signiert. Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
 web-json = Alle Angaben als JSON
-web-links = Verweise des Anbieters
+web-links = Verweise des Herausgebers
 
 ## Comparison and paper
 
@@ -208,7 +197,7 @@ web-compare-most = die meisten
 web-compare-least = am wenigsten
 web-compare-common = Bei allen gleich:
 web-compare-sources = Quellen
-web-compare-source = { $ref }, signiert von { $name } am { $day }, Prüfsumme { $digest }
+web-compare-source = { $ref }, signiert von { $name } am { $day }
 web-paper = Beschlussvorlage erstellen
 web-paper-hint = Dieser Entwurf beruht auf den Angaben der Kreise. Bitte ergänzen Sie die Stellen in eckigen Klammern.
 web-paper-download = Für Word oder LibreOffice herunterladen
@@ -231,7 +220,7 @@ web-county-ratio = im Vergleich zu uns { $value }
 web-county-adopted = { $value ->
         [one] Lösung
        *[other] Lösungen
-    } anderer Anbieter nachgenutzt
+    } anderer Herausgeber nachgenutzt
 web-county-offers = Einträge aus { $value }
 web-county-uses = Nachnutzungen in { $value }
 web-county-key = Amtlicher Schlüssel
@@ -247,7 +236,7 @@ web-map-shows = Inhalt der Karte
 web-map-same = Die Tabelle enthält dieselben Angaben. Hanau ist nur schematisch dargestellt.
 web-map-caption = Entfernung in Luftlinie von unserem Kreis
 web-map-distance = Entfernung
-web-map-provider = Anbieter
+web-map-provider = Herausgeber
 web-map-running = In Betrieb
 web-map-preparing = In Vorbereitung
 web-map-ended = Beendet
@@ -291,13 +280,13 @@ web-news-text-report = { $name } berichtet über „{ $about }“: { $title }
 web-news-label-offer = Hilfsangebot
 web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
 web-news-label-request = Frage
-web-news-text-request = { $name } fragt: { $title }. Wir haben zu dieser Aufgabe „{ $about }“ eingetragen.
+web-news-text-request = { $name } fragt „{ $title }“. Wir haben zu dieser Aufgabe „{ $about }“ eingetragen.
 web-news-label-answer = Antwort
-web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet: { $title }
+web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
 
 ## Status and errors
 
-web-status = Zustand des Knotens
+web-status = Technischer Betrieb
 web-status-verdict =
     Der Knoten ist das Programm, das diese Seite in unserem Haus bereitstellt. { $value ->
         [0] Alle Selbstprüfungen sind in Ordnung.
@@ -338,7 +327,7 @@ web-health-disputed = Zwei Mitglieder beanspruchen denselben amtlichen Schlüsse
 web-health-upgrade_needed = Eine neuere Programmversion ist erforderlich.
 web-health-files_to_delete = Von uns nachgenutzte Dateien sollten gelöscht werden.
 web-health-memory_short = Der Arbeitsspeicher des Knotens ist knapp.
-web-health-store_full = Der Bestand ist voll; neue Anbieter werden nicht aufgenommen.
+web-health-store_full = Der Bestand ist voll; neue Herausgeber werden nicht aufgenommen.
 web-health-copies_full = Der Platz für die Dateien anderer Kreise ist belegt.
 web-health-undelivered = Einzelne Kataloge sind möglicherweise nicht auf dem neuesten Stand.
 web-health-charter_rival = Es gibt zwei konkurrierende Fassungen der Satzung.
@@ -470,3 +459,4 @@ web-public-text-accessibility =
     Texte und Dateien der Mitglieder geben wir unverändert wieder; sie können Barrieren enthalten. Erläuterungen in Gebärdensprache gibt es nicht.
     # Barrieren melden
     Bitte teilen Sie uns mit, was Sie nicht nutzen können. Unsere Anschrift finden Sie im Impressum. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schlichtungsstelle des Landes wenden.
+web-by-topic = Nach Handlungsfeld

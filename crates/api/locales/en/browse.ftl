@@ -22,7 +22,7 @@ list-column-topic = Topic
 list-column-name = Name
 list-column-land = Land
 list-column-distance = km
-list-next-views = kreisnetz list all (or topics, counties, similar, newest, most-used)
+list-next-views = kreisnetz list all (or tasks, others, counties, newest, most-used)
 list-next-topic = kreisnetz list { $name }
 list-next-show = kreisnetz show { $name }
 list-next-profile = kreisnetz show { $name }/county
@@ -32,7 +32,7 @@ show-also-entry = "{ $name }" is also an entry: kreisnetz show { $ref }
 
 error-usage-list = there is no list "{ $value }"
 hint-usage-list =
-    choose topics, counties, neighbours, similar, newest, most-used, all, or name a topic, a kind or a county
+    choose topics, counties, neighbours, tasks, others, newest, most-used, all, or name a topic, a kind or a county
     to search for it: kreisnetz search { $words }
 error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
 hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
@@ -90,7 +90,7 @@ hint-unknown_command-log =
 hint-unknown_command-diff =
     two entries side by side: kreisnetz compare REF REF
     what a county offers and uses: kreisnetz show COUNTY
-    what similar counties use: kreisnetz list similar
+    what similar counties use: kreisnetz list others
     changes since your adoption: kreisnetz show REF --diff
     what your files would change: kreisnetz publish FILE --dry-run
 hint-unknown_command-approve =
@@ -115,8 +115,8 @@ help-command-list =
       topics               topics, with their number of entries
       counties             all members
       neighbours [COUNTY]  the members nearest to your county, or to COUNTY
-      similar [COUNTY]     what similar counties use, from whom, at what price;
-                           further words narrow it down: similar archive
+      tasks                tasks, and how many counties list something
+      others [COUNTY]      what similar counties list, and yours does not
       newest               entries that were added or changed last
       most-used            entries that most counties use
       all                  all entries

@@ -116,6 +116,7 @@ edit-label-offer-description = What can we tell or offer?
 edit-hint-request-title = A few words are enough, such as “Housing benefit online”.
 edit-label-request-description = What would we like to know?
 edit-label-adoption-description = Advice for other counties
+edit-hint-adoption-contract_until = We are reminded twelve, six and three months before.
 edit-hint-adoption-experience = What works well, and what was difficult?
 edit-label-costs-covers = What do the amounts cover?
 edit-label-costs-estimate = The amounts are estimates

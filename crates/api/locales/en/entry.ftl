@@ -31,11 +31,6 @@ heading-same-vendor = Same vendor
 sourcing-paid = paid
 sourcing-free = free of charge
 heading-notes = Notes
-sourcing-count =
-    { $name } ({ $count ->
-        [one] 1 county
-       *[other] { $count } counties
-    })
 sourcing-provider = provider: { $name }
 sourcing-until = contract until { $day }
 sourcing-more = and { $count } more

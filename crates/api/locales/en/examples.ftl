@@ -36,7 +36,7 @@ help-examples-search =
 help-examples-list =
     kreisnetz list topics
     kreisnetz list newest --topic mobility
-    kreisnetz list similar uelzen
+    kreisnetz list others uelzen
 
 help-examples-show =
     kreisnetz show uelzen/kuubu

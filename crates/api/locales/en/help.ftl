@@ -537,6 +537,8 @@ help-command-new =
     list instead. In a pipe, the command only prints the template.
 
       --title WORDS        the title
+      --task TASK          the task; a question needs only a title and a task
+      --answer REF         instead of KIND: answer another county's question
 help-command-edit =
     kreisnetz edit SLUG: change one of your entries in your editor, and publish it
 

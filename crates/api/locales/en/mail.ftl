@@ -20,7 +20,7 @@ mail-versions =
         [none] Version { $after } is on offer.
        *[other] Version { $after } is on offer; our record says version { $before }.
     }
-mail-hit = New hit for "{ $words }": { $ref }
+mail-hit = New hit for "{ $words }"
 mail-more-hits = More new hits for "{ $words }": { $count }
 mail-more-items = More messages that are not listed here: { $count }
 mail-proposals =
@@ -79,3 +79,48 @@ searches-words = Search words
 searches-save = Save search
 searches-remove = Remove
 searches-link = Get new hits by e-mail
+mail-heading =
+    { $what ->
+        [recall] { $county } warns of a solution that we use
+        [recall_other] { $county } warns of other versions of a solution that we use
+        [all_clear] { $county } has lifted a warning
+        [blocked] A solution that we use has been blocked
+        [publisher_returned] { $county } is active again after a long pause
+        [files_changed] { $county } has changed files without a new version
+        [refused] One of our entries has errors
+        [withdrawn] { $county } has withdrawn a solution that we use
+        [discontinued] { $county } has discontinued a solution that we use
+        [unavailable] A solution that we use is no longer available
+        [maintenance_ended] A solution that we use is no longer maintained
+        [maintenance_ending] Maintenance of a solution that we use ends soon
+        [publisher_silent] { $county } has not been active for some time
+        [continued] { $county } continues a solution that we use
+        [new_identity] { $county } has joined the network anew
+        [contract_ending] One of our contracts ends
+        [confirm_due] Please confirm that we still use a solution
+        [new_version] { $county } has published a new version
+        [revised] { $county } has revised an entry
+        [answer] { $county } has answered
+        [request] { $county } has a question
+        [offer] { $county } offers help
+        [report] { $county } has published a report
+       *[adoption] { $county } has news about one of our solutions
+    }
+mail-partner = A partner of the network
+mail-greeting = Hello,
+mail-contact = For questions: { $contact }
+mail-to-do-recall = Please have IT check whether we run an affected version.
+mail-to-do-contract_ending = Please check the period of notice, and decide whether to extend or to tender.
+mail-to-do-request = If you can help, please answer on the page of the question.
+mail-submitted =
+    { $count ->
+        [one] A proposal awaits approval
+       *[other] { $count } proposals await approval
+    }
+mail-submitted-text = Please check the preview, and approve the proposal or return it with a comment.
+mail-returned =
+    { $count ->
+        [one] A proposal has been returned
+       *[other] { $count } proposals have been returned
+    }
+mail-returned-text = If you wrote it, please read the comment, revise the proposal and submit it again.

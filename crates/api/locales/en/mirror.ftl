@@ -58,21 +58,13 @@ solution-used-by = used by { $names }
 compare-vendor = Vendor
 compare-address = Address
 
-like-similar = Used by counties that resemble { $county } in population and density: { $names }
-like-closest = No member resembles { $county } in population and density. The closest are: { $names }
-like-nobody = No member is known here that is comparable with { $county } and has stated what it uses.
-like-provider = through { $provider }
-like-no-costs = costs not stated
-like-no-hits = These counties have stated nothing that matches. Search all catalogs: kreisnetz search { $words }
-like-no-entries = These counties have stated nothing that matches. All entries: kreisnetz list all
-like-column = Similar counties
-web-like = What do similar counties use?
+like-similar = These counties resemble { $county } in population and density: { $names }.
+like-closest = No member resembles { $county } in population and density. The closest are: { $names }.
+like-nobody = No county that can be compared with { $county } has listed anything yet.
 web-like-label = County or independent city
 web-like-button = Show
-web-like-filter = counties like { $value }
-web-like-own = counties like ours
 web-products = Products
-error-missing_input-like = this data folder belongs to no county, so "similar" needs one
-hint-missing_input-like = name the county, for example: kreisnetz list similar uelzen
+error-missing_input-like = this data folder belongs to no county, so "others" needs one
+hint-missing_input-like = name the county, for example: kreisnetz list others uelzen
 
 problem-mirror_withdrawn = left out, because { $slug } was withdrawn or blocked

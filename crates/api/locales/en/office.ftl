@@ -74,7 +74,6 @@ ours-column-unconfirmed = Counties operating it, unconfirmed
 ours-column-preparing = Counties interested or preparing
 ours-column-ended = Counties that stopped
 ours-column-statement = Item
-ours-column-digest = Checksum of the entry
 
 ours-report-title = Report on digital solutions offered and adopted
 ours-report-letterhead = { $county } · [Grant number] · as of { $day }

@@ -10,13 +10,7 @@ paper-name = “{ $title }” ({ $publisher })
 paper-occasion = Occasion
 paper-occasion-text = [What is needed, and why a decision is due now.] The administration has examined whether an existing solution can be adopted.
 paper-occasion-product = [What is needed, and why a decision is due now.] The administration has looked up in kreisnetz what counties use for this purpose.
-paper-solutions =
-    { $count ->
-        [one] Solution
-       *[other] Solutions
-    } examined and costs
 paper-once = One-off
-paper-figures = The users of { $name } state:
 paper-vendor-open = vendor not stated
 paper-year = A year
 paper-experience = Experience of other counties
@@ -39,13 +33,13 @@ paper-amount = [amount]
 paper-sources = Sources
 paper-retrieved = Signed entries in kreisnetz, retrieved on { $day }: { $sources }.
 paper-version = version { $version }
-paper-source = { $ref }, signed by { $name } on { $day }, digest { $digest }
+paper-source = { $ref }, signed by { $name } on { $day }
 paper-more-sources =
     { $count ->
         [one] one more entry
        *[other] { $count } more entries
     } on { $name }
-paper-report = { $ref } of { $day }, digest { $digest }
+paper-report = { $ref } of { $day }
 
 open-none = The entries in the network leave no point open; their content has not been checked.
 open-recalled = Before deciding, find out whether the recall affects the intended version.
@@ -113,7 +107,6 @@ record-hits =
 record-no-solution = No solution that matches all search words was found in these catalogs.
 record-no-solution-listed = None of them is a solution that matches all search words.
 record-solutions = Solutions ({ $count }):
-record-partial = Solutions that match the search words only in part ({ $count }):
 record-requests = Questions of other counties ({ $count }):
 record-others = Other entries ({ $count }):
 record-first = The first { $shown } are listed.
@@ -121,6 +114,6 @@ record-expired = Expired entries are not counted ({ $count }).
 record-source = Source
 record-changed = Updated
 record-limits = Limits
-record-limits-text = The catalogs contain only what members have published there. Other solutions may exist under other names, at other bodies or on the market. This search does not replace a market survey.
+record-limits-text = The catalogs contain only what members have published there. Other solutions may exist under other names, at other bodies or on the market. A hit need not contain general words such as “digital” or “App”. This search does not replace a market survey.
 record-assessment = Assessment
 record-assessment-text = [What follows for the project.] [Date, signature]

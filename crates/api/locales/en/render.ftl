@@ -79,26 +79,15 @@ search-found-words =
        *[other] { $catalogs } catalogs
     }, { $ms } ms (searched: { $words })
 search-hidden = { $found }. { $count } expired hidden: --all
-search-not-found = Not found: { $words }
-search-substitute =
-    { $relation ->
-        [part] { $found } from "{ $typed }"
-        [related] { $found }, related to "{ $typed }"
-       *[other] { $found } for "{ $typed }"
-    }
-search-missing = without { $words }
-search-found-in = found through "{ $title }"
 search-narrow = To narrow, hits in brackets:
 search-more = { $shown } of { $total } are listed; to go on: --offset { $offset }
 search-hidden-only = { $count } expired hidden: --all
 search-next = Next: kreisnetz show { $ref }
 search-next-none = Next: leave out a filter, or add --all for expired entries
-search-next-word = This finds something: kreisnetz search { $word }
 search-next-request =
     To ask all counties:
       kreisnetz new request --title "{ $words }"
 search-next-record = A record for the file: kreisnetz paper --search "{ $words }"
-search-why = Note
 
 show-command = kreisnetz show { $ref }
 show-files = Files

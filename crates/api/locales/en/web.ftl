@@ -34,8 +34,7 @@ web-outdated =
 ## Start
 
 web-start = What other counties have already solved
-web-start-examples = For example
-web-start-hint = Places and whole questions work too.
+web-start-hint = Enter a task, a product or a place, such as Terminvergabe.
 web-start-empty = No solution has arrived here yet.
 web-start-members =
     { $value ->
@@ -45,13 +44,10 @@ web-start-members =
 web-start-fresh = Recently published
 web-need-open = Open questions
 web-need-all = All questions
-web-by-topic = By field of action
-web-all-entries = All entries
 
 ## Search
 
 web-search-label = What are you looking for?
-web-search-unknown = The search found nothing for { $value }. These are the hits for the other words.
 web-search-expired =
     Also show { $value ->
         [one] one expired entry
@@ -109,11 +105,8 @@ web-table = As a table (Excel, LibreOffice)
 web-table-first = The first { $value } as a table (Excel, LibreOffice)
 web-nothing = The search for “{ $value }” found nothing
 web-nothing-chosen = There are no hits for this selection
-web-nothing-broader = Search more broadly
-web-nothing-words = There are hits for
-web-nothing-topic = A solution may have another name, or may not be listed yet. Search for the subject instead of the service, or browse:
 web-nothing-ask = Ask other counties
-web-nothing-request = All counties in the network see your question.
+web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
 web-nothing-draft = Draft a request
 
 ## Entry
@@ -138,10 +131,6 @@ web-action-all-clear = Give the all-clear
 web-action-withdraw = Withdraw from the catalog
 web-action-files = Files
 web-action-compare = Compare
-web-unstated = So far there is no information { $value }.
-web-unstated-use = on use in other counties
-web-unstated-costs = on costs
-web-unstated-reports = on pilots or evaluations
 web-figure-counties =
     { $value ->
         [0] No county
@@ -194,7 +183,7 @@ web-command-adopt = kreisnetz adopt { $value }
 web-command-update = kreisnetz adopt { $value } --update
 web-files-and-verification = Files and verification
 web-verify = How to check that this is true
-web-signature = { $name } signed the catalog with this entry on { $day } (number { $seq }). Our node has verified the signature. A signature does not say whether the content is right.
+web-signature = { $name } signed this entry electronically on { $day }. The signature has been verified. It proves the origin, not that the statements are right.
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
 web-json = All data as JSON
@@ -212,7 +201,7 @@ web-compare-most = the most
 web-compare-least = the least
 web-compare-common = The same for all:
 web-compare-sources = Where the data come from
-web-compare-source = { $ref }, signed by { $name } on { $day }, digest { $digest }
+web-compare-source = { $ref }, signed by { $name } on { $day }
 web-paper = Draft a council paper
 web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
 web-paper-download = Download for Word or LibreOffice
@@ -295,9 +284,9 @@ web-news-text-report = { $name } reports on “{ $about }”: { $title }
 web-news-label-offer = Offer of help
 web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
 web-news-label-request = Question
-web-news-text-request = { $name } asks: { $title }. We have “{ $about }” for that task.
+web-news-text-request = { $name } asks “{ $title }”. We have “{ $about }” for that task.
 web-news-label-answer = Answer
-web-news-text-answer = { $name } has answered our question “{ $about }”: { $title }
+web-news-text-answer = { $name } has answered our question "{ $about }".
 
 ## Status and errors
 
@@ -474,3 +463,4 @@ web-public-text-accessibility =
     Members' texts and files are shown unchanged and may contain barriers. There are no explanations in sign language.
     # Reporting barriers
     Please tell us what you cannot use. Our address is in the legal notice. If the answer does not satisfy you, you can turn to the arbitration body of the Land.
+web-by-topic = By topic

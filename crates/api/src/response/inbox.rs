@@ -30,6 +30,10 @@ pub struct InboxItem {
     pub reference: String,
     /// `county/slug` of the affected local entry or adoption.
     pub about: Option<String>,
+    /// Title of that entry.
+    pub about_title: Option<UntrustedText>,
+    /// Whom to ask about the entry that triggered the message.
+    pub contact: Option<crate::ContactInfo>,
     /// Publisher of the entry.
     pub publisher: Option<Publisher>,
     /// Time of the event, or the start of today if the time is unknown.
@@ -45,13 +49,18 @@ pub struct InboxItem {
     pub release_notes: Option<UntrustedText>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recall: Option<crate::RecallInfo>,
+    /// The text of a question or an answer, in Markdown.
+    pub text: Option<UntrustedText>,
+    /// What helps to decide on a contract that ends. `overview` leaves out this, `about_title` and
+    /// `contact`.
+    pub contract: Option<ContractNotice>,
     /// Stage of an adoption.
     pub stage: Option<Stage>,
     /// Additional detail, such as the reason for a withdrawal. Its meaning depends on `what`:
     ///
     /// - the reason for a withdrawal
     /// - the violated rule
-    /// - the last day of maintenance
+    /// - the last day of maintenance or of a contract
     /// - the day of an inactive publisher's last signature
     /// - the entry that a successor county took over
     /// - the source of a block, `charter` or `policy`
@@ -71,6 +80,17 @@ pub struct InboxItem {
     pub read: bool,
     /// Suggested next command.
     pub next: String,
+}
+
+/// What other counties state about a solution whose contract ends.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct ContractNotice {
+    /// What they pay for it in a year.
+    pub year: Option<crate::Price>,
+    /// What else they use for its tasks.
+    pub alternatives: Vec<crate::KnownSolution>,
+    /// The up to ten counties whose contracts for it end within a year of ours, each with the day.
+    pub also_ending: Vec<(UntrustedText, crate::Day)>,
 }
 
 /// The kinds of messages, the most urgent first.
@@ -109,6 +129,8 @@ pub enum InboxKind {
     RecallOther,
     /// The recall of an entry that this county uses was lifted.
     AllClear,
+    /// A contract of this county ends within twelve, six or three months.
+    ContractEnding,
     /// This county must confirm that it still uses an adopted solution.
     ConfirmDue,
     /// An adopted entry has a new version.
@@ -161,6 +183,7 @@ impl InboxKind {
             Self::Continued => "continued",
             Self::NewIdentity => "new_identity",
             Self::Revised => "revised",
+            Self::ContractEnding => "contract_ending",
             Self::ConfirmDue => "confirm_due",
             Self::NewVersion => "new_version",
             Self::VouchRequest => "vouch_request",

@@ -48,6 +48,8 @@ pub struct OwnUse {
     /// The county's adoption of the solution. Its `version` is set only if the county has made the
     /// version public.
     pub adoption: AdoptionItem,
+    /// Last day of the contract.
+    pub contract_until: Option<crate::Day>,
     /// Whether the yearly confirmation of use is due.
     pub is_due: bool,
     /// Whether the adoption of a product names no task.

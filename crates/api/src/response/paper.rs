@@ -15,6 +15,10 @@ pub struct PaperData {
     pub day: Day,
     /// One to four solutions, in request order.
     pub items: Vec<PaperItem>,
+    /// The task that the paper started from.
+    pub task: Option<String>,
+    /// Up to four other solutions that counties use for the task of the first one.
+    pub alternatives: Vec<crate::TaskSolution>,
 }
 
 /// A solution in a paper.

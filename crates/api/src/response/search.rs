@@ -9,25 +9,17 @@ use serde_json::Value;
 
 use super::Document;
 use crate::i18n::{Language, args};
-use crate::{Entry, RefInfo, UntrustedText, Usage, terminal};
-use crate::{PeerGroup, PeerUse};
+use crate::{Entry, UntrustedText, Usage, terminal};
 
 /// The result of a search.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SearchData {
     /// The words as typed.
     pub query: String,
-    /// The word stems searched for.
-    pub terms: Vec<String>,
-    /// The words searched for, including spelling corrections and synonyms.
-    #[serde(default)]
+    /// The words searched for, including synonyms.
     pub words: Vec<UntrustedText>,
-    /// Query words that occur in no entry.
-    #[serde(default)]
-    pub not_found: Vec<String>,
-    /// Alternative search words, if there are no hits.
-    #[serde(default)]
-    pub suggestions: Vec<UntrustedText>,
+    /// The words that were searched in place of misspelled ones.
+    pub corrections: Vec<UntrustedText>,
     /// The active filters, keyed by flag name.
     pub filters: BTreeMap<String, Value>,
     /// Total number of hits, ignoring pagination.
@@ -43,11 +35,13 @@ pub struct SearchData {
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
-    /// The similar counties selected by the `like` filter, if it is used.
-    #[serde(default)]
-    pub like: Option<PeerGroup>,
-    /// The requested page of hits, best first.
+    /// The task that the words name, even if nothing is listed for it. It does not filter the hits.
+    pub task: Option<crate::TaskData>,
+    /// The requested page of hits, best first. A hit has all the words.
     pub items: Vec<SearchHit>,
+    /// Up to five entries that have only some words, a part of a word, a loose synonym or a label.
+    /// They are not counted. Only the first page has these and `task`.
+    pub related: Vec<SearchHit>,
 }
 
 /// A value of a facet, with its number of hits.
@@ -69,72 +63,10 @@ pub struct SearchHit {
     pub score: f64,
     /// Excerpt containing the matched words.
     pub snippet: Option<UntrustedText>,
-    #[serde(default)]
-    pub why: HitReason,
+    /// UTF-8 byte ranges of the matches in `snippet`, in ascending order.
+    pub marks: Vec<Range<usize>>,
     #[serde(flatten)]
     pub usage: Usage,
-
-    /// How similar counties use this solution, if the `like` filter is set. The most similar county
-    /// comes first.
-    #[serde(default)]
-    pub peer_uses: Vec<PeerUse>,
-}
-
-/// Explains why an entry matched the query.
-#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct HitReason {
-    /// UTF-8 byte ranges of the matches in the snippet, in ascending order.
-    pub marks: Vec<Range<usize>>,
-    /// Synonyms and spelling corrections that matched instead of a query word.
-    pub substitutes: Vec<Substitute>,
-    /// Query words that did not match.
-    pub missing: Vec<String>,
-    /// The related entry through which this hit was found, if any.
-    pub found_in: Option<RefInfo>,
-    /// Number of related hits merged into this one.
-    pub folded: u64,
-}
-
-/// A query word, and the words that were matched in its place.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct Substitute {
-    /// The query word.
-    pub typed: String,
-    /// The words that matched.
-    pub found: Vec<UntrustedText>,
-    /// The type of match: `synonym`, `correction`, `part` or `related`.
-    pub relation: String,
-}
-
-impl HitReason {
-    /// Explains an inexact match. Returns an empty string for an exact match.
-    pub fn text(&self, language: Language) -> String {
-        let mut phrases = Vec::new();
-        for Substitute {
-            typed,
-            found,
-            relation,
-        } in &self.substitutes
-        {
-            let found = quoted_words(language, found.iter().map(UntrustedText::as_untrusted));
-            phrases.push(language.text(
-                "search-substitute",
-                &args!["typed" => typed, "found" => found, "relation" => relation],
-            ));
-        }
-        if !self.missing.is_empty() {
-            let words = quoted_words(language, self.missing.iter().map(String::as_str));
-            phrases.push(language.text("search-missing", &args!["words" => words]));
-        }
-        if let Some(title) = self
-            .found_in
-            .as_ref()
-            .and_then(|entry| entry.title.as_ref())
-        {
-            phrases.push(language.text("search-found-in", &args!["title" => title.as_untrusted()]));
-        }
-        terminal::line(&phrases.join("; "))
-    }
 }
 
 /// Formats `words` as a comma-separated list with the language's quotation marks.

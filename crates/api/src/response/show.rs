@@ -171,8 +171,7 @@ pub struct Adopter {
     pub distance: Option<f64>,
     /// `county/slug` of the adoption.
     pub adoption_ref: String,
-    /// SHA-256 of the adoption, 64 hex digits.
-    pub digest: String,
+
     /// Time of the last signed change to the adoption.
     pub updated: Moment,
     pub stage: Stage,
@@ -221,8 +220,7 @@ pub struct ReportInfo {
     pub limits: Option<UntrustedText>,
     pub from: Option<Day>,
     pub until: Option<Day>,
-    /// SHA-256 of the report, 64 hex digits.
-    pub digest: String,
+
     /// Number of this county's reports that are omitted from the list. It is given with the first.
     pub more: u64,
 }

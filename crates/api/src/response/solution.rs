@@ -1,10 +1,9 @@
 //! Products and other solutions, as they are listed beside an entry.
 
-use kreisnetz_entries::vocabulary::Stage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{Costs, UntrustedText};
+use crate::UntrustedText;
 
 /// A product, an asset or a service, with its users.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -49,31 +48,4 @@ pub struct TaskInfo {
     pub solutions: Vec<KnownSolution>,
     /// Names of the other counties whose strategy plans the task.
     pub planned_by: Vec<UntrustedText>,
-}
-
-/// The group of similar counties that the `like` search filter selects.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct PeerGroup {
-    /// Name of the county that the others are similar to.
-    pub county: UntrustedText,
-    /// Names of the selected counties, ordered from most to least similar to `county`.
-    pub peers: Vec<UntrustedText>,
-    /// Whether the counties in `peers` meet the similarity threshold. If `false`, no county meets
-    /// it, and `peers` lists the closest ones instead.
-    pub is_similar: bool,
-}
-
-/// How a similar county (see [`PeerGroup`]) uses a solution.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct PeerUse {
-    /// Name of the county.
-    pub county: UntrustedText,
-    /// Reference (`county/slug`) to the county's adoption.
-    #[serde(rename = "ref")]
-    pub reference: String,
-    pub stage: Stage,
-    /// The organisation that operates or supplies the solution.
-    pub provider: Option<UntrustedText>,
-    /// The costs that the county reports for the solution.
-    pub costs: Costs,
 }

@@ -36,4 +36,6 @@ pub struct Related {
     pub form: Option<String>,
     /// Whether an offer is paid; `null` if it does not say.
     pub paid: Option<bool>,
+    /// The text of an answer, in Markdown.
+    pub text: Option<UntrustedText>,
 }

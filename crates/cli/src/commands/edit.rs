@@ -3,6 +3,9 @@
 //! The text is in a file in the current folder until it is published, so nothing typed is lost.
 //! Without a terminal and without `--yes`, the text is printed instead.
 
+use kreisnetz_api::ShowRequest;
+use kreisnetz_entries::task;
+use kreisnetz_present::wording::task::answer_title;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -29,10 +32,18 @@ const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano
 #[derive(clap::Parser, Debug)]
 #[command(name = "new", alias = "neu")]
 pub(super) struct NewArgs {
-    #[arg(value_name = "KIND")]
-    kind: String,
+    #[arg(
+        value_name = "KIND",
+        required_unless_present = "answer",
+        conflicts_with = "answer"
+    )]
+    kind: Option<String>,
     #[arg(long, alias = "titel", value_name = "WORDS")]
     title: Option<String>,
+    #[arg(long, alias = "aufgabe", value_name = "TASK")]
+    task: Option<String>,
+    #[arg(long, alias = "antwort-auf", value_name = "REF")]
+    answer: Option<String>,
 }
 
 #[derive(clap::Parser, Debug)]
@@ -43,7 +54,8 @@ pub(super) struct EditArgs {
 }
 
 pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, Failure> {
-    let path = Path::new(&args.kind);
+    let kind = args.kind.as_deref().unwrap_or("offer");
+    let path = Path::new(kind);
     let draft = match input::extension(path).as_str() {
         "xlsx" => {
             return output_file::write(
@@ -56,12 +68,24 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
         }
         "yml" | "yaml" => input::convert(session, path)?.0,
         _ => {
-            let mut template = match choice::kind("KIND", &args.kind)? {
+            let mut template = match choice::kind("KIND", kind)? {
                 Kind::Vouch | Kind::Recall | Kind::County | Kind::Node => {
                     return Err(Failure::new(ErrorCode::Usage).detail("new_kind"));
                 }
                 kind => Template::new(kind),
             };
+            if let Some(question) = &args.answer {
+                template = answer(session, template, question).await?;
+            }
+            if let Some(name) = &args.task {
+                let unknown = || {
+                    Failure::new(ErrorCode::NotFound)
+                        .detail("task")
+                        .with("task", name)
+                };
+                template =
+                    template.with_item("tasks", task::by_label(name).ok_or_else(unknown)?.id());
+            }
             if let Some(title) = &args.title {
                 template = template.with_text("title", title);
             }
@@ -76,7 +100,31 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
         return print(session, &response, &response.data.text);
     }
     kreisnetz_home::Home::new(session.home()).require_publisher()?;
-    write(session, &draft, input::parent(path)).await
+    // A question needs no more than these two.
+    let is_complete = args.title.is_some() && args.task.is_some();
+    write(session, &draft, input::parent(path), is_complete).await
+}
+
+/// Fills in everything but the text of an answer to `question`.
+async fn answer(
+    session: &mut Session<'_>,
+    template: Template,
+    question: &str,
+) -> Result<Template, Failure> {
+    let request = ShowRequest {
+        reference: session.reference(question)?,
+        ..ShowRequest::default()
+    };
+    let question = node_or_embedded(session)
+        .await?
+        .call(&request)
+        .await?
+        .data
+        .entry;
+    Ok(template
+        .with_text("title", &answer_title(question.title.as_untrusted()))
+        .with_item("about", &question.reference)
+        .with_text("description", ""))
 }
 
 pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8, Failure> {
@@ -88,7 +136,7 @@ pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8
     if !uses_editor(session) {
         return print(session, &response, &draft_text::with_header(&response.data));
     }
-    write(session, &response.data, Path::new(".")).await
+    write(session, &response.data, Path::new("."), true).await
 }
 
 fn print(
@@ -108,7 +156,13 @@ fn uses_editor(session: &Session<'_>) -> bool {
 }
 
 /// Lets the user edit `draft` until it is published or she gives up. Its files are in `folder`.
-async fn write(session: &mut Session<'_>, draft: &DraftText, folder: &Path) -> Result<u8, Failure> {
+/// Leaving it unchanged gives up, unless it `is_complete`.
+async fn write(
+    session: &mut Session<'_>,
+    draft: &DraftText,
+    folder: &Path,
+    is_complete: bool,
+) -> Result<u8, Failure> {
     let (text, name) = (
         draft_text::with_header(draft),
         format!("kreisnetz-{}.toml", &token()?[..6]),
@@ -119,7 +173,7 @@ async fn write(session: &mut Session<'_>, draft: &DraftText, folder: &Path) -> R
             .map(|()| path)
     };
     let path = create(folder.join(&name)).or_else(|_| create(std::env::temp_dir().join(&name)))?;
-    let result = attempt(session, &path, folder, &text).await;
+    let result = attempt(session, &path, folder, (!is_complete).then_some(&text)).await;
     let is_edited = input::read_draft(session, &path).is_ok_and(|it| it.text != text);
     if is_edited && (result.is_err() || session.global.dry_run) {
         session.explain(
@@ -136,12 +190,12 @@ async fn attempt(
     session: &mut Session<'_>,
     path: &Path,
     folder: &Path,
-    template: &str,
+    template: Option<&String>,
 ) -> Result<u8, Failure> {
     loop {
         open_editor(session, path)?;
         let draft = input::read_draft(session, path)?;
-        if draft.slug.is_none() && draft.text == template {
+        if template == Some(&draft.text) {
             return Err(ErrorCode::Declined.into());
         }
         let node = handover::connect(session).await?;

@@ -1,10 +1,9 @@
-//! `list`: browses the catalogs by topic, county, date or use. Every list is made of the results
-//! of the `search` and `overview` queries.
+//! `list`: browses the catalogs by topic, county, date or use.
 
 pub(super) mod county;
 mod members;
 pub(super) mod publisher;
-mod similar;
+pub(super) mod tasks;
 
 use kreisnetz_api::facets::{Facet, PRODUCTS, names_products};
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -43,7 +42,8 @@ pub(crate) enum View {
     Topics,
     Counties,
     Neighbours,
-    Similar,
+    Tasks,
+    Others,
     Newest,
     MostUsed,
     All,
@@ -56,7 +56,8 @@ pub(super) const VIEWS: &[(View, &[&str])] = &[
     (View::Topics, &["topics", "themen", "handlungsfelder", "categories", "kategorien", "tags"]),
     (View::Counties, &["counties", "kreise", "landkreise", "members", "mitglieder", "publishers", "anbieter", "districts", "catalogs", "kataloge"]),
     (View::Neighbours, &["neighbours", "nachbarn", "neighbors", "nearby", "nachbarkreise"]),
-    (View::Similar, &["similar", "aehnliche", "aehnlich", "like", "vergleichbare"]),
+    (View::Tasks, &["tasks", "aufgaben"]),
+    (View::Others, &["others", "andere", "similar", "aehnliche", "vergleichbare"]),
     (View::Newest, &["newest", "neueste", "new", "latest", "recent", "neu", "neuste"]),
     (View::MostUsed, &["most-used", "meistgenutzt", "meistgenutzte", "popular", "top", "beliebt", "beliebteste"]),
     (View::All, &["all", "alle", "alles", "entries", "eintraege", "solutions", "loesungen", "angebote", "software", "apps", "projects", "projekte"]),
@@ -105,7 +106,7 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
     let has_flags = query != Query::default();
-    // Further words begin with a county after `neighbours` or `similar`, and otherwise a topic or a kind.
+    // Further words begin with a county after `neighbours` or `others`, and otherwise a topic or a kind.
     let (view, rest) = match words.split_first() {
         None if !has_flags => return overview(session).await,
         None => (View::All, String::new()),
@@ -115,7 +116,7 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
             (None, None) => (View::All, name.clone()),
         },
     };
-    let names_county = matches!(view, View::Neighbours | View::Similar);
+    let names_county = matches!(view, View::Neighbours | View::Others);
     if !names_county && !rest.is_empty() && !add_filter(&mut query, &rest) {
         let backend = open(session).await?;
         let publisher = (county::find(&backend, &rest).await).map_err(|failure| {
@@ -136,7 +137,8 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
         View::Topics => topics(session, query).await,
         View::Counties => members::all(session, query).await,
         View::Neighbours => members::neighbours(session, query, &rest).await,
-        View::Similar => similar::run(session, query, &rest).await,
+        View::Tasks => tasks::all(session, query).await,
+        View::Others => tasks::of_others(session, query, &rest).await,
         View::Newest => entries(session, &name, query, Sort::Fresh).await,
         View::All => entries(session, &name, query, Sort::Adopters).await,
         View::MostUsed => {

@@ -3,6 +3,8 @@
 mod facets;
 pub(super) mod table;
 
+use kreisnetz_api::TaskData;
+use kreisnetz_present::wording::task;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
@@ -25,6 +27,9 @@ use crate::session::Session;
 
 /// Minimum terminal height for showing facets below the hits.
 const FACET_HEIGHT_MIN: usize = 36;
+
+/// Number of solutions that are shown for a task.
+const BRIEF_MAX: usize = 3;
 
 /// Minimum number of hits listed, regardless of terminal height.
 const HITS_MIN: usize = 3;
@@ -52,10 +57,7 @@ pub(crate) struct Query {
     pub(super) publisher: Vec<String>,
     #[arg(long)]
     pub(super) adopted_by: Option<String>,
-    /// Restricts the search to entries used by counties that resemble the given county. Set only by
-    /// `list similar`.
-    #[arg(skip)]
-    pub(super) like: Option<String>,
+
     #[arg(long, value_name = "N", value_parser = parse_number)]
     pub(super) min_adopters: Option<u64>,
     #[arg(long, value_delimiter = ',', ignore_case = true)]
@@ -116,6 +118,7 @@ pub(super) async fn run(
             .data
             .items
             .iter()
+            .chain(&response.data.related)
             .map(|hit| hit.entry.reference.clone()),
     );
 
@@ -136,7 +139,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         licence: args.licence,
         publisher: args.publisher,
         adopted_by: args.adopted_by,
-        like: args.like,
+
         min_adopters: args.min_adopters,
         has: args.has.into_iter().map(value_name).collect(),
         facet: args.facet,
@@ -149,21 +152,33 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
     }
 }
 
-/// Renders the hits that fit on the terminal, a summary and the next steps.
+/// Renders the task, the hits that fit on the terminal, related entries, a summary and the next steps.
 pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
     let all = data.items.len();
+    let (task, related) = (render_task(data, screen), render_related(data, screen));
     match screen.layout() {
         Layout::Pipe => table(&data.items, screen),
-        _ if all == 0 => render_empty(data, screen),
-        Layout::Accessible => table(&data.items, screen) + "\n" + &footer(data, all, screen),
+        _ if all == 0 => task + &render_empty(data, screen),
+        Layout::Accessible => {
+            task + &table(&data.items, screen) + &related + "\n" + &footer(data, all, screen)
+        }
         Layout::Terminal => {
             let blocks: Vec<_> = (1..)
                 .zip(&data.items)
                 .map(|(number, hit)| render_hit(number, hit, screen))
                 .collect();
-            let page =
-                |shown: usize| blocks[..shown].concat() + "\n" + &footer(data, shown, screen);
+            let page = |shown: usize| {
+                let related = if shown == all { &related } else { "" };
+                [
+                    &task,
+                    &blocks[..shown].concat(),
+                    related,
+                    "\n",
+                    &footer(data, shown, screen),
+                ]
+                .concat()
+            };
             (HITS_MIN..=all)
                 .rev()
                 .map(page)
@@ -173,20 +188,54 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     }
 }
 
+fn render_task(data: &SearchData, screen: &Screen) -> String {
+    data.task
+        .iter()
+        .map(|task| task_brief(task, screen))
+        .collect()
+}
+
+/// Renders one line for each related entry, numbered after the hits.
+fn render_related(data: &SearchData, screen: &Screen) -> String {
+    let lines = (data.items.len() + 1..)
+        .zip(&data.related)
+        .map(|(number, hit)| {
+            let prefix = if screen.layout() == Layout::Terminal {
+                format!("{number:<3} ")
+            } else {
+                "  - ".to_owned()
+            };
+            hanging(
+                screen,
+                &prefix,
+                4,
+                &format!("{} · {}", line(&hit.entry.title), hit.entry.reference),
+                None,
+            )
+        });
+    match String::from_iter(lines) {
+        lines if lines.is_empty() => lines,
+        lines => format!("\n{}\n{lines}", screen.language.say("search-related")),
+    }
+}
+
 /// Returns the notes to print on stderr when the results are piped.
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
-        Layout::Pipe if data.items.is_empty() => render_empty(data, screen),
+        Layout::Pipe if data.items.is_empty() => {
+            render_task(data, screen) + &render_empty(data, screen)
+        }
         Layout::Pipe => {
-            not_found_note(data, screen)
+            render_task(data, screen)
                 + &more_hits_note(data, data.items.len(), screen)
                 + &hidden_note(data, screen)
+                + &render_related(data, screen)
         }
         Layout::Terminal | Layout::Accessible => String::new(),
     }
 }
 
-/// Renders an empty result, with suggestions.
+/// Renders an empty result, and how to ask the other counties.
 fn render_empty(data: &SearchData, screen: &Screen) -> String {
     let mut text = summary(data, screen);
     if data.total > 0 {
@@ -195,15 +244,10 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
     if !data.filters.is_empty() || data.hidden_expired > 0 {
         text += &message_line(screen, "search-next-none", &Args::default());
     }
-    for word in &data.suggestions {
-        text += &command(
-            screen,
-            "search-next-word",
-            &args!["word" => shell_safe(word.as_untrusted())],
-        );
-    }
+    text += &render_related(data, screen);
     let words = shell_safe(&data.query);
     if !words.is_empty() {
+        text += "\n";
         text += &command(screen, "search-next-request", &args![ "words" => &words]);
         text += &command(screen, "search-next-record", &args!["words" => &words]);
     }
@@ -239,7 +283,6 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
         solution::vendor(language, entry),
         join_nonempty(facts, " · "),
         labels::mirror(language, entry),
-        hit.why.text(language),
     ];
     let mut text = format!(
         "{number:<3} {}\n",
@@ -306,7 +349,6 @@ pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
         Column::text(screen, "column-title"),
         Column::text(screen, "column-effort").accessible_only(),
         Column::text(screen, "mirror-column").accessible_only(),
-        Column::text(screen, "search-why").accessible_only(),
     ];
     let mut table = Table::new(screen, columns);
     for hit in hits {
@@ -353,13 +395,18 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         Cell::literal(entry.title.as_untrusted()),
         Cell::literal(costs::brief(language, hit)),
         Cell::literal(labels::mirror(language, entry)),
-        Cell::literal(hit.why.text(language)),
     ]
 }
 
 fn summary(data: &SearchData, screen: &Screen) -> String {
     let language = screen.language;
-    let words = quoted_words(language, data.words.iter().map(UntrustedText::as_untrusted));
+    let words = quoted_words(
+        language,
+        data.words
+            .iter()
+            .chain(&data.corrections)
+            .map(UntrustedText::as_untrusted),
+    );
     let args = args!["hits" => data.total, "catalogs" => data.catalogs, "ms" => data.took_ms, "words" => words];
     let found = language.text(
         if data.words.is_empty() {
@@ -369,21 +416,48 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
         },
         &args,
     );
-    let text = match data.hidden_expired {
+    match data.hidden_expired {
         0 => hanging(screen, "", 0, &found, None),
         count => message_line(
             screen,
             "search-hidden",
             &args!["found" => found, "count" => count],
         ),
-    };
-    text + &not_found_note(data, screen)
+    }
 }
 
-fn not_found_note(data: &SearchData, screen: &Screen) -> String {
-    if data.not_found.is_empty() {
-        return String::new();
+/// Renders the task above the hits of a search.
+fn task_brief(data: &TaskData, screen: &Screen) -> String {
+    let language = screen.language;
+    let heading = language.text(
+        "task-named",
+        &args!["task" => labels::task(language, &data.id)],
+    );
+    let mut text = hanging(
+        screen,
+        "",
+        0,
+        &heading,
+        Some(&format!("kreisnetz show {}", data.id)),
+    );
+    if data.used.is_empty() {
+        text += &hanging(screen, "    ", 4, &task::used_heading(language, data), None);
     }
-    let words = quoted_words(screen.language, data.not_found.iter().map(String::as_str));
-    message_line(screen, "search-not-found", &args!["words" => words])
+    for it in data.used.iter().take(BRIEF_MAX) {
+        let parts = [
+            line(&it.entry.title),
+            task::used_by(language, it),
+            task::price(language, it),
+        ];
+        text += &hanging(screen, "  - ", 4, &join_nonempty(parts, " · "), None);
+    }
+    text += if data.used.len() > BRIEF_MAX {
+        "    …\n"
+    } else {
+        ""
+    };
+    text.extend(
+        task::offered(language, data, BRIEF_MAX).map(|it| hanging(screen, "    ", 4, &it, None)),
+    );
+    text + "\n"
 }

@@ -215,11 +215,11 @@ async fn show_other(
             show_county(session, &backend, name, args).await
         }
         Err(unknown) if entry.is_none() && county::is_official(name) => Err(unknown),
+        Err(_) if is_task => list::tasks::show(session, &backend, name).await,
         Err(_)
-            if is_task
-                || entry.is_none()
-                    && failure.code() == ErrorCode::NotFound
-                    && View::by_name(name).is_some() =>
+            if entry.is_none()
+                && failure.code() == ErrorCode::NotFound
+                && View::by_name(name).is_some() =>
         {
             drop(backend);
             let query = Query {
@@ -350,6 +350,10 @@ pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
     let Some(summary) = entry::files(screen.language, data) else {
         return text + &message_line(screen, "show-no-files", &Args::default());
+    };
+    let summary = wording::Fact {
+        text: format!("{}, {}", summary.text, entry::copies(screen.language, data)),
+        ..summary
     };
     let text = text + &render_facts(screen, &[summary]);
     if data.files.is_empty() {

@@ -99,7 +99,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("who|wer uses|has|nutzt|benutzt|verwendet|hat", Run("show --all")),
     ("users|who|who-uses|used-by|usage-of|nutzer|anwender|nutzung|referenzen|wer|wer-nutzt|wernutzt|wer-hat", Run("show --all")),
     ("inventory|inventar|inventur|softwareliste", Use("publish FILE.xlsx")),
-    ("similar|recommend|recommendations|suggest|suggestions|discover|aehnliche|aehnlich|vergleichbare|empfehlungen|empfehlung|empfehlen|vorschlaege", Run("list similar")),
+    ("similar|recommend|recommendations|suggest|suggestions|discover|aehnliche|aehnlich|vergleichbare|empfehlungen|empfehlung|empfehlen|vorschlaege", Run("list others")),
     ("outdated|updates", Run("adoptions --newer")),
     ("news|messages|notifications|mail|nachrichten|neuigkeiten|postfach", Run("inbox")),
     ("open|ui|gui|browser|dashboard|www|oeffnen|webseite|oberflaeche $", Run("web --open")),

@@ -217,3 +217,21 @@ fn previews_show_the_contact_from_the_profile() {
     node.write_draft("raeume", &(draft + contact));
     assert!(!shows_contact(&["publish", &node.drafts()]));
 }
+
+#[test]
+fn asking_takes_two_fields_and_answering_one() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let ask = ["new", "Frage", "--title", "Drohnen", "--task", "ehrenamt"];
+    edit(&town, &ask, "").ok();
+    let answer = ["new", "--answer", "uelzen/drohnen"];
+    assert_ne!(edit(&town, &answer, "").code, 0);
+    edit(
+        &town,
+        &answer,
+        "s/^description = .*/description = \"Wir fliegen selbst.\"/",
+    )
+    .ok();
+    let shown = node.run(&["show", "uelzen/drohnen"]).ok().stdout;
+    assert!(shown.contains("Wir fliegen selbst."), "{shown}");
+}

@@ -296,6 +296,28 @@ fn withdrawn_personal_data_is_eventually_deleted() {
 }
 
 #[test]
+fn replaced_text_leaves_the_index_files() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    // A second document keeps the segment alive.
+    node.write_draft(
+        "bus",
+        "kind = \"request\"\ntitle = \"Quirlbeck\"\ntasks = [\"ehrenamt\"]\n",
+    );
+    node.publish_service("bahn", "Bahn");
+    let text = node.text_of("bus").replace("Quirlbeck", "Dorfbus");
+    node.write_draft("bus", &text);
+    node.publish();
+    let index = node.home.join("index");
+    assert!(find_on_disk(node, "Quirlbeck").contains(&index));
+    node.stop();
+    node.start();
+    wait_for("a clean index", || {
+        !find_on_disk(node, "Quirlbeck").contains(&index)
+    });
+}
+
+#[test]
 fn blocked_entry_is_promptly_erased_from_disk() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);

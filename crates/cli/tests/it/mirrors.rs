@@ -157,16 +157,12 @@ fn mirror_is_marked_and_keeps_its_users() {
     let shown = reader.run(&["show", &original, "--json"]).ok().json();
     assert_eq!(shown["data"]["adopters_list"], serde_json::json!([]));
     wait_for("the price", || {
-        uelzen
-            .run(&["list", "similar", "Gifhorn"])
+        reader
+            .run(&["search", "Rufbus", "--json"])
             .ok()
             .stdout
-            .contains("4,800")
+            .contains("480000")
     });
-    let none = uelzen
-        .run(&["list", "similar", "Gifhorn", "Kitaplatz"])
-        .ok();
-    assert!(none.stderr.contains("search Kitaplatz"), "{none:?}");
 }
 
 #[test]

@@ -55,9 +55,13 @@ fn read_only_node_applies_membership_and_blocking_rules() {
     assert_eq!(reader.search("Moselwein"), [reference.as_str()]);
     assert_eq!(sync(&reader)["updated"], 0);
     let home = Home::new(&reader.home);
-    let sequence = kreisnetz_home::open_reader(&home).unwrap().sequence();
+    let derived =
+        kreisnetz_replica::derived::derive(&kreisnetz_home::open_reader(&home).unwrap()).unwrap();
     let index = kreisnetz_search::Index::open_read_only(&home.index()).unwrap();
-    assert_eq!(index.watermark().unwrap(), sequence.unwrap());
+    assert_eq!(
+        index.watermark().unwrap(),
+        kreisnetz_replica::index::watermark(&derived)
+    );
     assert!(!home.keys().exists());
 
     let status = reader.run(&["status", "--json"]).ok().json();

@@ -48,7 +48,7 @@ const PEER: Shape = Shape::Table(&[
     Field::optional(
         "proof",
         Shape::Signature,
-        "Nachweis des Knotens, dass er zu diesem Anbieter gehört",
+        "Nachweis des Knotens, dass er zu diesem Herausgeber gehört",
         "proof that the node belongs to this publisher",
     )
     .set_on_publish(),

@@ -21,7 +21,7 @@ pub(super) const VOUCH: Schema = Schema {
         Field::required(
             "publisher",
             Shape::Digest,
-            "Kennung des Anbieters, 64 Zeichen",
+            "Kennung des Herausgebers, 64 Zeichen",
             "publisher id, 64 characters",
         ),
         Field::required("class", Shape::Term(&LEVEL), "Art", "level"),

@@ -83,7 +83,7 @@ impl Quotations {
                 parts.map(|part| part.as_deref().map(sentence)),
                 " ",
             ));
-            self.cite(language, &note.reference, note.at, &note.digest);
+            self.cite(language, &note.reference, note.at);
         }
         let mut others: Vec<&Adopter> = solution
             .adopters_list
@@ -112,12 +112,7 @@ impl Quotations {
                 [Some(join_nonempty(status, ", ")), lessons],
                 ": ",
             )));
-            self.cite(
-                language,
-                &adopter.adoption_ref,
-                adopter.updated,
-                &adopter.digest,
-            );
+            self.cite(language, &adopter.adoption_ref, adopter.updated);
         }
         if let more @ 1.. = solution.ended_list.len().saturating_sub(ENDED_MAX) {
             points.push(language.text("paper-more-ended", &args!["count" => more]));
@@ -137,12 +132,7 @@ impl Quotations {
             is_used && !self.cited.contains(&it.adoption_ref)
         });
         for report in reports.iter().take(max) {
-            self.cite(
-                language,
-                &report.adoption_ref,
-                report.updated,
-                &report.digest,
-            );
+            self.cite(language, &report.adoption_ref, report.updated);
         }
         if let more @ 1.. = reports.len().saturating_sub(max) {
             let args = args!["count" => more, "name" => name];
@@ -151,11 +141,11 @@ impl Quotations {
         }
     }
 
-    fn cite(&mut self, language: Language, reference: &str, at: Moment, digest: &str) {
+    fn cite(&mut self, language: Language, reference: &str, at: Moment) {
         let args = args![
             "ref" => reference,
             "day" => utc_day(language, at),
-            "digest" => short_digest(digest),
+
         ];
         if self.cited.insert(reference.to_owned()) {
             self.sources.push(language.text("paper-report", &args));
@@ -168,9 +158,4 @@ fn sentence(text: &str) -> String {
         .trim_end_matches(['“', '”'])
         .ends_with(['.', '!', '?', '…']);
     capitalize(text) + if is_terminated { "" } else { "." }
-}
-
-/// Shortens a digest for display.
-pub(super) fn short_digest(digest: &str) -> &str {
-    digest.get(..12).unwrap_or(digest)
 }

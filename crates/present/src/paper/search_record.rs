@@ -1,6 +1,10 @@
 //! The record of a search for the file. It states what was searched and found, and draws no
 //! conclusion from a lack of hits.
 
+use std::collections::BTreeSet;
+
+use crate::wording::task;
+use kreisnetz_api::TaskSolution;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{ApiResponse, OverviewData, SearchData, SearchHit, quoted_words, terminal};
@@ -16,7 +20,6 @@ pub const RECORD_HITS_MAX: u64 = 20;
 
 // Message keys of the captions for the groups of hits.
 const SOLUTIONS: &str = "record-solutions";
-const PARTIAL: &str = "record-partial";
 const REQUESTS: &str = "record-requests";
 const OTHERS: &str = "record-others";
 
@@ -59,13 +62,19 @@ impl Paper {
 
 fn search_terms(language: Language, data: &SearchData) -> Vec<String> {
     let say = |key, value: String| language.text(key, &args!["value" => value]);
-    let typed = data.query.to_lowercase();
-    let added = data.words.iter().map(|word| word.as_untrusted());
-    // Words in lower case may be in the spelling of the index, such as "mull" for "Müll".
-    let added = added.filter(|word| word.starts_with(char::is_uppercase));
+    let typed = data
+        .query
+        .split(|it: char| !it.is_alphanumeric())
+        .chain(data.query.split_whitespace());
+    let mut named = BTreeSet::from_iter(typed.map(str::to_lowercase));
+    let added = data
+        .words
+        .iter()
+        .chain(&data.corrections)
+        .map(|word| word.as_untrusted());
     let added = quoted_words(
         language,
-        added.filter(|word| !typed.contains(&word.to_lowercase())),
+        added.filter(|word| named.insert(word.to_lowercase())),
     );
     let mut lines = vec![match data.query.trim() {
         "" => language.say("record-no-words"),
@@ -132,7 +141,11 @@ fn catalogs(language: Language, data: &SearchData, overview: &OverviewData) -> V
 fn result(language: Language, data: &SearchData) -> Vec<Block> {
     let shown = data.items.len() as u64;
     let counts = args!["total" => data.total, "shown" => shown, "count" => data.hidden_expired];
-    let has_solution = data.items.iter().any(|hit| group(hit) == SOLUTIONS);
+    let has_solution = data.items.iter().any(|hit| group(hit) == SOLUTIONS)
+        || data
+            .task
+            .as_ref()
+            .is_some_and(|it| !it.used.is_empty() || it.offered().next().is_some());
     let no_solution = if shown < data.total {
         "record-no-solution-listed"
     } else {
@@ -148,8 +161,34 @@ fn result(language: Language, data: &SearchData) -> Vec<Block> {
         (data.hidden_expired > 0).then_some("record-expired"),
     ];
     let sentences = sentences.map(|key| Some(language.text(key?, &counts)));
-    let mut blocks = vec![Block::Paragraph(join_nonempty(sentences, " "))];
-    for key in [SOLUTIONS, PARTIAL, REQUESTS, OTHERS] {
+    let mut blocks = Vec::new();
+    if let Some(task) = &data.task {
+        let key = if task.used.is_empty() {
+            "record-task-unused"
+        } else {
+            "record-task"
+        };
+        blocks.push(Block::Paragraph(
+            language.text(key, &args!["task" => labels::task(language, &task.id)]),
+        ));
+        let describe = |it: &TaskSolution| {
+            join_nonempty(
+                [
+                    line(&it.entry.title),
+                    task::origin(language, it),
+                    task::used_by(language, it),
+                ],
+                ", ",
+            )
+        };
+        let more = (task.more_used > 0)
+            .then(|| language.text("task-more-used", &args!["count" => task.more_used]));
+        let used = Vec::from_iter(task.used.iter().map(describe).chain(more));
+        blocks.extend((!used.is_empty()).then_some(Block::List(used)));
+        blocks.extend(task::offered(language, task, usize::MAX).map(Block::Paragraph));
+    }
+    blocks.push(Block::Paragraph(join_nonempty(sentences, " ")));
+    for key in [SOLUTIONS, REQUESTS, OTHERS] {
         let hits = data.items.iter().filter(|hit| group(hit) == key);
         let rows: Vec<_> = hits.map(|hit| row(language, hit)).collect();
         if rows.is_empty() {
@@ -172,13 +211,8 @@ fn result(language: Language, data: &SearchData) -> Vec<Block> {
 }
 
 fn group(hit: &SearchHit) -> &'static str {
-    // A compound matches in full if all its parts do.
-    let is_partial = !hit.why.missing.is_empty()
-        || (hit.why.substitutes.iter())
-            .any(|it| it.relation == "related" || (it.relation == "part" && it.found.len() < 2));
     let is_solution = hit.entry.is_adoptable() || hit.entry.stage.is_some();
     match hit.entry.kind.parse() {
-        _ if is_solution && is_partial => PARTIAL,
         _ if is_solution => SOLUTIONS,
         Ok(Kind::Request) => REQUESTS,
         _ => OTHERS,
@@ -188,7 +222,7 @@ fn group(hit: &SearchHit) -> &'static str {
 fn row(language: Language, hit: &SearchHit) -> Vec<TableCell> {
     let (entry, cell) = (&hit.entry, |text, note| TableCell { text, note });
     vec![
-        cell(line(&entry.title), hit.why.text(language)),
+        cell(line(&entry.title), String::new()),
         cell(
             labels::kind(language, &entry.kind),
             join_nonempty(notices::badges(language, hit), ", "),

@@ -1,5 +1,6 @@
 //! The text of a paper. Placeholders for the author are in square brackets.
 
+use kreisnetz_api::{Adopter, TaskSolution};
 use std::collections::BTreeMap;
 
 use super::experience;
@@ -11,6 +12,9 @@ use kreisnetz_entries::vocabulary::Stage;
 
 /// Maximum length of a solution's short name.
 const NAME_CHARS_MAX: usize = 40;
+
+/// Maximum number of counties named for one solution.
+const USERS_MAX: usize = 5;
 
 /// A paper in one language. All strings are plain text, which a renderer must escape.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -58,7 +62,13 @@ impl Paper {
             .map(String::as_str)
             .zip(data.items.iter().map(|item| &item.shown))
             .collect();
-        let (title, decision) = title_and_decision(language, &solutions);
+        let (mut title, decision) = title_and_decision(language, &solutions);
+        if let Some(task) = &data.task {
+            title = language.text(
+                "paper-title-task",
+                &args!["task" => labels::task(language, task)],
+            );
+        }
         let experience = experience::collect_quotations(language, &solutions);
         let mut sources: Vec<String> = solutions
             .iter()
@@ -74,13 +84,25 @@ impl Paper {
             true => "paper-occasion-product",
             false => "paper-occasion-text",
         };
+        let summaries = solutions.iter().map(|(name, it)| {
+            let name = format!("{name} ({})", line(&origin(language, &it.entry)));
+            let usage = || adopters::usage_summary(language, it.entry.adopters, &[]);
+            join_nonempty(
+                [name, it.entry.summary.as_ref().map_or_else(usage, line)],
+                ": ",
+            )
+        });
+        let mut law = vec![Block::Paragraph(language.say("paper-law-text"))];
+        law.extend(procurement(language, &solutions));
         let sections = [
+            ("paper-decision", decision),
             (
-                "paper-occasion",
-                vec![Block::Paragraph(language.say(occasion))],
+                "paper-facts",
+                vec![
+                    Block::Paragraph(language.say(occasion)),
+                    Block::List(summaries.collect()),
+                ],
             ),
-            ("paper-solutions", overview(language, &solutions)),
-            ("paper-sourcing", procurement(language, &solutions)),
             ("paper-experience", vec![Block::List(experience.points)]),
             (
                 "paper-open",
@@ -88,7 +110,12 @@ impl Paper {
                     [recalls(language, data), open_points(language, data, &names)].concat(),
                 )],
             ),
-            ("paper-decision", decision),
+            (
+                "paper-alternatives",
+                alternatives(language, &solutions, &data.alternatives),
+            ),
+            ("paper-finances", finances(language, &solutions)),
+            ("paper-law", law),
             ("paper-sources", vec![Block::Note(sources)]),
         ];
         Self {
@@ -218,70 +245,101 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
     (title, blocks)
 }
 
-/// Lists the solutions with their prices, and then the figures of each.
-fn overview(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
+/// Lists the solutions and the others for their task, each with its counties and whom to ask.
+fn alternatives(
+    language: Language,
+    solutions: &[(&str, &ShowData)],
+    others: &[TaskSolution],
+) -> Vec<Block> {
+    let row = |name: &str, entry: &Entry, users: String, contact: Option<&Adopter>| {
+        let licence = entry
+            .licence
+            .as_ref()
+            .map(|it| labels::licence(language, it.as_untrusted()));
+        let licence =
+            licence.or_else(|| (entry.kind == "asset").then(|| language.say("licence-unstated")));
+        let contact = contact.and_then(|it| {
+            Some((
+                line(&it.publisher.name),
+                labels::format_contact(it.contact.as_ref()?),
+            ))
+        });
+        let cells = [
+            (
+                crate::wording::recalls::marked(language, name.to_owned(), entry.recalled),
+                join_nonempty([Some(line(&origin(language, entry))), licence], ", "),
+            ),
+            (
+                adopters::usage_summary(language, entry.adopters, &[]),
+                users,
+            ),
+            contact.unwrap_or_default(),
+        ];
+        Vec::from(cells.map(|(text, note)| TableCell { text, note }))
+    };
+    let names = |users: &[Adopter]| {
+        let users = users.iter().filter(|it| it.stage.is_in_use());
+        format_list(
+            language,
+            users.map(|it| line(&it.publisher.name)),
+            USERS_MAX,
+        )
+    };
+    let proposed = solutions.iter().map(|(name, it)| {
+        row(
+            name,
+            &it.entry,
+            names(&it.adopters_list),
+            it.closest_adopter(),
+        )
+    });
+    let others = others.iter().map(|it| {
+        let contact = it
+            .users
+            .iter()
+            .find(|user| user.publisher.admission != Admission::Own);
+        row(
+            &truncate_words(&line(&it.entry.title), NAME_CHARS_MAX),
+            &it.entry,
+            names(&it.users),
+            contact,
+        )
+    });
+    let headings = ["compare-title", "heading-use", "heading-contact"].map(|key| language.say(key));
+    vec![
+        Block::Table(headings.into(), proposed.chain(others).collect()),
+        Block::Paragraph(language.say("paper-alternatives-text")),
+    ]
+}
+
+/// Gives the price of each solution, and the figures that it comes from.
+fn finances(language: Language, solutions: &[(&str, &ShowData)]) -> Vec<Block> {
     let cell = |text| TableCell {
         text,
         note: String::new(),
     };
-    let summaries = solutions.iter().map(|(name, it)| {
-        join_nonempty(
-            [
-                Some((*name).to_owned()),
-                it.entry.summary.as_ref().map(line),
-            ],
-            ": ",
-        )
-    });
-    let headings = ["compare-title", "heading-use", "heading-costs"].map(|key| language.say(key));
-    let rows = solutions
-        .iter()
-        .map(|(name, solution)| row(language, name, solution));
-    let mut blocks = vec![
-        Block::List(summaries.collect()),
-        Block::Table(headings.into(), rows.collect()),
-    ];
+    let mut blocks = Vec::new();
     for (name, solution) in solutions {
-        if let Some(table) = costs::Table::new(language, solution) {
-            blocks.push(Block::Paragraph(
-                language.text("paper-figures", &args!["name" => *name]),
-            ));
-            let rows = table.rows.into_iter().map(|row| row.map(cell).into());
-            blocks.push(Block::Table(table.headings.into(), rows.collect()));
+        let mut price = costs::summary(language, &solution.costs, &solution.entry.publisher.name);
+        price.extend(price.is_empty().then(|| language.say("not-stated")));
+        blocks.push(Block::Paragraph(format!("{name}: {}", price.join("; "))));
+        let mut users = solution.adopters_list.iter();
+        let is_stated = users.any(|it| {
+            it.costs != kreisnetz_api::Costs::default() || it.contract.provider.is_some()
+        });
+        if let Some(table) = costs::Table::new(language, solution).filter(|_| is_stated) {
+            let is_used = |column: &usize| table.rows.iter().any(|row| !row[*column].is_empty());
+            let columns = Vec::from_iter((0..table.headings.len()).filter(is_used));
+            let headings = columns.iter().map(|at| table.headings[*at].clone());
+            let rows = table
+                .rows
+                .iter()
+                .map(|row| columns.iter().map(|at| cell(row[*at].clone())).collect());
+            blocks.push(Block::Table(headings.collect(), rows.collect()));
         }
     }
     blocks.push(Block::Note(language.say("cost-compared")));
     blocks
-}
-
-fn row(language: Language, name: &str, solution: &ShowData) -> Vec<TableCell> {
-    let entry = &solution.entry;
-    let licence = entry
-        .licence
-        .as_ref()
-        .map(|it| labels::licence(language, it.as_untrusted()));
-    let licence =
-        licence.or_else(|| (entry.kind == "asset").then(|| language.say("licence-unstated")));
-    let costs = costs::summary(language, &solution.costs, &entry.publisher.name);
-    let cell = |text, note| TableCell { text, note };
-    vec![
-        cell(
-            crate::wording::recalls::marked(language, name.to_owned(), entry.recalled),
-            join_nonempty([Some(line(&origin(language, entry))), licence], ", "),
-        ),
-        cell(
-            adopters::usage_summary(language, entry.adopters, &[]),
-            String::new(),
-        ),
-        cell(
-            if costs.is_empty() {
-                language.say("not-stated")
-            } else {
-                costs.join("; ")
-            },
-            String::new(),
-        ),
-    ]
 }
 
 /// Describes how to procure the solutions.
@@ -389,7 +447,7 @@ fn source(language: Language, solution: &ShowData) -> String {
         "ref" => join_nonempty([Some(entry.reference.clone()), version], ", "),
         "name" => &entry.publisher.name,
         "day" => utc_day(language, entry.updated),
-        "digest" => experience::short_digest(&entry.digest),
+
     ];
     language.text("paper-source", &args)
 }

@@ -5,7 +5,7 @@ use kreisnetz_api::{Price, SearchHit, UntrustedText};
 
 use super::{Cell, Sheet};
 use crate::wording::text::{join_nonempty, line};
-use crate::wording::{costs, labels, solution};
+use crate::wording::{costs, labels};
 
 /// Builds a localised sheet with one row per hit.
 pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
@@ -68,9 +68,6 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             }),
             ("compare-vendor", &|hit| {
                 Cell::foreign(hit.entry.product.as_ref().and_then(|it| it.vendor.as_ref()))
-            }),
-            ("like-column", &|hit| {
-                Cell::text(solution::peer_uses(language, hit))
             }),
         ],
     )

@@ -92,7 +92,7 @@ pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<St
 }
 
 /// Formats the number of confirmed copies of the entry's files.
-fn copies(language: Language, data: &ShowData) -> String {
+pub fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
         || language.say("show-copies-unknown"),
         |copies| {
@@ -293,12 +293,11 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
     facts
 }
 
-/// Describes an entry's files: their number, their total size and how many copies are confirmed.
+/// Describes an entry's files: their number and their total size.
 pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     let files = data.entry.files?;
     let args = args!["count" => files.count, "size" => size(language, files.bytes)];
-    let files = language.text("show-files-known", &args);
-    let text = format!("{files}, {}", copies(language, data));
+    let text = language.text("show-files-known", &args);
     Some(Fact::new(language, "show-files", text))
 }
 

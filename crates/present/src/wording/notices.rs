@@ -1,7 +1,10 @@
 //! Text for notices about the support and succession of adopted entries.
 
+use super::text::quoted;
 use super::text::{entry_name, line};
 use super::{adopters, labels};
+use super::{costs, solution};
+use kreisnetz_api::Entry;
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{
     AdoptionCounts, AdoptionItem, Day, Freshness, InboxItem, InboxKind, SearchHit,
@@ -11,6 +14,9 @@ use kreisnetz_entries::vocabulary::State;
 
 /// Maximum number of email addresses in a notice.
 const ADDRESSES_MAX: usize = 20;
+
+/// Maximum length of a quoted question or answer.
+const QUOTE_CHARS_MAX: usize = 1_200;
 
 /// Summarises an inbox item. `about` is the name of the entry concerned.
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
@@ -32,6 +38,14 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
         return Some(text);
     }
     let reason = item.reason.as_deref().unwrap_or_default();
+    if item.what == InboxKind::ContractEnding {
+        return Some(contract(language, item));
+    }
+    if let (Some(text), Some(publisher)) = (&item.text, &item.publisher) {
+        let values =
+            args!["name" => &publisher.name, "text" => quoted(language, text, QUOTE_CHARS_MAX)];
+        return Some(language.text(&format!("notice-{}", item.what.name()), &values));
+    }
     if item.what == InboxKind::Withdrawn && matches!(reason, "personal-data" | "legal") {
         let values =
             args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
@@ -70,6 +84,47 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     Some(format!("{sentence} {users}"))
 }
 
+/// Says when a contract ends, and what other counties state about its subject.
+fn contract(language: Language, item: &InboxItem) -> String {
+    let until = item.reason.as_deref().and_then(|it| it.parse::<Day>().ok());
+    let values = args!["entry" => entry_name(language, item.title.as_ref(), &item.reference), "day" => until.map(|it| day(language, it)).unwrap_or_default()];
+    let mut sentences = vec![language.text("notice-contract_ending", &values)];
+    if let Some(notice) = &item.contract {
+        let lists = [
+            (
+                "notice-contract-price",
+                Vec::from_iter(
+                    notice
+                        .year
+                        .iter()
+                        .map(|it| costs::price(language, "cost-year", it)),
+                ),
+            ),
+            (
+                "notice-contract-alternatives",
+                notice
+                    .alternatives
+                    .iter()
+                    .map(|it| solution::known(language, it))
+                    .collect(),
+            ),
+            (
+                "notice-contract-others",
+                notice
+                    .also_ending
+                    .iter()
+                    .map(|(name, until)| format!("{} ({})", line(name), day(language, *until)))
+                    .collect(),
+            ),
+        ];
+        let stated = lists.into_iter().filter(|(_, list)| !list.is_empty());
+        sentences.extend(
+            stated.map(|(key, list)| language.text(key, &args!["list" => list.join("; ")])),
+        );
+    }
+    sentences.join(" ")
+}
+
 /// Says how many further messages from the same county are hidden, if any.
 pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
     let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
@@ -87,6 +142,14 @@ pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = Strin
         is_adopted.then(|| adopters::usage_summary(language, entry.adopters, &[])),
     ];
     badges.into_iter().flatten()
+}
+
+/// Returns the badge for an entry that is recalled, discontinued or out of date.
+pub fn warning_badge(language: Language, entry: &Entry) -> Option<String> {
+    if entry.freshness != Freshness::Current || entry.recalled {
+        return Some(labels::freshness(language, entry));
+    }
+    (entry.state == Some(State::Discontinued)).then(|| language.say("inbox-what-discontinued"))
 }
 
 /// Returns the badge for a hit that is discontinued or no longer maintained.

@@ -1,11 +1,10 @@
-//! Text on products, on tasks, and on the use of a solution in similar counties.
+//! Text on products and their tasks.
 
 use super::text::{format_list, join_nonempty, line};
-use super::{Fact, costs, labels};
+use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Entry, PeerGroup, PeerUse, SearchHit, ShowData};
+use kreisnetz_api::{Entry, ShowData};
 use kreisnetz_api::{KnownSolution, UntrustedText};
-use kreisnetz_entries::vocabulary::Stage;
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
@@ -142,7 +141,10 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
                 &args!["text" => label, "name" => names(&task.named_by)],
             );
         }
-        facts.push(Fact::new(language, "heading-task", label));
+        facts.push(Fact {
+            see: kreisnetz_entries::task::by_id(&task.id).map(|_| task.id.clone()),
+            ..Fact::new(language, "heading-task", label)
+        });
         facts.extend(
             task.solutions
                 .iter()
@@ -164,35 +166,4 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
             .map(listed("heading-same-vendor")),
     );
     facts
-}
-
-/// Returns a sentence that lists the similar counties in `group`.
-pub fn peer_group(language: Language, group: &PeerGroup) -> String {
-    let key = match group.is_similar {
-        _ if group.peers.is_empty() => "like-nobody",
-        true => "like-similar",
-        false => "like-closest",
-    };
-    let names = format_list(language, group.peers.iter().map(line), usize::MAX);
-    language.text(key, &args!["county" => &group.county, "names" => names])
-}
-
-/// Returns a line such as "Uelzen: über Dataport, 4.800 € im Jahr (abgerechnet)".
-pub fn peer_use(language: Language, peer: &PeerUse) -> String {
-    let price = costs::stated(language, &peer.costs);
-    let parts = [
-        (peer.stage != Stage::Operation).then(|| labels::stage(language, peer.stage)),
-        (peer.provider.as_ref())
-            .map(|provider| language.text("like-provider", &args!["provider" => provider])),
-        Some(match price.is_empty() {
-            true => language.say("like-no-costs"),
-            false => price,
-        }),
-    ];
-    format!("{}: {}", line(&peer.county), join_nonempty(parts, ", "))
-}
-
-/// Describes how similar counties use the solution in `hit`.
-pub fn peer_uses(language: Language, hit: &SearchHit) -> String {
-    join_nonempty(hit.peer_uses.iter().map(|it| peer_use(language, it)), "; ")
 }

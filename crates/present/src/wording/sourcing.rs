@@ -1,10 +1,8 @@
 //! Text on how to obtain a solution: procurement, services, offers and papers.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::{FILE_ROLE, PROCUREMENT, SUPPORT_FORM};
 
 use super::text::{join_nonempty, line, quoted};
@@ -12,19 +10,24 @@ use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Contract, Related, ShowData};
 
-/// Maximum number of values in a tally.
-const TALLY_MAX: usize = 5;
+/// Maximum length of a quoted answer.
+const ANSWER_CHARS_MAX: usize = 1_200;
 
 /// Describes how to obtain a solution. Lists up to `max` related entries under each heading.
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let contracts = || {
         (data.adopters_list.iter())
             .filter(|adopter| adopter.stage.is_in_use())
-            .map(|adopter| &adopter.contract)
+            .map(|adopter| (&adopter.contract, &adopter.publisher.name))
     };
     let fact = |key, text| Fact::new(language, key, text);
-    let procedures = contracts().filter_map(|contract| procurement(language, contract));
-    let mut facts = vec![fact("heading-procurement", tally(language, procedures))];
+    let procedures =
+        contracts().filter_map(|(contract, name)| Some((procurement(language, contract)?, name)));
+    let procedures = super::solution::attributed(language, "heading-procurement", procedures);
+    let mut facts = vec![fact(
+        "heading-procurement",
+        join_nonempty(procedures.into_iter().map(|it| it.text), "; "),
+    )];
     facts.retain(|fact| !fact.text.is_empty());
     let heading = |item: &Related| match (data.entry.kind.parse(), item.kind.parse()) {
         (Ok(Kind::Programme), _) => "heading-funded",
@@ -65,6 +68,13 @@ pub fn notes(language: Language, data: &ShowData, max: usize, chars_max: usize) 
 
 /// Formats a related entry, such as "Betrieb von kuubu (Uelzen, gemeinsamer Betrieb, gegen Entgelt)".
 fn related(language: Language, item: &Related) -> String {
+    if let Some(text) = &item.text {
+        return format!(
+            "{}: {}",
+            line(&item.publisher.name),
+            quoted(language, text, ANSWER_CHARS_MAX)
+        );
+    }
     let roles = item
         .roles
         .iter()
@@ -108,21 +118,6 @@ pub fn contract(language: Language, contract: &Contract) -> String {
             .map(|last| language.text("sourcing-until", &args!["day" => day(language, last)])),
     ];
     join_nonempty(parts, ", ")
-}
-
-/// Lists `names` with their counts, most frequent first.
-fn tally(language: Language, names: impl Iterator<Item = String>) -> String {
-    let mut counts: BTreeMap<String, (String, usize)> = BTreeMap::new();
-    for name in names {
-        counts.entry(slugify(&name)).or_insert((name, 0)).1 += 1;
-    }
-    let mut counts: Vec<_> = counts.into_values().collect();
-    counts.sort_by_key(|(_, count)| Reverse(*count));
-    let more = more(language, counts.len(), TALLY_MAX);
-    let named = counts.into_iter().take(TALLY_MAX).map(|(name, count)| {
-        language.text("sourcing-count", &args!["name" => name, "count" => count])
-    });
-    join_nonempty([Some(join_nonempty(named, ", ")), more], " ")
 }
 
 /// Truncates `facts` to `max` items and notes how many were omitted.

@@ -208,10 +208,7 @@ fn spreadsheet_starts_with_the_most_important_columns() {
 #[test]
 fn report_includes_key_facts_in_both_formats() {
     let data = paper(&world(), &["uelzen/kuubu", "uelzen/hilfe"]).unwrap();
-    let digest = format!(
-        "Version 2.1.0, signiert von Uelzen am 20.11.2026, Prüfsumme {}",
-        &data.items[0].shown.entry.digest[..12]
-    );
+    let source = "Version 2.1.0, signiert von Uelzen am 20.11.2026";
     let paper = Paper::new(&data, Language::German);
     for text in [paper.markdown(), docx_text(&paper.docx().unwrap())] {
         assert_contains(
@@ -222,10 +219,10 @@ fn report_includes_key_facts_in_both_formats() {
                 "Grenzen: Zwei Kreise.",
                 "Lörrach, beendet am 01.01.2026.",
                 "Hilfe im Alltag: Kein anderer Kreis hat gemeldet",
-                "Alle Lösungen: Zur vorgeschriebenen Barrierefreiheit",
+                "Alle Lösungen: Ob die Lösung barrierefrei ist",
                 "personenbezogene Daten",
                 "[kuubu / Hilfe im Alltag]",
-                &digest,
+                source,
             ],
         );
     }

@@ -23,5 +23,6 @@ mod search_quality;
 mod sourcing;
 mod status;
 mod succession;
+mod tasks;
 mod upkeep;
 mod voices;

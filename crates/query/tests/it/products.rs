@@ -1,10 +1,8 @@
 //! Outside products: what joins, and what a false claim cannot do.
 
-use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{KnownRequest, SearchData, SearchRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_present::wording::solution;
 use kreisnetz_testworld::entries::{adoption, asset, product_use, tree, with_envelope, with_field};
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
@@ -202,7 +200,8 @@ fn description_is_shown_with_its_authors() {
 fn product_is_found_by_its_task_and_names_its_rivals() {
     let mut world = with_products();
     world.publish(CELLE, vec![used("m", "meldoo", "Leanact", "maengelmelder")]);
-    assert_eq!(hits(&world, "Mängelmelder"), ["product/leanact/meldoo 1"]);
+    let task = find(&world, "Mängelmelder", |_| {}).task.unwrap();
+    assert_eq!(task.used[0].entry.reference, "product/leanact/meldoo");
     assert!(
         page_in("de", &world, 9, "/product/somacos/session").contains("/product/ccegov/allris")
     );
@@ -359,16 +358,6 @@ fn product_has_the_spelling_and_tasks_of_most_counties() {
         assert_eq!(entry.title.as_untrusted(), "Akte");
         assert_eq!(entry.tasks, ["e-akte"]);
     }
-}
-
-#[test]
-fn finds_products_used_by_similar_counties() {
-    // Gifhorn is no member. Lüchow-Dannenberg is much smaller.
-    let found = find(&with_products(), "Session", |it| {
-        it.like = Some("Gifhorn".to_owned())
-    });
-    let first = solution::peer_use(Language::German, &found.items[0].peer_uses[0]);
-    assert!(first.starts_with("Celle: 1"), "{first}");
 }
 
 /// Somebody who did not know the classifier collected and labelled the rows.

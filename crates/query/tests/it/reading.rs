@@ -322,11 +322,9 @@ fn finds_entry_by_county_or_reference() {
         "03360",
         "uelzen/kuubu",
     ] {
-        assert_eq!(
-            references(&search(&world.view(3), words)),
-            ["uelzen/kuubu"],
-            "{words}"
-        );
+        let found = search(&world.view(3), words).data;
+        let first = found.items.iter().chain(&found.related).next().unwrap();
+        assert_eq!(first.entry.reference, "uelzen/kuubu", "{words}");
     }
 }
 
@@ -399,24 +397,11 @@ fn facet_filter_accepts_only_known_values_or_labels() {
 }
 
 #[test]
-fn search_reports_spelling_corrections_and_unmatched_words() {
-    let catalogs = World::with_kuubu().view(3);
-    let summarise = |words: &str| {
-        let data = search(&catalogs, words).data;
-        let searched: Vec<_> = data
-            .words
-            .iter()
-            .map(|word| word.as_untrusted().to_owned())
-            .collect();
-        (data.total, searched.join(" "), data.not_found.join(" "))
-    };
+fn search_names_its_spelling_corrections() {
+    let data = search(&World::with_kuubu().view(3), "Fähigketen").data;
     assert_eq!(
-        summarise("Fähigketen"),
-        (1, "Fähigkeiten".to_owned(), String::new())
-    );
-    assert_eq!(
-        summarise("Portal Hilfe Quxolibrax"),
-        (1, "Portal Hilfe".to_owned(), "Quxolibrax".to_owned())
+        (data.total, data.corrections),
+        (1, vec!["Fähigkeiten".into()])
     );
 }
 
@@ -594,7 +579,7 @@ fn errors_are_localised() {
     let withdrawn = show(&world.view(3), "uelzen/kuubu").unwrap_err();
     assert_eq!(
         withdrawn.message(Language::German),
-        "uelzen/kuubu wurde vom Anbieter zurückgezogen: ersetzt"
+        "uelzen/kuubu wurde vom Herausgeber zurückgezogen: ersetzt"
     );
     assert_eq!(
         withdrawn.context()["reason"],

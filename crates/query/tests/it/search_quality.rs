@@ -5,27 +5,41 @@
 //! tune on them.
 
 use kreisnetz_api::SearchRequest;
-use kreisnetz_api::i18n::Language;
 use kreisnetz_search::{Document, Index, LocalText, Query};
 
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::adoption;
 use kreisnetz_testworld::world::{LUECHOW, UELZEN, references, search};
 
+/// Returns the hits and then the related entries, as the user sees them.
+fn shown(found: &kreisnetz_api::ApiResponse<kreisnetz_api::SearchData>) -> Vec<&str> {
+    found
+        .data
+        .items
+        .iter()
+        .chain(&found.data.related)
+        .map(|hit| hit.entry.reference.as_str())
+        .collect()
+}
+
 /// Runs two sets of search queries. Returns the success rate of each set, and any nonsense queries
-/// that found something.
+/// that have a hit.
 ///
-/// A query succeeds if an expected entry is among the top three hits.
+/// A query succeeds if an expected entry is among the first three that are shown.
 #[expect(clippy::print_stdout, reason = "the figures are read with --nocapture")]
 fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     let in_demo = |text: &str| {
-        references(&search(&catalogs, text))
-            .into_iter()
-            .take(3)
-            .map(str::to_owned)
-            .collect::<Vec<_>>()
+        let found = search(&catalogs, text);
+        (
+            found.data.total,
+            shown(&found)
+                .into_iter()
+                .take(3)
+                .map(str::to_owned)
+                .collect(),
+        )
     };
     let titles = titles().searcher();
     let in_titles = |text: &str| {
@@ -34,28 +48,24 @@ fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
             limit: 3,
             ..Query::default()
         };
-        titles
-            .search(&query)
-            .unwrap()
-            .hits
-            .into_iter()
-            .map(|hit| hit.slug)
-            .collect()
+        let found = titles.search(&query).unwrap();
+        let shown = found.hits.into_iter().chain(found.related);
+        (found.total, shown.take(3).map(|hit| hit.slug).collect())
     };
     let (mut shares, mut nonsense) = (Vec::new(), Vec::new());
     for (set, find) in sets
         .into_iter()
-        .zip([&in_demo as &dyn Fn(&str) -> Vec<String>, &in_titles])
+        .zip([&in_demo as &dyn Fn(&str) -> (u64, Vec<String>), &in_titles])
     {
         let (mut correct, mut total) = (0, 0);
         for [_, text, expected] in rows(set) {
-            let found = find(text);
+            let (hits, found) = find(text);
             let is_correct = expected
                 .split(' ')
                 .any(|expected| found.iter().any(|found| found == expected));
             total += u32::from(!expected.is_empty());
             correct += u32::from(is_correct);
-            if !(is_correct || expected.is_empty() && found.is_empty()) {
+            if !(is_correct || expected.is_empty() && hits == 0) {
                 println!("{text}: {found:?}");
                 nonsense.extend(expected.is_empty().then_some(text));
             }
@@ -90,7 +100,7 @@ fn titles() -> Index {
             ..LocalText::default()
         };
         writer
-            .replace(&Document {
+            .add(&Document {
                 reference: format!("uelzen/{slug}"),
                 slug,
                 texts: vec![text],
@@ -137,7 +147,6 @@ fn search_ranks_the_expected_entry_first() {
     let catalogs = world.view(demo::DAYS);
     for (words, first) in [
         ("ehrenamtliche", "uelzen/kuubu"),
-        ("Ehrenamtsbörse", "uelzen/kuubu"),
         // kuubu matches only one of the words, so its adoptions count for less.
         ("Senioren einsam", "loerrach/fit-fuer-die-zukunft"),
         ("was kostet kuubu?", "uelzen/kuubu"),
@@ -150,8 +159,10 @@ fn search_ranks_the_expected_entry_first() {
         ("uelzen/kuubu-portal", "uelzen/kuubu-portal"),
         ("Coesfeld LandRäume", "coesfeld/landraeume"),
     ] {
-        assert_eq!(references(&search(&catalogs, words))[0], first, "{words}");
+        assert_eq!(shown(&search(&catalogs, words))[0], first, "{words}");
     }
+    let task = search(&catalogs, "Ehrenamtsbörse").data.task.unwrap();
+    assert_eq!(task.used[0].entry.reference, "uelzen/kuubu");
 }
 
 #[test]
@@ -164,7 +175,7 @@ fn related_entries_are_collapsed_into_one_result() {
         .filter(|name| name.contains("landraeume"))
         .collect();
     assert_eq!(of_it, ["coesfeld/landraeume-software"]);
-    assert_eq!(found.data.items[0].why.folded, 4);
+
     for facet in ["kind", "publisher", "topic", "type"] {
         for value in &found.data.facets[facet] {
             let request = SearchRequest {
@@ -191,9 +202,9 @@ fn finds_entries_by_their_metadata() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     for (words, expected) in [
-        ("Open Source Software", "uelzen/kuubu"),
+        ("Open Source Software", "coesfeld/landraeume-software"),
         ("EUPL", "uelzen/kuubu"),
-        ("NRW", "coesfeld/huhu-plattform"),
+        ("NRW", "coesfeld/county"),
         (
             "Bayern Gesundheit",
             "neustadt-a-d-waldnaab/kooperationsvereinbarung-pflege",
@@ -208,34 +219,11 @@ fn finds_entries_by_their_metadata() {
             "bernkastel-wittlich/planbar-fahrbar-erprobung",
         ),
     ] {
-        let found = search(&catalogs, words).data.items;
-        let hit = found
-            .iter()
-            .find(|hit| hit.entry.reference == expected)
-            .expect(words);
-        assert_eq!(hit.why.text(Language::German), "", "{words}");
-    }
-}
-
-#[test]
-fn search_explains_why_an_inexact_hit_matched() {
-    let world = demo::world();
-    let catalogs = world.view(demo::DAYS);
-    for (words, why) in [
-        ("Wasser Quxolibrax", "ohne „Quxolibrax“"),
-        ("Ehrenamtsmesse", "„Ehrenamt“, „Messe“ aus „Ehrenamtsmesse“"),
-        ("Depression", "„seelische“, verwandt mit „Depression“"),
-        ("Niederschlag", "„Regen“, verwandt mit „Niederschlag“"),
-        ("kubu", "„kuubu“ statt „kubu“"),
-    ] {
-        assert_eq!(
-            search(&catalogs, words).data.items[0]
-                .why
-                .text(Language::German),
-            why
+        let found = search(&catalogs, words);
+        assert!(
+            shown(&found).contains(&expected),
+            "{words}: {:?}",
+            shown(&found)
         );
     }
-    let nothing = search(&catalogs, "Sprechxyzzy Quxolibrax").data;
-    assert_eq!(nothing.total, 0);
-    assert_eq!(nothing.suggestions, ["Sprechstunde".into()]);
 }

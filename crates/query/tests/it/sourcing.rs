@@ -119,7 +119,7 @@ fn all_views_include_procurement_details() {
     for view in views.map(|view| view.to_lowercase()) {
         for expected in [
             "rechenzentrum nord",
-            "framework contract (2 counties)",
+            "framework contract (according to coesfeld and uelzen)",
             "wir helfen (coesfeld,",
             "(coesfeld, cc-by-4.0, tender documents)",
             "(lüchow-dannenberg, cc-by-4.0, data protection impact assessment)",

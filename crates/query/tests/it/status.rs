@@ -298,12 +298,14 @@ fn ignores_stale_index() {
     index
         .writer()
         .unwrap()
-        .commit(reader.sequence().unwrap())
+        .commit(kreisnetz_replica::index::watermark(
+            &kreisnetz_replica::derived::derive(reader).unwrap(),
+        ))
         .unwrap();
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert!(
         references(&search(&catalogs, "Ehrenamt")).is_empty(),
-        "an index at the store's sequence number is used as is"
+        "an index with the store's watermark is used as is"
     );
 }
 

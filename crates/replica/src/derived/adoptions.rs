@@ -45,6 +45,7 @@ pub struct Adoption {
     /// Date on which the adopter last confirmed the adoption, or else changed it.
     pub confirmed_on: Option<Date>,
     pub amounts: Amounts,
+    pub contract_until: Option<Date>,
     /// The tasks that this version knows.
     tasks: [Option<&'static Task>; TASKS_MAX],
 }
@@ -111,6 +112,7 @@ impl Adoption {
             version: (version != VersionInUse::default()).then(|| Box::new(version)),
             stage: view.stage(),
             since: view.since(),
+            contract_until: view.contract_until(),
             confirmed_on: view.confirmed_on().or(entry.modified()),
             amounts: costs.map_or_else(Amounts::default, |costs| Amounts {
                 once: costs.once(),
@@ -167,35 +169,28 @@ pub struct AdoptionIndex {
 }
 
 impl AdoptionIndex {
-    /// Inserts or replaces an adoption of `subject`. Returns the entries whose list of adopters has
-    /// changed.
-    pub fn insert(&mut self, subject: Subject, adoption: Adoption) -> Vec<Subject> {
+    /// Inserts or replaces an adoption of `subject`.
+    pub fn insert(&mut self, subject: Subject, adoption: Adoption) {
         let entry = (adoption.adopter, adoption.slug.clone());
-        let mut changed: Vec<Subject> = self.remove(&entry).into_iter().collect();
+        self.remove(&entry);
         if subject != entry {
             self.by_subject
                 .entry(subject.clone())
                 .or_default()
                 .push(entry.clone());
         }
-        self.by_entry
-            .insert(entry, Arc::new((subject.clone(), adoption)));
-        if !changed.contains(&subject) {
-            changed.push(subject);
-        }
-        changed
+        self.by_entry.insert(entry, Arc::new((subject, adoption)));
     }
 
-    /// Removes an adoption and returns the key of the adopted entry.
-    pub fn remove(&mut self, entry: &Subject) -> Option<Subject> {
-        let subject = self.by_entry.remove(entry)?.0.clone();
-        if let Some(adoptions) = self.by_subject.get_mut(&subject) {
+    pub fn remove(&mut self, entry: &Subject) {
+        if let Some(removed) = self.by_entry.remove(entry)
+            && let Some(adoptions) = self.by_subject.get_mut(&removed.0)
+        {
             adoptions.retain(|other| other != entry);
             if adoptions.is_empty() {
-                self.by_subject.remove(&subject);
+                self.by_subject.remove(&removed.0);
             }
         }
-        Some(subject)
     }
 
     /// Returns all adoptions, each with the key of the adopted entry.
@@ -277,6 +272,7 @@ mod tests {
 
             stage,
             since: None,
+            contract_until: None,
             confirmed_on: Some(date(2025, 11, 23)),
             amounts: Amounts::default(),
             tasks: [None; TASKS_MAX],
@@ -314,10 +310,7 @@ mod tests {
         let mut index = AdoptionIndex::default();
         let other = (UELZEN, "marktplatz".parse().unwrap());
         index.insert(kuubu(), adoption("a", 3, Stage::Introduction));
-        assert_eq!(
-            index.insert(other.clone(), adoption("a", 4, Stage::Introduction)),
-            [kuubu(), other.clone()]
-        );
+        index.insert(other.clone(), adoption("a", 4, Stage::Introduction));
         assert!(index.for_subject(&kuubu()).is_empty());
         assert_eq!(
             index

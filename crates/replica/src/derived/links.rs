@@ -3,6 +3,7 @@
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_interop::publiccode::normalise_url;
@@ -35,6 +36,10 @@ pub(crate) fn keys(entry: &Entry) -> Vec<String> {
     let is_over = matches!(entry.state(), Some(State::Discontinued | State::Closed));
     if let Some(kind) = entry.kind().filter(|_| !is_over) {
         keys.extend(entry.tasks().map(|task| task_key(kind, task)));
+        let is_plan = entry.asset().and_then(|it| it.asset_type()) == Some(AssetType::Strategy);
+        if matches!(kind, Kind::Asset | Kind::Service) && !is_plan && entry.mirror().is_none() {
+            keys.extend(entry.tasks().map(own_work_key));
+        }
     }
     keys
 }
@@ -43,6 +48,12 @@ pub(crate) fn keys(entry: &Entry) -> Vec<String> {
 /// or closed.
 pub fn task_key(kind: Kind, task: &str) -> String {
     format!("{kind} {task}")
+}
+
+/// Returns the index key for the services and assets that their publishers have for a task. Plans and
+/// mirrors are not among them.
+pub fn own_work_key(task: &str) -> String {
+    format!("has {task}")
 }
 
 /// Returns the index key for the assets whose source code is at `url`, or `None` for a bare host.

@@ -144,18 +144,7 @@ impl Products {
         }
     }
 
-    /// Replaces the groups. Returns the former and the new lead of each product that has changed.
-    pub(super) fn replace(&mut self, groups: Groups) -> Vec<Subject> {
-        let before = std::mem::replace(&mut self.groups, Arc::new(groups));
-        self.is_stale = false;
-        let mut changed = BTreeSet::new();
-        for (one, other) in [(&before, &self.groups), (&self.groups, &before)] {
-            let differing = one
-                .entries
-                .iter()
-                .filter(|(key, it)| other.entries.get(*key) != Some(it));
-            changed.extend(differing.map(|(_, entries)| entries[0].clone()));
-        }
-        changed.into_iter().collect()
+    pub(super) fn replace(&mut self, groups: Groups) {
+        (self.groups, self.is_stale) = (Arc::new(groups), false);
     }
 }

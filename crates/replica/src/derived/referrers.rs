@@ -54,11 +54,9 @@ pub struct Referrers {
 }
 
 impl Referrers {
-    /// Sets or removes what `entry` refers to. Returns its former and its new subjects.
-    pub(super) fn set(&mut self, entry: &Subject, referrer: Option<Referrer>) -> Vec<Subject> {
-        let before = self.by_entry.remove(entry);
-        let mut changed = BTreeSet::from_iter(before.iter().flat_map(|it| it.about.clone()));
-        for subject in &changed {
+    /// Sets or removes what `entry` refers to.
+    pub(super) fn set(&mut self, entry: &Subject, referrer: Option<Referrer>) {
+        for subject in self.by_entry.remove(entry).iter().flat_map(|it| &it.about) {
             let referrers = self.by_subject.entry(subject.clone()).or_default();
             referrers.retain(|other| other.entry != *entry);
             if referrers.is_empty() {
@@ -71,11 +69,9 @@ impl Referrers {
                     .entry(subject.clone())
                     .or_default()
                     .push(Arc::clone(&referrer));
-                changed.insert(subject.clone());
             }
             self.by_entry.insert(entry.clone(), referrer);
         }
-        changed.into_iter().collect()
     }
 
     pub(super) fn for_subject(

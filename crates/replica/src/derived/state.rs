@@ -100,13 +100,13 @@ impl Derived {
         self.products.key(subject).is_some() && self.adoptions.contains(subject)
     }
 
-    /// Regroups the entries by product. Returns the entries to reindex.
-    pub fn regroup(&mut self, membership: &MembershipView) -> Vec<Subject> {
+    /// Regroups the entries by product.
+    pub fn regroup(&mut self, membership: &MembershipView) {
         let groups = self.products.group(|entry| {
             let known = self.publisher(&entry.0)?;
             self.is_current(entry, membership).then(|| known.voice())
         });
-        self.products.replace(groups)
+        self.products.replace(groups);
     }
 
     /// Returns the AGS codes of all declared predecessors.
@@ -151,38 +151,28 @@ impl Derived {
 
     /// Returns every entry that another entry names as its predecessor, even if the predecessor's
     /// publisher has not agreed.
-    pub(crate) fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
+    fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
             let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
             (publisher, named.slug().clone())
         })
     }
 
-    /// Re-resolves all references after a membership change. Returns the entries to reindex.
-    pub fn redirect(&mut self, membership: &MembershipView) -> Vec<Subject> {
+    /// Re-resolves all references after a membership change.
+    pub fn redirect(&mut self, membership: &MembershipView) {
         self.succession.set_membership(membership);
         self.products.is_stale = true;
-        self.relink()
+        self.relink();
     }
 
-    /// Re-resolves the targets of all adoptions and referrers. Returns the entries to reindex.
-    pub(crate) fn relink(&mut self) -> Vec<Subject> {
+    /// Re-resolves the targets of all adoptions and referrers.
+    pub(crate) fn relink(&mut self) {
         self.succession.index_continuations(&self.publishers);
         let continued = self
             .continuation_targets()
             .filter(|entry| self.resolve_subject(entry) != *entry);
         let continued: BTreeSet<Subject> = continued.collect();
-        let changed = continued.symmetric_difference(&self.continued);
-        let mut touched: Vec<Subject> = changed.cloned().collect();
-        // An adoption or referrer stops counting once a successor continues it. This also affects
-        // the entries that the adoption or referrer refers to.
-        let mut about = Vec::new();
-        for entry in &touched {
-            about.extend(self.adoptions.subject_of(entry).cloned());
-            let referrer = self.referrers.by_entry(entry).into_iter();
-            about.extend(referrer.flat_map(|referrer| referrer.about.iter().cloned()));
-        }
-        touched.append(&mut about);
+        self.products.is_stale |= continued != self.continued;
         self.continued = continued;
         self.recalls = self.recalls.linked(|about| self.resolve(about));
 
@@ -207,20 +197,16 @@ impl Derived {
         });
         let referrers: Vec<_> = referrers.collect();
         for (subject, adoption) in adoptions {
-            touched.push((adoption.adopter, adoption.slug.clone()));
-            touched.extend(self.adoptions.insert(subject, adoption));
+            self.adoptions.insert(subject, adoption);
         }
         for referrer in referrers {
-            let entry = referrer.entry.clone();
-            touched.extend(self.referrers.set(&entry, Some(referrer)));
-            touched.push(entry);
+            self.referrers.set(&referrer.entry.clone(), Some(referrer));
         }
-        if (self.products.is_stale || !touched.is_empty())
+        if self.products.is_stale
             && let Some(membership) = self.succession.membership()
         {
-            touched.extend(self.regroup(&membership));
+            self.regroup(&membership);
         }
-        touched
     }
 
     /// Returns the users of `subject`, or of the product that it names: one adoption for each

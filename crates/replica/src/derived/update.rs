@@ -2,7 +2,7 @@
 //! update happens before the change is announced.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock};
@@ -169,14 +169,14 @@ fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> boo
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
 }
 
-/// Updates `derived` after `subject` has changed. Returns the other affected entries.
+/// Updates `derived` after `subject` has changed.
 fn update_statements(
     subject: &Subject,
     derived: &mut Derived,
     reader: &Reader,
-) -> Result<Vec<Subject>, Failure> {
+) -> Result<(), Failure> {
     let Some(known) = derived.publisher(&subject.0).cloned() else {
-        return Ok(Vec::new());
+        return Ok(());
     };
     let is_former = derived.former.contains_key(&subject.0);
     // Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
@@ -229,15 +229,15 @@ fn update_statements(
         .and_then(|(leaf, entry)| Adoption::from_entry(subject.0, leaf.rev(), entry));
     let entry = found.as_ref().map(|(_, entry)| entry);
     derived.products.set(subject, entry);
-    let mut changed: Vec<Subject> = match is_indexed {
+    match is_indexed {
         Some((about, adoption)) => derived.adoptions.insert(about, adoption),
-        None => derived.adoptions.remove(subject).into_iter().collect(),
-    };
-    let referrer = entry.and_then(|entry| Referrer::from_entry(subject, entry));
-    changed.extend(derived.referrers.set(subject, referrer));
-    let leads = changed.iter().map(|about| derived.products.lead(about));
-    let affected = leads.chain(&changed).filter(|other| *other != subject);
-    Ok(BTreeSet::from_iter(affected).into_iter().cloned().collect())
+        None => derived.adoptions.remove(subject),
+    }
+    derived.referrers.set(
+        subject,
+        entry.and_then(|entry| Referrer::from_entry(subject, entry)),
+    );
+    Ok(())
 }
 
 /// Reads the `continues` field of the entry `subject`, and records the entry it points to as the
@@ -258,14 +258,14 @@ fn update_continues(
 }
 
 /// Updates `derived` after `subject` has changed to `leaf`. `received` has entries that need not be
-/// read from the store. Returns the other affected entries.
+/// read from the store.
 pub(crate) fn update_entry(
     subject: &Subject,
     leaf: Option<&Leaf>,
     received: &BTreeMap<Digest, Vec<u8>>,
     derived: &mut Derived,
     reader: &Reader,
-) -> Result<Vec<Subject>, Failure> {
+) -> Result<(), Failure> {
     let is_needed = needs_update(subject, leaf.map(Leaf::kind), derived);
     let leaf = leaf.filter(|_| !derived.former.contains_key(&subject.0));
     let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
@@ -285,7 +285,7 @@ pub(crate) fn update_entry(
     if is_needed || bytes.as_deref().is_some_and(may_be_linked) {
         update_statements(subject, derived, reader)
     } else {
-        Ok(Vec::new())
+        Ok(())
     }
 }
 

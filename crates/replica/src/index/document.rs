@@ -13,12 +13,10 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::{Schema, licence};
-use kreisnetz_entries::task;
-use kreisnetz_entries::vocabulary::publiccode;
-use kreisnetz_identity::{Class, Timestamp};
+use kreisnetz_identity::Class;
 use kreisnetz_search::{Document, LocalText};
 
-use crate::derived::{Derived, KnownPublisher, Subject, links};
+use crate::derived::{Derived, KnownPublisher, links};
 
 /// Maximum value accepted by the "minimum number of adopters" filter.
 pub const MIN_ADOPTERS_MAX: u64 = 100;
@@ -43,7 +41,7 @@ pub mod hidden {
 }
 
 /// An entry's adoption and evaluation data for the search index.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct AdoptionSummary {
     pub confirmed: u64,
     /// Whether some county has not confirmed its adoption for over a year.
@@ -56,16 +54,16 @@ pub(crate) struct AdoptionSummary {
     pub is_evaluated: bool,
 }
 
-/// Builds the document for a valid entry. `programmes` are the programmes that fund it.
+/// Builds the document for a valid entry.
 pub(crate) fn document(
     publisher: &KnownPublisher,
     leaf: &Leaf,
     entry: &Entry,
-    updated: Timestamp,
+    fingerprint: u64,
     adopters: &AdoptionSummary,
-    programmes: &[Entry],
     derived: &Derived,
 ) -> Document {
+    let updated = publisher.updated_at(leaf.rev(), Some(entry));
     let mut facets = facets(publisher, entry);
     let is_use = entry.adoption().is_some() && entry.product().is_some();
 
@@ -86,17 +84,15 @@ pub(crate) fn document(
         publisher: *publisher.identity.publisher().as_bytes(),
         slug: leaf.slug().to_string(),
         reference: format!("{}/{}", publisher.slug(), leaf.slug()),
-        labels: labels::build(publisher, entry, programmes),
+        fingerprint,
+        labels: labels::build(publisher, entry),
         family: family::build(publisher.identity.publisher(), entry, derived),
         kind: entry.kind().map_or(OTHER_KINDS, Kind::name).to_owned(),
-        texts: texts(publisher, entry)
-            .into_iter()
-            .chain(fields_of_use(entry))
-            .collect(),
+        texts: texts(publisher, entry),
         facets,
-        links: funding(entry)
-            .iter()
-            .map(links::funding_key)
+        links: entry
+            .funding()
+            .map(|named| links::funding_key(&(named.publisher(), named.slug().clone())))
             .chain(links::keys(entry))
             .collect(),
         expires: expires(entry),
@@ -106,14 +102,6 @@ pub(crate) fn document(
         has_unconfirmed_use: adopters.has_unconfirmed,
         is_evaluated: adopters.is_evaluated,
     }
-}
-
-/// Returns the funding programmes that an entry names.
-pub(crate) fn funding(entry: &Entry) -> Vec<Subject> {
-    entry
-        .funding()
-        .map(|named| (named.publisher(), named.slug().clone()))
-        .collect()
 }
 
 fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<String>> {
@@ -267,32 +255,11 @@ fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
                 other: other
                     .into_iter()
                     .chain(features)
-                    .chain(entry.tasks().map(|id| task::label(id, language).to_owned()))
                     .collect::<Vec<_>>()
                     .join("\n"),
             }
         })
         .collect()
-}
-
-/// Returns German search terms for a software entry: the names and synonyms of its categories and
-/// scopes.
-fn fields_of_use(entry: &Entry) -> Option<LocalText> {
-    let software = entry.asset()?.software()?;
-    let categories = software
-        .texts("categories")
-        .filter_map(publiccode::category);
-    let scopes = software.texts("scopes").filter_map(publiccode::scope);
-    let words: BTreeSet<&str> = categories
-        .chain(scopes)
-        .flat_map(|known| [known.term.de, known.synonyms])
-        .flat_map(str::split_whitespace)
-        .collect();
-    (!words.is_empty()).then(|| LocalText {
-        lang: "de".to_owned(),
-        other: Vec::from_iter(words).join(" "),
-        ..LocalText::default()
-    })
 }
 
 fn description_text(entry: &Entry, language: &str) -> String {

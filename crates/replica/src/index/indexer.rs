@@ -4,7 +4,8 @@
 //! search requests do. If the index fails, it is reopened, and rebuilt if necessary, while the node
 //! keeps running.
 
-use std::collections::BTreeSet;
+use super::backlog::Scope;
+use super::updater::Leftovers;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::thread::JoinHandle;
@@ -16,16 +17,12 @@ use tokio::sync::watch;
 
 use super::backlog::{Backlog, Work};
 use super::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
-use crate::derived::{Derived, MembershipView, Subject};
+use crate::derived::{Derived, MembershipView};
 use crate::index::view::{IndexState, IndexView};
 use kreisnetz_home::disk_space::is_full;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::Clock;
 
 const THREAD_NAME: &str = "index";
-/// Number of processed entries after which the index is committed. This limits how long searches
-/// and publications have to wait.
-const ENTRIES_PER_COMMIT: u64 = 65_536;
 /// Initial back-off after an index failure. Doubles with each consecutive failure.
 const RETRY_MIN: Duration = Duration::from_millis(250);
 /// Maximum back-off.
@@ -36,14 +33,6 @@ const DISK_POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// Minimum time between two purges of erased entries from the index files. This keeps a member from
 /// overloading the index with erasures.
 const PURGE_INTERVAL_MIN: Duration = Duration::from_secs(6 * 60 * 60);
-
-/// Purge state, reset whenever the index is reopened.
-#[derive(Default)]
-struct Purges {
-    /// The membership state at the time of the last check for blocked entries.
-    checked: Option<Arc<MembershipView>>,
-    last: Option<Instant>,
-}
 
 /// State of the index thread: the writer and its inputs.
 #[derive(Debug)]
@@ -80,7 +69,7 @@ impl Indexer {
                 Ok(()) => return,
                 Err(IndexError::Store(failure)) => {
                     tracing::error!(event = "index_ended", %failure, "indexer failed to read the store");
-                    self.backlog.fail(failure);
+                    self.backlog.suspend(Some(failure));
                     on_failure();
                     return;
                 }
@@ -97,7 +86,7 @@ impl Indexer {
                 "search index failed; the node keeps running"
             );
             self.view.send_modify(IndexView::mark_failed);
-            self.backlog.suspend(BTreeSet::new(), false);
+            self.backlog.suspend(None);
             if !self.backlog.sleep(backoff) {
                 return;
             }
@@ -113,130 +102,66 @@ impl Indexer {
 
     /// Indexes changes until shutdown.
     fn process_backlog(&mut self) -> Result<(), IndexError> {
-        let mut updater = match self.updater.take() {
-            Some(updater) => updater,
-            None => self.open()?,
+        let (mut compared, mut updater) = match self.updater.take() {
+            Some(updater) => (0, updater),
+            None => (self.backlog.recorded(), self.open()?),
         };
-        self.backlog
-            .set_visible(updater.seen(), updater.is_complete());
-        let (mut purges, mut has_more) = (Purges::default(), false);
+        let (mut purged_at, mut day) = (None, None);
         loop {
-            if updater.uncommitted() == 0 && !has_more {
-                self.purge(&mut updater, &mut purges)?;
-            }
-            match self.backlog.next(updater.seen()) {
-                Work::Flush {
-                    touched,
-                    recount,
-                    waiters,
-                } => {
-                    let result = catch_panic(|| self.flush(&mut updater, &touched, recount));
-                    // The change is already signed and stored, so acknowledge it even if indexing
-                    // failed.
-                    waiters.into_iter().for_each(|callback| callback());
-                    if result.is_err() {
-                        self.backlog.suspend(touched, recount);
-                    }
-                    result?;
+            match self
+                .backlog
+                .next(compared, updater.pending() > 0 || !updater.is_complete())
+            {
+                Work::Compare(upto) => {
+                    self.with_context(|context| updater.compare(context))?;
+                    compared = upto;
                 }
-                Work::Step { upto } => {
-                    has_more = self.with_context(|context| updater.step(upto, context))?;
-                    if !has_more || updater.uncommitted() >= ENTRIES_PER_COMMIT {
-                        self.commit(&mut updater)?;
-                    }
-                }
+                Work::Step => {}
                 Work::Reopen(why) => return Err(IndexError::Index(why)),
-                Work::Shutdown => return self.commit(&mut updater),
+                Work::Shutdown => return Ok(()),
+            }
+            if self.with_context(|context| updater.step(context))? {
+                if !updater.has_own_pending() {
+                    self.backlog.set_indexed(compared, Scope::Own);
+                }
+                continue;
+            }
+            if self.view.borrow().state() != IndexState::Complete {
+                tracing::info!(event = "index_complete", "search index rebuild complete");
+                self.view
+                    .send_replace(IndexView::new(Some(&updater), self.backlog.clone()));
+            }
+            self.backlog.set_indexed(compared, Scope::All);
+            let today = self.clock.today();
+            purge(
+                &mut updater,
+                &mut purged_at,
+                day.replace(today) != Some(today),
+            )?;
+            if updater.finish()? {
+                self.failures = 0;
             }
         }
-    }
-
-    /// Purges blocked and erased entries from the index files. Blocked entries are purged
-    /// immediately, and erased ones and those of former members at most every six hours.
-    fn purge(&self, updater: &mut IndexUpdater, purges: &mut Purges) -> Result<(), IndexError> {
-        let membership = self.membership.borrow().clone();
-        let checked = purges.checked.replace(Arc::clone(&membership));
-        let has_blocked = checked.is_none_or(|checked| !Arc::ptr_eq(&checked, &membership))
-            && self.with_context(|context| updater.remove_blocked(context))?;
-        let is_allowed = purges
-            .last
-            .is_none_or(|last| last.elapsed() >= PURGE_INTERVAL_MIN);
-        if has_blocked || (is_allowed && updater.needs_purge()) {
-            let start = Instant::now();
-            updater.purge()?;
-            purges.last = Some(start);
-            tracing::info!(
-                event = "index_purged",
-                took_ms = start.elapsed().as_millis(),
-                "removed entries were deleted from the files of the search index"
-            );
-        }
-        Ok(())
     }
 
     /// Reopens the index after a failure, or rebuilds it after repeated failures.
     fn open(&self) -> Result<IndexUpdater, IndexError> {
-        let sequence = self.reader.sequence().map_err(read_failure)?;
         let open = if self.failures > 1 {
             IndexUpdater::recreate
         } else {
             IndexUpdater::open
         };
-        let is_reader = self.membership.borrow().is_reader();
-        let updater = open(&self.folder, sequence, is_reader)?;
+        let mut updater = open(&self.folder)?;
+        self.with_context(|context| updater.compare(context))?;
         tracing::info!(
             event = "index_opened",
-            seen = updater.seen(),
-            sequence,
+            entries = updater.pending(),
             "reopened the search index"
         );
         self.view
             .send_replace(IndexView::new(Some(&updater), self.backlog.clone()));
         self.backlog.resume();
         Ok(updater)
-    }
-
-    fn flush(
-        &mut self,
-        updater: &mut IndexUpdater,
-        touched: &BTreeSet<Subject>,
-        recount: bool,
-    ) -> Result<(), IndexError> {
-        // Include a small backlog in this commit, so that the next search does not need another
-        // commit.
-        if let Some(upto) = self.backlog.small_batch_end() {
-            self.with_context(|context| updater.step(upto, context))?;
-        }
-        self.with_context(|context| {
-            updater.reindex_with_related(touched, context)?;
-            if recount {
-                updater.recount(context)
-            } else {
-                Ok(())
-            }
-        })?;
-        self.commit(updater)
-    }
-
-    fn commit(&mut self, updater: &mut IndexUpdater) -> Result<(), IndexError> {
-        let start = Instant::now();
-        let is_written = updater.commit()?;
-        self.backlog
-            .set_visible(updater.seen(), updater.is_complete());
-        if is_written {
-            self.backlog.record_commit(start.elapsed());
-            self.failures = 0;
-        }
-        if updater.is_complete() && self.view.borrow().state() != IndexState::Complete {
-            tracing::info!(
-                event = "index_complete",
-                seen = updater.seen(),
-                "search index rebuild complete"
-            );
-            self.view
-                .send_replace(IndexView::new(Some(updater), self.backlog.clone()));
-        }
-        Ok(())
     }
 
     fn with_context<T>(
@@ -254,4 +179,32 @@ impl Indexer {
             today: self.clock.today(),
         })
     }
+}
+
+/// Deletes the words of removed entries from the index files: those of blocked entries immediately,
+/// those of erased ones at most every six hours, and all others when a day begins.
+fn purge(
+    updater: &mut IndexUpdater,
+    last: &mut Option<Instant>,
+    is_new_day: bool,
+) -> Result<(), IndexError> {
+    let start = Instant::now();
+    let is_due = match updater.leftovers() {
+        Leftovers::None => false,
+        Leftovers::Erased if last.is_none_or(|last| start - last >= PURGE_INTERVAL_MIN) => {
+            *last = Some(start);
+            true
+        }
+        Leftovers::Erased | Leftovers::Replaced => is_new_day,
+        Leftovers::Blocked => true,
+    };
+    if is_due {
+        updater.purge()?;
+        tracing::info!(
+            event = "index_purged",
+            took_ms = start.elapsed().as_millis(),
+            "removed entries were deleted from the files of the search index"
+        );
+    }
+    Ok(())
 }

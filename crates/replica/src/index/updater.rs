@@ -1,38 +1,36 @@
-//! Incrementally updates the index from the store.
+//! Brings the index up to date by comparing it with the store.
 //!
-//! Indexing resumes from the last processed position in the store's change log. If the log no
-//! longer reaches back that far, the index is rebuilt. Scheduling is left to the `indexer` module.
+//! Each document carries a fingerprint of everything that it was built from. A comparison computes the
+//! fingerprints of all entries without reading them, and finds the documents that differ. Nothing has to
+//! be remembered between two runs. Scheduling is left to the `indexer` module.
 
-use std::any::Any;
-use std::collections::{BTreeMap, BTreeSet};
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::Path;
-
-use jiff::civil::Date;
-use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
-use kreisnetz_store::{Changes, Reader};
-
-use super::document::{AdoptionSummary, document, funding};
+use super::document::{AdoptionSummary, document};
 use crate::derived::erasure::is_deletion;
-use crate::derived::links::funding_key;
 use crate::derived::recalls::recalled;
 use crate::derived::update::readable_entry;
 use crate::derived::{AdoptionClass, Amounts, Derived, KnownPublisher, MembershipView, Subject};
+use crate::derived::{RECALL, in_use};
 use crate::index::folder::clear;
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::Content;
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{decode, is_absent, read_file};
+use kreisnetz_search::{DocumentId, SearchError};
+use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
+use kreisnetz_store::Reader;
+use std::any::Any;
+use std::collections::HashSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
 
-/// Batch size for reading changes from the store.
-const BATCH_SIZE: usize = 256;
-
-/// Maximum number of funded entries to reindex when their funding programme changes.
-const FUNDED_MAX: usize = 4_096;
+/// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
+/// long a publication waits.
+const STEP_BYTES: usize = 1 << 20;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum IndexError {
@@ -83,39 +81,53 @@ pub(crate) fn panic_message(panic: &(dyn Any + Send)) -> String {
     format!("panicked: {}", text.unwrap_or("no message"))
 }
 
-/// The index writer and its position in the store's change log.
+impl From<SearchError> for IndexError {
+    fn from(error: SearchError) -> Self {
+        Self::Index(error.to_string())
+    }
+}
+
+/// An index, and what the last comparison found to be out of date.
 #[derive(Debug)]
 pub(crate) struct IndexUpdater {
     index: Index,
-    writer: Writer,
+    /// Open only while there is work, since it holds threads and buffers.
+    writer: Option<Writer>,
     synonyms: Synonyms,
-    /// Sequence number of the last change processed.
-    seen: u64,
-    /// A new index is complete once it has processed the change with this sequence number. 0 for an
-    /// existing index.
-    complete_at: u64,
-    /// Remaining work, if a rebuild is in progress.
-    rebuilding: Option<RebuildProgress>,
-    /// Number of entries processed since the last commit.
-    uncommitted: u64,
-    /// Whether there are uncommitted changes.
-    is_dirty: bool,
-    /// For each funding programme, the funded entries that were indexed since the last commit.
-    funded: BTreeMap<Subject, BTreeSet<Subject>>,
+    /// The [`watermark`] of the last complete run, or 0 for a new index.
+    committed: u64,
+    /// The [`watermark`] at the last comparison.
+    compared: u64,
+    /// The entries to index. Our own come last, and are taken first.
+    outdated: Vec<Outdated>,
+    /// The documents to remove.
+    gone: Vec<DocumentId>,
+    leftovers: Leftovers,
+    /// The fingerprints of entries that have no document, such as invalid ones.
+    skipped: HashSet<u64>,
 }
 
-/// Progress of a full rebuild. `sequence` is the last change before the rebuild started.
 #[derive(Debug)]
-struct RebuildProgress {
-    sequence: u64,
-    /// Publishers whose catalogs are still waiting to be indexed.
-    publishers: Vec<PublisherId>,
-    /// Remaining entries of the current catalog.
-    entries: Vec<Subject>,
+struct Outdated {
+    subject: Subject,
+    fingerprint: u64,
+    is_own: bool,
+}
+
+/// Whose words must still be deleted from the index files.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(crate) enum Leftovers {
+    None,
+    /// Earlier versions. One of them may have been erased before its slug was used again.
+    Replaced,
+    /// Erased entries, or those of a former member.
+    Erased,
+    Blocked,
 }
 
 /// Name of the county's custom synonyms file, stored next to the index.
 pub const SYNONYMS_FILE: &str = "synonyms.txt";
+
 /// Maximum size of the synonyms file.
 const SYNONYMS_BYTES_MAX: u64 = 4 * 1024 * 1024;
 
@@ -151,77 +163,65 @@ pub(crate) struct IndexContext<'a> {
     pub today: Date,
 }
 
+/// Returns a hash of all heads, which shows whether the index of a stopped node is up to date. Never 0.
+pub fn watermark(derived: &Derived) -> u64 {
+    let heads = derived
+        .publishers
+        .iter()
+        .filter(|(id, _)| !derived.former.contains_key(id));
+    hash(Vec::from_iter(heads.filter_map(|(id, known)| {
+        Some((id, known.head.as_ref()?.root))
+    })))
+    .max(1)
+}
+
+fn hash(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
+}
+
+fn id_of((publisher, slug): &Subject) -> DocumentId {
+    DocumentId::new(publisher.as_bytes(), slug.as_str())
+}
+
 impl IndexUpdater {
     /// Opens the index in `folder`, replacing it if it is unusable.
-    ///
-    /// `sequence` is the sequence number of the latest change in the store.
-    pub(crate) fn open(folder: &Path, sequence: u64, is_reader: bool) -> Result<Self, IndexError> {
-        Self::open_with(None, folder, sequence, is_reader)
-    }
-
-    /// Like [`Self::open`], but reuses `index` if the caller has already opened `folder`.
-    pub(crate) fn open_with(
-        index: Option<Index>,
-        folder: &Path,
-        sequence: u64,
-        is_reader: bool,
-    ) -> Result<Self, IndexError> {
-        match catch_panic(|| Self::open_existing(index, folder, sequence, is_reader)) {
-            Ok(updater) if updater.seen <= sequence => Ok(updater),
-            Ok(updater) => {
-                tracing::warn!(
-                    event = "index_rebuild",
-                    seen = updater.seen,
-                    sequence,
-                    "index belongs to another store; rebuilding"
-                );
-                drop(updater);
-                Self::recreate(folder, sequence, is_reader)
-            }
-            Err(error) => {
-                tracing::warn!(event = "index_rebuild", %error, "index is unusable; rebuilding");
-                Self::recreate(folder, sequence, is_reader)
-            }
-        }
+    pub(crate) fn open(folder: &Path) -> Result<Self, IndexError> {
+        Self::open_existing(folder).or_else(|error| {
+            tracing::warn!(event = "index_rebuild", %error, "index is unusable; rebuilding");
+            Self::recreate(folder)
+        })
     }
 
     /// Deletes the index and creates an empty one.
-    pub(crate) fn recreate(
-        folder: &Path,
-        sequence: u64,
-        is_reader: bool,
-    ) -> Result<Self, IndexError> {
+    pub(crate) fn recreate(folder: &Path) -> Result<Self, IndexError> {
         clear(folder).map_err(|error| {
             IndexError::Index(format!("{} cannot be replaced: {error}", folder.display()))
         })?;
-        catch_panic(|| Self::open_existing(None, folder, sequence, is_reader))
+        Self::open_existing(folder)
     }
 
-    fn open_existing(
-        index: Option<Index>,
-        folder: &Path,
-        sequence: u64,
-        is_reader: bool,
-    ) -> Result<Self, IndexError> {
-        let index = index.map_or_else(|| Index::open_or_create(folder), Ok)?;
-        let seen = index.watermark()?;
-        // A reader's user waits for the index. Nodes save memory, since many may share a machine.
-        let writer = if is_reader {
-            index.parallel_writer()?
-        } else {
-            index.writer()?
-        };
-        let complete_at = if seen == 0 { sequence } else { 0 };
+    fn open_existing(folder: &Path) -> Result<Self, IndexError> {
+        catch_panic(|| {
+            let mut updater = Self::new(Index::open_or_create(folder)?, load_synonyms(folder))?;
+            // Fails if the folder cannot be written.
+            updater.writer()?;
+            updater.finish()?;
+            Ok(updater)
+        })
+    }
+
+    fn new(index: Index, synonyms: Synonyms) -> Result<Self, IndexError> {
+        let committed = index.watermark()?;
         Ok(Self {
             index,
-            writer,
-            synonyms: load_synonyms(folder),
-            seen,
-            complete_at,
-            rebuilding: None,
-            uncommitted: 0,
-            is_dirty: false,
-            funded: BTreeMap::new(),
+            writer: None,
+            synonyms,
+            committed,
+            compared: committed,
+            outdated: Vec::new(),
+            gone: Vec::new(),
+            leftovers: Leftovers::None,
+            skipped: HashSet::new(),
         })
     }
 
@@ -229,279 +229,168 @@ impl IndexUpdater {
         self.index.searcher().with_synonyms(self.synonyms.clone())
     }
 
-    /// Returns the sequence number of the last change processed.
-    pub(crate) const fn seen(&self) -> u64 {
-        self.seen
-    }
-
     /// Returns `false` while a new index is still being filled.
     pub(crate) const fn is_complete(&self) -> bool {
-        self.seen >= self.complete_at
+        self.committed != 0
     }
 
-    /// Returns the number of entries processed since the last commit.
-    pub(crate) const fn uncommitted(&self) -> u64 {
-        self.uncommitted
+    /// Whether the index has all catalogs. The numbers of users may still be out of date.
+    pub(crate) fn is_current(&self, context: &IndexContext<'_>) -> bool {
+        self.committed == watermark(context.derived)
     }
 
-    fn start_rebuild(&mut self, sequence: u64, context: &IndexContext<'_>) {
-        tracing::info!(
-            event = "index_rebuild",
-            seen = self.seen,
-            sequence,
-            "rebuilding the index from the store"
-        );
-        (self.seen, self.complete_at) = (0, sequence);
-        let publishers = context.derived.publishers.keys().copied().collect();
-        self.rebuilding = Some(RebuildProgress {
-            sequence,
-            publishers,
-            entries: Vec::new(),
-        });
+    /// Returns the number of documents that are still to be written or removed.
+    pub(crate) const fn pending(&self) -> usize {
+        self.outdated.len() + self.gone.len()
     }
 
-    /// Indexes the next batch of changes up to `upto`. Returns whether more remain.
-    pub(crate) fn step(
-        &mut self,
-        upto: u64,
-        context: &IndexContext<'_>,
-    ) -> Result<bool, IndexError> {
-        if let Some(rebuilding) = self.rebuilding.take() {
-            return self.rebuild(rebuilding, upto, context);
-        }
-        match context
-            .reader
-            .changes_since(self.seen, BATCH_SIZE)
-            .map_err(read_failure)?
+    pub(crate) fn has_own_pending(&self) -> bool {
+        self.outdated.last().is_some_and(|it| it.is_own)
+    }
+
+    pub(crate) const fn leftovers(&self) -> Leftovers {
+        self.leftovers
+    }
+
+    /// Finds the documents that are missing, out of date or no longer wanted.
+    pub(crate) fn compare(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
+        let (derived, membership) = (context.derived, context.membership);
+        let mut contents = self.index.searcher().contents()?;
+        let (mut outdated, mut skipped) = (Vec::new(), HashSet::new());
+        for (publisher, known) in derived
+            .publishers
+            .iter()
+            .filter(|(id, _)| !derived.former.contains_key(id))
         {
-            Changes::Rebuild => {
-                // The missed changes may include erasures and removed catalogs.
-                self.writer.remove_all()?;
-                // Changes after this point may be indexed twice, which is harmless.
-                self.start_rebuild(context.reader.sequence().map_err(read_failure)?, context);
-                Ok(true)
-            }
-            Changes::Since(changes) => {
-                let (mut changed, mut seen) = (Vec::new(), self.seen);
-                // Changes after `upto` are stored, but not yet included in the derived state.
-                for change in changes
-                    .into_iter()
-                    .take_while(|change| change.sequence <= upto)
-                {
-                    if change.withdrawn.as_deref().is_some_and(is_deletion)
-                        || context.derived.former.contains_key(&change.publisher)
-                    {
-                        self.writer.request_purge();
+            let author = hash((known.slug(), known.epoch()));
+            for leaf in context.reader.leaves(publisher).map_err(read_failure)? {
+                let subject = (*publisher, leaf.slug().clone());
+                let content = match leaf.content() {
+                    _ if membership.charter.blocks_entry(publisher, leaf.slug()) => continue,
+                    Content::Withdrawn { reason } if is_deletion(reason) => continue,
+                    Content::Withdrawn { reason } if reason == RECALL => {
+                        in_use(derived, membership.own, &subject)
+                            .and_then(|it| derived.versions.digest(it))
                     }
-                    changed.push((change.publisher, change.slug));
-                    seen = change.sequence;
+                    Content::Withdrawn { .. } => None,
+                    Content::Live { digest, .. } => Some(*digest),
+                };
+                let id = id_of(&subject);
+                contents.on_disk.remove(&id);
+                if content.is_none() || derived.is_continued(&subject) {
+                    continue;
                 }
-                self.reindex_with_related(&changed, context)?;
-                self.seen = seen;
-                Ok(self.seen < upto)
-            }
-        }
-    }
-
-    /// Reindexes the next batch of entries during a rebuild. The index's position in the change log
-    /// advances only after the last batch.
-    fn rebuild(
-        &mut self,
-        mut rebuilding: RebuildProgress,
-        upto: u64,
-        context: &IndexContext<'_>,
-    ) -> Result<bool, IndexError> {
-        if rebuilding.entries.is_empty() {
-            let Some(publisher) = rebuilding.publishers.pop() else {
-                self.seen = rebuilding.sequence;
-                self.is_dirty = true;
-                return Ok(self.seen < upto);
-            };
-            self.writer.remove_publisher(publisher.as_bytes());
-            let leaves = context.reader.leaves(&publisher).map_err(read_failure)?;
-            rebuilding.entries = leaves
-                .iter()
-                .map(|leaf| (publisher, leaf.slug().clone()))
-                .collect();
-        }
-        let remaining = rebuilding.entries.len().saturating_sub(BATCH_SIZE);
-        for subject in rebuilding.entries.drain(remaining..) {
-            self.index_subject(&subject, context)?;
-        }
-        self.rebuilding = Some(rebuilding);
-        Ok(true)
-    }
-
-    /// Updates the adoption and review counts in the index. Call this after the date or the
-    /// membership has changed.
-    pub(crate) fn recount(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
-        let products = &context.derived.products;
-        let judged = context.derived.referrers.subjects();
-        for subject in context
-            .derived
-            .adoptions
-            .subjects()
-            .chain(judged)
-            .flat_map(|subject| {
-                let own = (!context.derived.is_product_use(subject)).then_some(subject);
-                own.into_iter().chain([products.lead(subject)])
-            })
-            .collect::<BTreeSet<_>>()
-        {
-            self.index_subject(subject, context)?;
-        }
-        Ok(())
-    }
-
-    /// Reindexes `subjects` and the entries that they adopt or review.
-    pub(crate) fn reindex_with_related<'a>(
-        &mut self,
-        subjects: impl IntoIterator<Item = &'a Subject>,
-        context: &IndexContext<'_>,
-    ) -> Result<(), IndexError> {
-        let derived = context.derived;
-        let mut all = BTreeSet::new();
-        for subject in subjects {
-            all.insert(subject);
-            all.extend(derived.adoptions.subject_of(subject));
-            let referrer = derived.referrers.by_entry(subject).into_iter();
-            all.extend(referrer.flat_map(|referrer| &referrer.about));
-        }
-        (all.into_iter()).try_for_each(|subject| self.index_subject(subject, context))
-    }
-
-    /// Updates or removes the document of an entry.
-    pub(crate) fn index_subject(
-        &mut self,
-        subject: &Subject,
-        context: &IndexContext<'_>,
-    ) -> Result<(), IndexError> {
-        match self.index_document(subject, context)? {
-            // A removed entry may have been a programme. A programme's title is indexed with the
-            // entries it funds, so those must be reindexed.
-            None | Some(Kind::Programme) => self.index_funded(subject, context),
-            Some(_) => Ok(()),
-        }
-    }
-
-    /// Replaces or removes one document. Returns the kind of the entry if it is indexed.
-    fn index_document(
-        &mut self,
-        subject: &Subject,
-        context: &IndexContext<'_>,
-    ) -> Result<Option<Kind>, IndexError> {
-        let (publisher, slug) = subject;
-        let derived = context.derived;
-        (self.is_dirty, self.uncommitted) = (true, self.uncommitted + 1);
-        let load = |known| Ok::<_, Failure>((known, indexable_entry(known, subject, context)?));
-        let found = derived.publisher(publisher).map(load).transpose()?;
-        let Some((known, Some((leaf, entry)))) = found else {
-            self.writer.remove(publisher.as_bytes(), slug.as_str());
-            return Ok(None);
-        };
-        let programmes = self.programmes(subject, &entry, context)?;
-        let adopters = adopters(subject, context);
-        let document = document(
-            known,
-            &leaf,
-            &entry,
-            known.updated_at(leaf.rev(), Some(&entry)),
-            &adopters,
-            &programmes,
-            derived,
-        );
-        self.writer.replace(&document)?;
-        Ok(entry.kind())
-    }
-
-    /// Returns the funding programmes that `entry` refers to, skipping those that are blocked or
-    /// not stored locally.
-    fn programmes(
-        &mut self,
-        subject: &Subject,
-        entry: &Entry,
-        context: &IndexContext<'_>,
-    ) -> Result<Vec<Entry>, Failure> {
-        let mut programmes = Vec::new();
-        for programme in funding(entry) {
-            if let Some(known) = context.derived.publisher(&programme.0)
-                && !context.membership.blocks(&programme)
-            {
-                programmes.extend(
-                    readable_entry(known, &programme, context.reader)?.map(|(_, entry)| entry),
+                let targets = (
+                    derived.adoptions.subject_of(&subject),
+                    derived.referrers.by_entry(&subject).map(|it| &it.about),
                 );
+                let fingerprint = hash((
+                    id,
+                    author,
+                    content,
+                    leaf.rev(),
+                    targets,
+                    adopters(&subject, context),
+                ));
+                if contents.fingerprints.remove(&id) == Some(fingerprint) {
+                    continue;
+                }
+                if self.skipped.contains(&fingerprint) {
+                    skipped.insert(fingerprint);
+                } else {
+                    outdated.push(Outdated {
+                        subject,
+                        fingerprint,
+                        is_own: *publisher == membership.own,
+                    });
+                }
             }
-            self.funded
-                .entry(programme)
-                .or_default()
-                .insert(subject.clone());
         }
-        Ok(programmes)
-    }
-
-    /// Reindexes the entries that `programme` funds.
-    fn index_funded(
-        &mut self,
-        programme: &Subject,
-        context: &IndexContext<'_>,
-    ) -> Result<(), IndexError> {
-        let committed = self
-            .index
-            .searcher()
-            .linked(&funding_key(programme), FUNDED_MAX, |_| true)
-            .map_err(|error| IndexError::Index(error.to_string()))?;
-        let mut funded = self.funded.remove(programme).unwrap_or_default();
-        funded.extend(
-            committed
-                .into_iter()
-                .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?))),
-        );
-        for subject in funded {
-            self.index_document(&subject, context)?;
-        }
+        outdated.sort_by_key(|it| it.is_own);
+        let mut blocked = membership.charter.blocked_entries.iter();
+        self.leftovers = if blocked.any(|subject| contents.on_disk.contains(&id_of(subject))) {
+            Leftovers::Blocked
+        } else if !contents.on_disk.is_empty() {
+            Leftovers::Erased
+        } else if contents.has_removed {
+            Leftovers::Replaced
+        } else {
+            Leftovers::None
+        };
+        (self.outdated, self.skipped, self.compared) = (outdated, skipped, watermark(derived));
+        self.gone = contents.fingerprints.into_keys().collect();
         Ok(())
     }
 
-    /// Removes the blocked entries that are still on disk. Returns whether there were any.
-    pub(crate) fn remove_blocked(
-        &mut self,
-        context: &IndexContext<'_>,
-    ) -> Result<bool, IndexError> {
-        let (membership, searcher) = (context.membership, self.index.searcher());
-        let mut is_found = false;
-        for (publisher, slug) in &membership.charter.blocked_entries {
-            let slugs = searcher
-                .slugs_on_disk(publisher.as_bytes(), Some(slug.as_str()))
-                .map_err(|error| IndexError::Index(error.to_string()))?;
-            for slug in slugs.iter().filter_map(|slug| slug.parse().ok()) {
-                is_found = true;
-                self.writer.request_purge();
-                self.reindex_with_related([&(*publisher, slug)], context)?;
-            }
+    /// Indexes and commits some of the pending entries. Returns whether more remain.
+    pub(crate) fn step(&mut self, context: &IndexContext<'_>) -> Result<bool, IndexError> {
+        if self.pending() == 0 && self.committed == self.compared {
+            return Ok(false);
         }
-        Ok(is_found)
+        let (mut removed, mut documents, mut bytes) =
+            (std::mem::take(&mut self.gone), Vec::new(), 0);
+        while bytes < STEP_BYTES
+            && let Some(Outdated {
+                subject,
+                fingerprint,
+                ..
+            }) = self.outdated.pop()
+        {
+            removed.push(id_of(&subject));
+            let Some((known, leaf, entry)) = indexable_entry(&subject, context)? else {
+                self.skipped.insert(fingerprint);
+                continue;
+            };
+            // Even an empty entry has facets and labels.
+            bytes += 256 + leaf.entry().map_or(0, |(_, size)| size as usize);
+            documents.push(document(
+                known,
+                &leaf,
+                &entry,
+                fingerprint,
+                &adopters(&subject, context),
+                context.derived,
+            ));
+        }
+        let has_more = !self.outdated.is_empty();
+        let watermark = if has_more {
+            self.committed
+        } else {
+            self.compared
+        };
+        let writer = self.writer()?;
+        writer.remove(removed)?;
+        documents
+            .iter()
+            .try_for_each(|document| writer.add(document))?;
+        Failpoint::IndexCommit.during(|| writer.commit(watermark))?;
+        self.committed = watermark;
+        self.outdated
+            .shrink_to(if has_more { usize::MAX } else { 0 });
+        Ok(has_more)
     }
 
-    /// Whether terms from an erased entry may still be on disk.
-    pub(crate) fn needs_purge(&self) -> bool {
-        self.writer.needs_purge()
-    }
-
-    /// Commits, then physically deletes all removed documents from disk.
+    /// Physically deletes all removed documents from disk.
     pub(crate) fn purge(&mut self) -> Result<(), IndexError> {
-        self.commit()?;
-        Ok(self.writer.purge(self.seen)?)
+        let watermark = self.committed;
+        self.writer()?.purge(watermark)?;
+        self.leftovers = Leftovers::None;
+        Ok(())
     }
 
-    /// Persists pending changes and makes them searchable. Returns whether there were any.
-    pub(crate) fn commit(&mut self) -> Result<bool, IndexError> {
-        if self.is_dirty {
-            let (writer, seen) = (&mut self.writer, self.seen);
-            Failpoint::IndexCommit.during(|| writer.commit(seen))?;
-            self.uncommitted = 0;
-            self.funded.clear();
-        }
-        Ok(std::mem::take(&mut self.is_dirty))
+    /// Waits for merges and closes the writer. Returns whether it was open.
+    pub(crate) fn finish(&mut self) -> Result<bool, IndexError> {
+        Ok(self
+            .writer
+            .take()
+            .map(Writer::finish)
+            .transpose()?
+            .is_some())
+    }
+
+    fn writer(&mut self) -> Result<&mut Writer, IndexError> {
+        let writer = self.writer.take().map_or_else(|| self.index.writer(), Ok)?;
+        Ok(self.writer.insert(writer))
     }
 }
 
@@ -514,34 +403,18 @@ pub fn index_in_memory(
     check_cancelled: impl Fn() -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexError::from)?;
-    let writer = index.writer().map_err(IndexError::from)?;
-    let synonyms = Synonyms::built_in();
-    let mut updater = IndexUpdater {
-        index,
-        writer,
-        synonyms,
-        seen: 0,
-        complete_at: 0,
-        rebuilding: None,
-        uncommitted: 0,
-        is_dirty: false,
-        funded: BTreeMap::new(),
-    };
+    let mut updater = IndexUpdater::new(index, Synonyms::built_in())?;
     let context = IndexContext {
         reader,
         derived,
         membership,
         today,
     };
-    for publisher in derived.publishers.keys() {
-        for leaf in reader.leaves(publisher).map_err(read_failure)? {
-            if updater.uncommitted.is_multiple_of(BATCH_SIZE as u64) {
-                check_cancelled()?;
-            }
-            updater.index_subject(&(*publisher, leaf.slug().clone()), &context)?;
-        }
+    check_cancelled()?;
+    updater.compare(&context)?;
+    while updater.step(&context)? {
+        check_cancelled()?;
     }
-    updater.commit()?;
     Ok(updater.searcher())
 }
 
@@ -549,30 +422,24 @@ pub fn index_in_memory(
 ///
 /// If the entry was recalled while we still use it, the version that we adopted is indexed. This
 /// lets our users find the recall.
-fn indexable_entry(
-    known: &KnownPublisher,
+fn indexable_entry<'a>(
     subject: &Subject,
-    context: &IndexContext<'_>,
-) -> Result<Option<(Leaf, Entry)>, Failure> {
-    let (publisher, slug) = subject;
-    if context.membership.charter.blocks_entry(publisher, slug)
-        || context.derived.former.contains_key(publisher)
-        || context.derived.is_continued(subject)
-    {
+    context: &IndexContext<'a>,
+) -> Result<Option<(&'a KnownPublisher, Leaf, Entry)>, Failure> {
+    let Some(known) = context.derived.publisher(&subject.0) else {
         return Ok(None);
-    }
-    match readable_entry(known, subject, context.reader)? {
-        Some((leaf, entry)) => {
-            let is_delisted = entry.mirror().is_some_and(|it| it.is_delisted());
-            Ok((!is_delisted).then_some((leaf, entry)))
-        }
+    };
+    let found = match readable_entry(known, subject, context.reader)? {
+        Some((_, entry)) if entry.mirror().is_some_and(|it| it.is_delisted()) => None,
+        Some(found) => Some(found),
         None => recalled(
             context.reader,
             context.derived,
             context.membership.own,
             subject,
-        ),
-    }
+        )?,
+    };
+    Ok(found.map(|(leaf, entry)| (known, leaf, entry)))
 }
 
 fn adopters(subject: &Subject, context: &IndexContext<'_>) -> AdoptionSummary {

@@ -1,10 +1,10 @@
 //! Read access to the index for queries.
 
+use super::backlog::Scope;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, LazyLock, OnceLock};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_search::{PublisherKey, Query, SearchError, SearchResults, Searcher};
 
@@ -101,30 +101,18 @@ impl IndexView {
         }
     }
 
-    /// Prioritises indexing of these entries and waits until they are indexed or the index fails.
-    pub async fn wait_indexed(&self, publisher: PublisherId, slugs: Vec<Slug>) {
+    /// Waits until our own catalog is indexed, or the index fails.
+    pub async fn wait_own_indexed(&self) {
         if let Some(backlog) = &self.backlog {
-            let (reply, done) = tokio::sync::oneshot::channel();
-            let subjects = slugs.into_iter().map(|slug| (publisher, slug));
-            backlog.on_indexed(
-                subjects,
-                Box::new(move || {
-                    let _ = reply.send(());
-                }),
-            );
+            let (reply, done) = tokio::sync::oneshot::channel::<()>();
+            backlog.when_indexed(Scope::Own, Box::new(move || drop(reply)));
             let _ = done.await;
         }
     }
 
-    /// Returns the sequence number of the latest change that is visible to searches, or `None` for
-    /// a stopped node.
-    pub fn visible(&self) -> Option<u64> {
-        self.backlog.as_ref().map(Backlog::visible)
-    }
-
     /// Waits for pending changes to be indexed, if there are only a few. Only the first call on a
     /// view waits.
-    pub fn catch_up(&self) {
+    fn catch_up(&self) {
         if let Some(backlog) = &self.backlog {
             self.caught_up.get_or_init(|| backlog.catch_up());
         }
@@ -160,6 +148,17 @@ impl IndexView {
             .collect())
     }
 
+    /// Returns the publishers of the entries that have `link`.
+    pub fn publishers_linked(&self, link: &str) -> Result<Vec<PublisherId>, SearchError> {
+        let mut publishers = Vec::new();
+        // Rejecting each entry saves reading its slug.
+        self.all_linked([link], 1, |id| {
+            publishers.push(*id);
+            false
+        })?;
+        Ok(publishers)
+    }
+
     fn with_searcher<T>(
         &self,
         run: impl FnOnce(&Searcher) -> Result<T, SearchError>,
@@ -193,17 +192,16 @@ mod tests {
             backlog: Some(backlog.clone()),
             ..IndexView::from_searcher(index.searcher())
         };
-        backlog.record_stored(1, []);
+        backlog.record(1);
         view.search(&Query::default()).unwrap();
-        assert!(matches!(backlog.next(1), Work::Flush { waiters, .. } if waiters.len() == 1));
-        backlog.set_visible(1, true);
-
-        backlog.record_stored(2, []);
+        assert_eq!(backlog.next(0, false), Work::Compare(1));
+        backlog.set_indexed(1, Scope::All);
+        backlog.record(1);
+        let start = std::time::Instant::now();
         view.search(&Query::default()).unwrap();
-        backlog.shut_down();
         assert!(
-            matches!(backlog.next(2), Work::Shutdown),
-            "no waiter expected"
+            start.elapsed().as_secs() < 1,
+            "nobody indexes, so a wait would time out"
         );
     }
 }

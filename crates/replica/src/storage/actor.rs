@@ -210,22 +210,16 @@ impl Storage {
             self.modify_derived(|derived| derived.mark_disputes(&after.admission));
         }
         if before.admission != after.admission {
-            let mut touched = Vec::new();
-            self.modify_derived(|derived| touched = derived.redirect(&after));
-            let sequence = self.store.reader().sequence();
-            self.backlog
-                .record_stored(sequence.map_err(store::read_failure)?, touched);
+            self.modify_derived(|derived| derived.redirect(&after));
         }
         self.membership.send_replace(Arc::clone(&after));
         if before.admission != after.admission {
             admission::log_changes(&before.admission, &after.admission);
         }
-        if !before.admission.has_same_outcome(&after.admission) {
-            if after.only_adds_members(&before) {
-                self.backlog.defer_recount();
-            } else {
-                self.backlog.request_recount();
-            }
+        if !before.admission.has_same_outcome(&after.admission)
+            || before.charter.digest() != after.charter.digest()
+        {
+            self.backlog.record(1);
         }
         if self.apply_blocks()? {
             return self.readmit();

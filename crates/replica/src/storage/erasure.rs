@@ -47,8 +47,7 @@ impl Storage {
         }
         self.update_former_members()?;
         if self.disk_space.can_write() {
-            let sequence = self.store.reader().sequence().map_err(read_failure)?;
-            if std::mem::replace(&mut self.erasure.sequence, sequence) != sequence {
+            if std::mem::take(&mut self.erasure.has_changes) {
                 // A recovery may have restored an adopted version that a thief had erased.
                 self.unpin_unreferenced()?;
             }

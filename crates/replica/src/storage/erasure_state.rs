@@ -18,8 +18,8 @@ pub(crate) struct ErasureState {
     pub(super) charter: Option<Digest>,
     /// When each readmitted publisher's catalog was loaded again.
     pub(super) reloaded: BTreeMap<PublisherId, Instant>,
-    /// The store's sequence number at the last sweep.
-    pub(super) sequence: u64,
+    /// Whether a catalog has changed since the last sweep.
+    pub(super) has_changes: bool,
     /// Deleted catalogs that the network task has not been told about yet.
     pub(super) deleted: Vec<PublisherId>,
     pub(super) rewrite_after: Instant,
@@ -34,7 +34,7 @@ impl ErasureState {
             home: home.clone(),
             charter: None,
             reloaded: BTreeMap::new(),
-            sequence: 0,
+            has_changes: true,
             deleted: Vec::new(),
             rewrite_after: Instant::now(),
             rewrite_pause: Duration::ZERO,

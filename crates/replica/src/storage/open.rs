@@ -2,21 +2,19 @@
 
 use std::path::Path;
 use std::sync::Arc;
-use std::thread;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Signer;
-use kreisnetz_search::Index;
-use kreisnetz_store::Store;
+
 use tokio::sync::watch;
 
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
 use crate::derived::update::derive;
-use crate::derived::{NOBODY, PrivateVersions, Subject};
+use crate::derived::{NOBODY, PrivateVersions};
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
@@ -25,14 +23,13 @@ use crate::storage::admission::AdmissionTracker;
 use crate::storage::pinned_entries::pinned_versions;
 use kreisnetz_home::disk_space::{DiskSpace, is_full};
 use kreisnetz_home::failpoint::Failpoint;
-use kreisnetz_home::store::{self, read_failure};
+use kreisnetz_home::store::{self};
 use kreisnetz_home::system::clock::Clock;
-use kreisnetz_home::system::panics::catch_silently;
 use kreisnetz_home::{Home, charter_file};
 
 /// Maximum number of changes indexed synchronously at startup. A larger backlog is indexed in the
 /// background.
-const LAG_MAX: u64 = 1_024;
+const LAG_MAX: usize = 1_024;
 
 /// Opens the node's storage and recovers from any crash. The caller must hold the home lock.
 ///
@@ -57,10 +54,10 @@ pub fn open_with_lag(
     charter: Arc<Chain>,
     policy: Policy,
     clock: Clock,
-    lag_max: u64,
+    lag_max: usize,
 ) -> Result<(Storage, StoreView), Failure> {
     home.require_initialised()?;
-    let (mut store, index) = open_store_and_index(home)?;
+    let mut store = store::open(home)?;
     charter_file::require_network(&charter, store.reader().network())?;
     let signer = if home.is_reader() {
         None
@@ -74,7 +71,7 @@ pub fn open_with_lag(
     let admission = AdmissionTracker::new(charter, policy, &derived);
     let membership = Arc::new(admission.view(own));
     derived.mark_disputes(&membership.admission);
-    let redirected = derived.redirect(&membership);
+    derived.redirect(&membership);
     // Restore any missing pins. A pin can be missing after a crash between signing and pinning, or
     // if the adoption was recovered from the network.
     store
@@ -87,8 +84,8 @@ pub fn open_with_lag(
         membership: &membership,
         today: clock.today(),
     };
-    let backlog = initial_backlog(&context, redirected)?;
-    let updater = match catch_panic(|| open_index(index, &home.index(), &context, lag_max)) {
+    let backlog = Backlog::default();
+    let updater = match catch_panic(|| open_index(&home.index(), &context, lag_max)) {
         Ok(updater) => Some(updater),
         Err(IndexError::Store(failure)) => return Err(failure),
         Err(error @ IndexError::Index(_)) => {
@@ -96,6 +93,8 @@ pub fn open_with_lag(
             None
         }
     };
+    // The date or the local policy may have changed while the node was off.
+    backlog.record(1 + updater.as_ref().map_or(0, IndexUpdater::pending) as u64);
     let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
     let (forks, forks_rx) = watch::channel(());
     let (derived, derived_rx) = watch::channel(Arc::new(derived));
@@ -111,7 +110,7 @@ pub fn open_with_lag(
         membership: membership_rx.clone(),
         clock,
     };
-    // The date of the last adopter count is unknown, so force a recount.
+
     let (counted_on, due) = (jiff::civil::Date::MIN, admission.subscribe());
     let mut storage = Storage {
         store,
@@ -151,68 +150,31 @@ pub fn open_with_lag(
     ))
 }
 
-/// Opens the store and the index. They are opened in parallel, because each is slow to verify its
-/// checksums.
-///
-/// The index is `None` if it is missing or unusable. [`open_index`] then tries again and handles
-/// the error.
-fn open_store_and_index(home: &Home) -> Result<(Store, Option<Index>), Failure> {
-    let folder = home.index();
-    thread::scope(|scope| {
-        let open = || catch_silently(|| Index::open_existing(&folder).ok()).flatten();
-        let helper = thread::Builder::new().spawn_scoped(scope, open).ok();
-        let store = store::open(home)?;
-        Ok((store, helper.and_then(|helper| helper.join().ok()?)))
-    })
-}
-
 /// Opens the index and brings it up to date. If it is more than `lag_max` changes behind the store,
 /// updating is left to the index thread.
 fn open_index(
-    index: Option<Index>,
     folder: &Path,
     context: &IndexContext<'_>,
-    lag_max: u64,
+    lag_max: usize,
 ) -> Result<IndexUpdater, IndexError> {
     if is_full(folder) {
         // Fail early if the disk is full. Otherwise the index would be discarded as unusable, and
         // its replacement could not be written either.
         return Err(IndexError::Index("the disk is full".to_owned()));
     }
-    let sequence = context.reader.sequence().map_err(read_failure)?;
-    let mut updater =
-        IndexUpdater::open_with(index, folder, sequence, context.membership.is_reader())?;
-    if sequence - updater.seen() <= lag_max && !Failpoint::IndexCommit.is_paused() {
-        while updater.step(sequence, context)? {}
-        updater.commit()?;
+    let mut updater = IndexUpdater::open(folder)?;
+    if !updater.is_current(context) {
+        updater.compare(context)?;
     }
-    if updater.seen() != sequence {
+    if updater.pending() > lag_max || updater.pending() > 0 && Failpoint::IndexCommit.is_paused() {
         tracing::info!(
             event = "index_lags",
-            seen = updater.seen(),
-            sequence,
+            entries = updater.pending(),
             "index is behind; catching up in the background"
         );
+    } else {
+        while updater.step(context)? {}
+        updater.finish()?;
     }
     Ok(updater)
-}
-
-/// Creates the backlog with the entries that must be reindexed at every startup.
-fn initial_backlog(
-    context: &IndexContext<'_>,
-    mut touched: Vec<Subject>,
-) -> Result<Backlog, Failure> {
-    let backlog = Backlog::default();
-    // The change log does not show which entries are no longer continued by a successor.
-    let succession = &context.derived.succession;
-    touched.extend(context.derived.continuation_targets());
-    for old in succession
-        .publishers()
-        .filter(|id| !succession.successors(id).is_empty())
-    {
-        let leaves = context.reader.leaves(old).map_err(read_failure)?;
-        touched.extend(leaves.iter().map(|leaf| (*old, leaf.slug().clone())));
-    }
-    backlog.record_stored(context.reader.sequence().map_err(read_failure)?, touched);
-    Ok(backlog)
 }

@@ -68,7 +68,7 @@ impl Storage {
             let known = derived.publishers.entry(identity.publisher());
             known.or_insert_with(|| KnownPublisher::new(identity));
         }
-        let mut touched: Vec<Subject> = Vec::new();
+        let mut changes = 0;
         for update in stored {
             let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
@@ -82,19 +82,14 @@ impl Storage {
                 }
             }
             changed_publishers.insert(publisher);
-            touched.extend(self.apply_update(update, &mut derived)?);
+            self.apply_update(update, &mut derived)?;
+            changes += 1 + update.changed().len() + update.removed().len();
         }
-        touched.extend(derived.relink());
+        derived.relink();
         self.derived.send_replace(Arc::new(derived));
         self.admission
             .update(&changed_publishers, &self.derived.borrow());
-        self.backlog.record_stored(
-            self.store
-                .reader()
-                .sequence()
-                .map_err(store::read_failure)?,
-            touched,
-        );
+        self.record_changes(changes);
         self.run_daily_tasks()
     }
 
@@ -106,31 +101,37 @@ impl Storage {
         deleted: Option<&PublisherId>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived.borrow());
-        let (reader, mut touched) = (self.store.reader(), subjects.to_vec());
+        let reader = self.store.reader();
         for subject in subjects {
             let leaf = reader
                 .leaf(&subject.0, &subject.1)
                 .map_err(store::read_failure)?;
-            touched.extend(update_entry(
+            update_entry(
                 subject,
                 leaf.as_ref(),
                 &BTreeMap::new(),
                 &mut derived,
                 reader,
-            )?);
+            )?;
         }
         if let Some(known) = deleted.and_then(|id| derived.publishers.get_mut(id)) {
             Arc::make_mut(&mut derived.former).remove(&known.identity.publisher());
             (known.head, known.conflict, known.issued) = (None, None, Arc::default());
         }
-        touched.extend(derived.relink());
-        let sequence = reader.sequence().map_err(store::read_failure)?;
+        derived.relink();
+
         self.derived.send_replace(Arc::new(derived));
         let publishers = BTreeSet::from_iter(subjects.iter().map(|subject| subject.0));
         self.admission.update(&publishers, &self.derived.borrow());
-        self.backlog.record_stored(sequence, touched);
+        self.record_changes(1 + subjects.len());
         self.forks.send_replace(());
         Ok(())
+    }
+
+    /// Tells the indexer and the next sweep that about `count` entries have changed.
+    fn record_changes(&mut self, count: usize) {
+        self.erasure.has_changes |= count > 0;
+        self.backlog.record(count as u64);
     }
 
     /// Stores a `Silence` or `Postdated` record as peer state. Storage errors are only logged.
@@ -147,7 +148,7 @@ impl Storage {
         let today = self.clock.today();
         if today != self.counted_on {
             self.counted_on = today;
-            self.backlog.request_recount();
+            self.backlog.record(1);
             self.expire_losers()?;
         }
         Ok(())
@@ -160,13 +161,9 @@ impl Storage {
     }
 
     /// Applies a catalog update to `derived`. Returns the additional entries to reindex.
-    fn apply_update(
-        &self,
-        update: &VerifiedUpdate,
-        derived: &mut Derived,
-    ) -> Result<Vec<Subject>, Failure> {
+    fn apply_update(&self, update: &VerifiedUpdate, derived: &mut Derived) -> Result<(), Failure> {
         let publisher = update.head().publisher;
-        let mut touched = Vec::new();
+
         let reader = self.store.reader();
         let changed = update
             .changed()
@@ -174,16 +171,10 @@ impl Storage {
             .map(|leaf| (leaf.slug(), Some(leaf)));
         for (slug, leaf) in changed.chain(update.removed().iter().map(|slug| (slug, None))) {
             let subject = (publisher, slug.clone());
-            touched.extend(update_entry(
-                &subject,
-                leaf,
-                update.entries(),
-                derived,
-                reader,
-            )?);
+            update_entry(&subject, leaf, update.entries(), derived, reader)?;
         }
 
-        Ok(touched)
+        Ok(())
     }
 }
 

@@ -15,7 +15,7 @@ use kreisnetz_testkit::{County, DAY, charter, network, put, sign_head};
 use tempfile::TempDir;
 
 use super::{ImportPart, PublishCommand, PublishedHead, StorageHandle, StoreView, open};
-use crate::index::backlog::Work;
+
 use kreisnetz_home::system::clock::Clock;
 
 mod bundles;
@@ -110,12 +110,13 @@ fn pending_publisher_causes_no_recount() {
     home.write_signer(&own).unwrap();
     let charter = first_charter();
     let (mut storage, _view) = open(&home, charter, Policy::default(), Clock::Fixed(NOW)).unwrap();
+    let mut seen = 0;
     let mut recounts_after_adding = |number| {
         let identity = Arc::clone(County::new(number).identity());
         storage.apply_stored([identity], []).unwrap();
         storage.readmit().unwrap();
-        storage.backlog.on_indexed([], Box::new(|| {}));
-        matches!(storage.backlog.next(0), Work::Flush { recount: true, .. })
+        let recorded = storage.backlog.recorded();
+        std::mem::replace(&mut seen, recorded) != recorded
     };
     // The first change after startup always causes a recount.
     assert!(recounts_after_adding(UELZEN));

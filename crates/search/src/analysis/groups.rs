@@ -47,6 +47,13 @@ impl Groups<'_> {
         while self.offset < self.text.len() {
             let start = self.offset;
             self.skip_while(char::is_alphanumeric);
+            // *C#* and *C++* are words of their own.
+            let rest = &self.text[self.offset..];
+            if let Some(after) = rest.strip_prefix('#').or(rest.strip_prefix("++"))
+                && !after.starts_with(char::is_alphabetic)
+            {
+                self.offset = self.text.len() - after.len();
+            }
             group.parts.push(start..self.offset);
             let mut rest = self.text[self.offset..].chars();
             match rest.next() {

@@ -3,18 +3,16 @@
 //! All functions are pure and depend only on their arguments and the word lists in `words/`. The
 //! index stores stems, so any change here requires bumping [`crate::schema::INDEX_VERSION`].
 
-pub(crate) mod cache;
 pub(crate) mod capitals;
 pub(crate) mod compound;
-pub(crate) mod ending_filter;
 pub(crate) mod fold;
 pub(crate) mod groups;
-pub(crate) mod hashes;
 pub(crate) mod stem;
-pub(crate) mod typos;
+pub(crate) mod thesaurus;
 pub(crate) mod words;
 
 use std::borrow::Cow;
+use std::cmp::Ordering;
 
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 
@@ -29,16 +27,6 @@ pub(crate) enum Language {
     English,
 }
 
-impl Language {
-    /// Selects the language for a tag. Anything other than English is analyzed as German.
-    pub(crate) fn from_tag(tag: &str) -> Self {
-        match tag.split(['-', '_']).next() {
-            Some(primary) if primary.eq_ignore_ascii_case("en") => Self::English,
-            _ => Self::German,
-        }
-    }
-}
-
 /// A word in its normalized spelling, together with its stem.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(crate) struct Word {
@@ -46,12 +34,23 @@ pub(crate) struct Word {
     pub(crate) stem: String,
 }
 
-/// A query word, analyzed as both German and English.
+/// A word, analyzed as both German and English.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(crate) struct QueryForm {
+pub(crate) struct Form {
     pub(crate) original: String,
     pub(crate) german: Word,
     pub(crate) english: Word,
+}
+
+impl Form {
+    pub(crate) fn new(raw: &str) -> Self {
+        let analyze = |language| stem::word(fold::fold(raw, language), language);
+        Self {
+            original: raw.to_owned(),
+            german: analyze(Language::German),
+            english: analyze(Language::English),
+        }
+    }
 }
 
 /// A word of a query, possibly hyphenated.
@@ -59,8 +58,8 @@ pub(crate) struct QueryForm {
 pub(crate) struct Token {
     /// The full token, including separators.
     pub(crate) text: String,
-    pub(crate) parts: Vec<QueryForm>,
-    pub(crate) joined: Option<QueryForm>,
+    pub(crate) parts: Vec<Form>,
+    pub(crate) joined: Option<Form>,
 }
 
 impl Token {
@@ -70,49 +69,91 @@ impl Token {
     }
 
     /// Returns the token's parts joined into one word, if possible.
-    pub(crate) fn as_one_word(&self) -> Option<&QueryForm> {
+    pub(crate) fn as_one_word(&self) -> Option<&Form> {
         self.joined
             .as_ref()
             .or(self.parts.first().filter(|_| self.parts.len() == 1))
     }
 }
 
-/// Analyzes a text, dropping stop words. A hyphenated word yields its parts and their
-/// concatenation.
-pub(crate) fn words(text: &str, language: Language) -> Vec<Word> {
-    stem::words(surfaces(text, language), language)
-}
-
-/// Returns the normalized words of a text, without stop words.
+/// Returns the normalized words of a text, without stop words. A hyphenated word yields its parts and
+/// their concatenation.
 pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     let mut surfaces = Vec::new();
-    for_each_raw_word(text, |raw, keeps_stop_word| {
-        let word = fold::fold(raw, language);
-        if is_indexable(&word) && (!words::is_stop_word(&word, language) || keeps_stop_word()) {
-            surfaces.push(word);
-        }
-    });
+    for_each_word(text, |raw, _| surfaces.push(fold::fold(raw, language)));
     surfaces
 }
 
-/// Calls `visit` for each word of `text`. `visit` also receives a closure that checks whether the
-/// word is exempt from stop word removal.
-fn for_each_raw_word(text: &str, mut visit: impl FnMut(&str, &dyn Fn() -> bool)) {
+/// Where a word stands in its text.
+#[derive(Clone, Copy)]
+pub(crate) struct Place {
+    /// Neighbours have consecutive positions, unless punctuation separates them. Stop words have none.
+    pub(crate) position: usize,
+    /// Whether the word may be a German compound. The concatenation of a hyphenated word is none; it has
+    /// the position of its first part.
+    pub(crate) may_be_compound: bool,
+}
+
+/// Calls `visit` with each word of `text` as it is written, except for stop words.
+pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
     let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
         text.into()
     } else {
         text.nfc().collect()
     };
     let capitals = Capitalization::from_text(&text);
+    let language = language_of(&text).unwrap_or(Language::German);
+    let (mut position, mut end) = (0, 0);
     let (mut groups, mut group) = (groups::split(&text), Group::default());
     while groups.read_into(&mut group) {
+        if text[end..group.parts[0].start].contains(['.', ',', ';', ':', '!', '?', '\n']) {
+            position += 1;
+        }
+        if let Some(joined) = join(&text, &group).filter(|it| is_indexable(it)) {
+            visit(
+                &joined,
+                Place {
+                    position,
+                    may_be_compound: false,
+                },
+            );
+        }
         for part in &group.parts {
             let raw = &text[part.clone()];
-            visit(raw, &|| capitals.marks_content_word(raw));
+            if is_content_word(raw, language, capitals) {
+                visit(
+                    raw,
+                    Place {
+                        position,
+                        may_be_compound: language == Language::German,
+                    },
+                );
+                position += 1;
+            }
+            end = part.end;
         }
-        if let Some(joined) = join(&text, &group) {
-            visit(&joined, &|| true);
-        }
+    }
+}
+
+/// Whether `raw` is short enough for a word, and no stop word.
+fn is_content_word(raw: &str, language: Language, capitals: Capitalization) -> bool {
+    is_indexable(raw)
+        && (!words::is_stop_word(&fold::fold(raw, language), language)
+            || capitals.marks_content_word(raw))
+}
+
+/// Returns the language of which a text has more stop words, if any.
+pub(crate) fn language_of(text: &str) -> Option<Language> {
+    let count = |language| {
+        let words = text.split_whitespace();
+        words
+            .filter(|word| words::is_stop_word(&fold::fold(word, language), language))
+            .count()
+    };
+    match count(Language::German).cmp(&count(Language::English)) {
+        Ordering::Greater => Some(Language::German),
+        Ordering::Less => Some(Language::English),
+        Ordering::Equal => None,
     }
 }
 
@@ -146,24 +187,11 @@ pub(crate) fn tokenize_query(typed: &str) -> Vec<Token> {
     tokens.filter(|token| !token.parts.is_empty()).collect()
 }
 
-fn analyze_form(raw: &str, capitals: Capitalization) -> Option<QueryForm> {
-    let both =
-        [Language::German, Language::English].map(|language| (fold::fold(raw, language), language));
-    let is_stop = || {
-        both.iter()
-            .any(|(word, language)| words::is_stop_word(word, *language))
-    };
-    if both.iter().any(|(word, _)| !is_indexable(word))
-        || (is_stop() && !capitals.marks_content_word(raw))
-    {
-        return None;
-    }
-    let [german, english] = both.map(|(word, language)| stem::word(word, language));
-    Some(QueryForm {
-        original: raw.to_owned(),
-        german,
-        english,
-    })
+fn analyze_form(raw: &str, capitals: Capitalization) -> Option<Form> {
+    [Language::German, Language::English]
+        .iter()
+        .all(|it| is_content_word(raw, *it, capitals))
+        .then(|| Form::new(raw))
 }
 
 /// Joins the parts of a hyphenated word. Returns `None` if a part is a number.
@@ -190,7 +218,7 @@ mod tests {
     use super::*;
 
     fn stems(text: &str) -> Vec<String> {
-        words(text, Language::German)
+        stem::words(surfaces(text, Language::German), Language::German)
             .into_iter()
             .map(|word| word.stem)
             .collect()
@@ -198,7 +226,7 @@ mod tests {
 
     #[test]
     fn hyphenated_word_yields_its_parts_and_their_concatenation() {
-        assert_eq!(stems("der Bürger-Bus"), ["burger", "bus", "burgerbus"]);
+        assert_eq!(stems("der Bürger-Bus"), ["burgerbus", "burger", "bus"]);
         assert_eq!(stems("2020-2024"), ["2020", "2024"]);
     }
 

@@ -1,8 +1,6 @@
 //! Snowball stemming for German and English, with corrections for common administrative vocabulary.
 
-use tantivy::tokenizer::{
-    Language as Snowball, Stemmer, TextAnalyzer, TokenStream, WhitespaceTokenizer,
-};
+use frostem::{Algorithm, Stemmer};
 
 use super::{Language, Word};
 
@@ -37,37 +35,24 @@ const IRREGULAR: [(&str, &str); 25] = [
 
 /// Stems normalized words, preserving their order.
 pub(crate) fn words(surfaces: Vec<String>, language: Language) -> Vec<Word> {
-    let plain: Vec<String> = surfaces
-        .iter()
-        .map(|surface| strip_feminine_suffix(surface, language).to_owned())
-        .collect();
-    let stems = snowball(&plain, language);
-    let stemmed = surfaces.into_iter().zip(plain).zip(stems);
-    stemmed
-        .map(|((surface, plain), stem)| Word {
-            stem: correct_stem(&plain, stem, language),
-            surface,
-        })
+    surfaces
+        .into_iter()
+        .map(|surface| word(surface, language))
         .collect()
-}
-
-/// Quickly checks whether the word `surface` could have the given `stem`.
-pub(crate) fn may_be_form_of(surface: &str, stem: &str) -> bool {
-    let has_same_initial = |other: &str| surface.as_bytes().first() == other.as_bytes().first();
-    has_same_initial(stem)
-        || IRREGULAR
-            .iter()
-            .any(|(word, irregular)| *irregular == stem && has_same_initial(word))
 }
 
 /// Stems a single normalized word.
 pub(crate) fn word(surface: String, language: Language) -> Word {
-    words(vec![surface], language)
-        .pop()
-        .unwrap_or_else(|| Word {
-            surface: String::new(),
-            stem: String::new(),
-        })
+    let algorithm = match language {
+        Language::German => Algorithm::German,
+        Language::English => Algorithm::English,
+    };
+    let plain = strip_feminine_suffix(&surface, language);
+    let stem = Stemmer::new(algorithm).stem(plain).into_owned();
+    Word {
+        stem: correct_stem(plain, stem, language),
+        surface,
+    }
 }
 
 /// Guesses related forms of a German verb, such as *sperren* for *gesperrt*.
@@ -171,21 +156,6 @@ fn strip_missed_plural(plain: &str, stem: String) -> String {
     } else {
         stem
     }
-}
-
-fn snowball(words: &[String], language: Language) -> Vec<String> {
-    let algorithm = match language {
-        Language::German => Snowball::German,
-        Language::English => Snowball::English,
-    };
-    let mut analyzer = TextAnalyzer::builder(WhitespaceTokenizer::default())
-        .filter(Stemmer::new(algorithm))
-        .build();
-    let text = words.join(" ");
-    let mut stream = analyzer.token_stream(&text);
-    let mut stems = Vec::with_capacity(words.len());
-    stream.process(&mut |token| stems.push(token.text.clone()));
-    stems
 }
 
 #[cfg(test)]

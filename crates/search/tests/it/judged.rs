@@ -40,8 +40,8 @@ const JUDGMENTS: &[Judgment] = &[
     ("hyphen", "KFZ Zulassung", &["kfz-zulassung"]),
     ("hyphen", "Müllabfuhrkalender", &["muell-app"]),
     ("hyphen", "Geo-Portal", &["geoportal"]),
-    ("compound", "Bus", &["buergerbus", "rufbus"]),
-    ("compound", "Busse", &["buergerbus", "rufbus"]),
+    ("compound", "Bus", &["buergerbus", "rufbus", "on-demand"]),
+    ("compound", "Busse", &["buergerbus", "rufbus", "on-demand"]),
     (
         "compound",
         "Antrag",

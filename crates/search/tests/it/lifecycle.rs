@@ -1,5 +1,6 @@
 //! Tests for writing, reopening, rebuilding and concurrent reading.
 
+use kreisnetz_search::DocumentId;
 use std::fs;
 
 use kreisnetz_search::{Document, Index, OpenError, Query, SearchResults, Searcher, WriteError};
@@ -29,11 +30,16 @@ fn run_query(searcher: &Searcher, text: &str) -> SearchResults {
         .unwrap()
 }
 
+fn replace(writer: &mut kreisnetz_search::Writer, document: &Document) -> Result<(), WriteError> {
+    writer.remove([DocumentId::new(&document.publisher, &document.slug)])?;
+    writer.add(document)
+}
+
 fn populate(index: &Index, watermark: u64) {
     let mut writer = index.writer().unwrap();
     corpus::documents()
         .iter()
-        .for_each(|document| writer.replace(document).unwrap());
+        .for_each(|document| writer.add(document).unwrap());
     writer.commit(watermark).unwrap();
 }
 
@@ -44,7 +50,9 @@ fn reopening_keeps_only_committed_state() {
     assert_eq!(index.watermark().unwrap(), 0);
     populate(&index, 7);
     let mut writer = index.writer().unwrap();
-    writer.remove(&corpus::publisher("uelzen"), "kuubu");
+    writer
+        .remove([DocumentId::new(&corpus::publisher("uelzen"), "kuubu")])
+        .unwrap();
     drop((writer, index));
 
     let index = Index::open_or_create(dir.path()).unwrap();
@@ -67,7 +75,7 @@ fn merging_preserves_last_committed_sequence_number() {
     let index = Index::open_or_create(dir.path()).unwrap();
     let mut writer = index.writer().unwrap();
     for (number, document) in (1..).zip(corpus::documents().iter().take(40)) {
-        writer.replace(document).unwrap();
+        writer.add(document).unwrap();
         writer.commit(number).unwrap();
     }
     writer.finish().unwrap();
@@ -81,7 +89,9 @@ fn reader_sees_new_commits_after_reload() {
     let index = Index::open_or_create(dir.path()).unwrap();
     populate(&index, 1);
     let mut writer = index.writer().unwrap();
-    writer.remove_publisher(&corpus::publisher("lippe"));
+    writer
+        .remove([DocumentId::new(&corpus::publisher("lippe"), "sperrmuell")])
+        .unwrap();
 
     let reader = Index::open_read_only(dir.path()).unwrap();
     let searcher = reader.searcher();
@@ -122,11 +132,19 @@ fn replaced_and_removed_documents_are_no_longer_found() {
     let mut changed = corpus::documents().remove(1);
     changed.texts[0].title = "Dorfauto".into();
     changed.texts[0].summary = "Ein Wagen für alle.".into();
-    writer.replace(&changed).unwrap();
-    writer.remove(&corpus::publisher("coesfeld"), "rufbus");
-    writer.remove(&corpus::publisher("coesfeld"), "unknown");
+    replace(&mut writer, &changed).unwrap();
+    writer
+        .remove([DocumentId::new(&corpus::publisher("coesfeld"), "rufbus")])
+        .unwrap();
+    writer
+        .remove([DocumentId::new(&corpus::publisher("coesfeld"), "unknown")])
+        .unwrap();
     writer.commit(2).unwrap();
-    assert_eq!(run_query(&index.searcher(), "Bus").total, 0);
+    assert_eq!(
+        run_query(&index.searcher(), "Bürgerbus").total
+            + run_query(&index.searcher(), "Rufbus").total,
+        0
+    );
     assert_eq!(
         run_query(&index.searcher(), "Dorfauto").hits[0].reference,
         "uelzen/buergerbus"
@@ -147,7 +165,9 @@ fn slugs_are_scoped_by_publisher() {
     };
     let index = build_index(vec![county("uelzen"), county("lippe")]);
     let mut writer = index.writer().unwrap();
-    writer.remove(&corpus::publisher("lippe"), "county");
+    writer
+        .remove([DocumentId::new(&corpus::publisher("lippe"), "county")])
+        .unwrap();
     writer.commit(2).unwrap();
     assert_eq!(
         run_query(&index.searcher(), "")
@@ -169,14 +189,14 @@ fn rebuild_preserves_results_and_scores() {
         draft.texts[0].description =
             "Ein früherer Stand mit Wörtern wie Wohngelder, Busantrag und Seniorentabletten."
                 .into();
-        writer.replace(&draft).unwrap();
+        writer.add(&draft).unwrap();
         if number % 9 == 0 {
             writer.commit(number).unwrap();
         }
     }
     documents
         .iter()
-        .for_each(|document| writer.replace(document).unwrap());
+        .for_each(|document| replace(&mut writer, document).unwrap());
     writer.commit(100).unwrap();
 
     let rebuilt = build_index(documents);
@@ -196,14 +216,16 @@ fn merging_preserves_results_and_scores() {
     let mut writer = index.writer().unwrap();
     for batch in documents.chunks(documents.len() / 20) {
         for document in batch {
-            writer.replace(document).unwrap();
+            writer.add(document).unwrap();
         }
         writer.commit(1).unwrap();
     }
     let mut kept = Vec::new();
     for (number, document) in documents.into_iter().enumerate() {
         if number % 3 == 0 {
-            writer.remove(&document.publisher, &document.slug);
+            writer
+                .remove([DocumentId::new(&document.publisher, &document.slug)])
+                .unwrap();
         } else {
             kept.push(document);
         }
@@ -257,7 +279,7 @@ fn detects_missing_and_incompatible_index() {
 #[test]
 fn detects_corrupt_and_missing_files() {
     let damages = ["flip", "lose", "cut"].into_iter();
-    for (damage, wanted) in damages.flat_map(|damage| [(damage, "store"), (damage, "text")]) {
+    for (damage, wanted) in damages.flat_map(|damage| [(damage, "store"), (damage, "idx")]) {
         let dir = tempfile::tempdir().unwrap();
         populate(&Index::open_or_create(dir.path()).unwrap(), 1);
         let files = fs::read_dir(dir.path())
@@ -295,7 +317,9 @@ fn recovers_from_interrupted_commit() {
     let remove = |watermark| {
         let index = Index::open_or_create(dir.path()).unwrap();
         let mut writer = index.writer().unwrap();
-        writer.remove(&corpus::publisher("uelzen"), "kuubu");
+        writer
+            .remove([DocumentId::new(&corpus::publisher("uelzen"), "kuubu")])
+            .unwrap();
         writer
             .commit(watermark)
             .map(|()| run_query(&index.searcher(), "kuubu").total)
@@ -329,11 +353,11 @@ fn searches_can_run_while_writer_is_active() {
             });
         }
         for number in 2..8 {
-            writer.replace(&corpus::documents()[1]).unwrap();
+            replace(&mut writer, &corpus::documents()[1]).unwrap();
             writer.commit(number).unwrap();
         }
     });
-    assert_eq!(run_query(&index.searcher(), "Bus").total, 2);
+    assert_eq!(run_query(&index.searcher(), "Bus").total, 3);
 }
 
 #[test]
@@ -347,9 +371,9 @@ fn link_lookup_skips_removed_entries() {
         ..Document::default()
     };
     for (publisher, slug) in [(1, "kuubu"), (2, "kuubu"), (2, "zweite"), (3, "weg")] {
-        writer.replace(&entry(publisher, slug)).unwrap();
+        writer.add(&entry(publisher, slug)).unwrap();
     }
-    writer.remove(&[3; 32], "weg");
+    writer.remove([DocumentId::new(&[3; 32], "weg")]).unwrap();
     writer.commit(1).unwrap();
     let linked = |link: &str, limit, excluded: u8| {
         let mut found = index
@@ -383,35 +407,31 @@ fn excluded_entries_are_not_found_or_suggested() {
         ..Query::default()
     };
     let found = searcher.search(&query).unwrap();
-    assert_eq!(found.substituted_words, ["kuubu"]);
+    assert_eq!(found.corrections, ["kuubu"]);
     query.excluded = (found.hits.into_iter())
         .map(|hit| (hit.publisher, hit.slug))
         .collect();
     let found = searcher.search(&query).unwrap();
-    assert!(found.total == 0 && found.substituted_words.is_empty() && found.suggestions.is_empty());
+    assert!(found.total == 0 && found.corrections.is_empty() && found.related.is_empty());
 }
 
 #[test]
-fn pending_purge_is_remembered_after_restart() {
+fn removed_document_stays_on_disk_until_it_is_purged() {
     let dir = tempfile::tempdir().unwrap();
-    let uelzen = corpus::publisher("uelzen");
-    let is_on_disk = |index: &Index| {
-        let slugs = index.searcher().slugs_on_disk(&uelzen, Some("kuubu"));
-        !slugs.unwrap().is_empty()
-    };
+    let kuubu = DocumentId::new(&corpus::publisher("uelzen"), "kuubu");
     let index = Index::open_or_create(dir.path()).unwrap();
     populate(&index, 7);
     let mut writer = index.writer().unwrap();
-    writer.remove(&uelzen, "kuubu");
-    writer.request_purge();
+    writer.remove([kuubu]).unwrap();
     writer.commit(8).unwrap();
     drop((writer, index));
 
     let index = Index::open_or_create(dir.path()).unwrap();
-    let (mut writer, documents) = (index.writer().unwrap(), index.searcher().num_documents());
-    assert!(writer.needs_purge() && is_on_disk(&index));
-    writer.purge(8).unwrap();
-    assert!(!writer.needs_purge() && !is_on_disk(&index));
-    assert_eq!(index.searcher().num_documents(), documents);
+    let before = index.searcher().contents().unwrap();
+    assert!(before.on_disk.contains(&kuubu) && !before.fingerprints.contains_key(&kuubu));
+    index.writer().unwrap().purge(8).unwrap();
+    let after = index.searcher().contents().unwrap();
+    assert!(!after.on_disk.contains(&kuubu));
+    assert_eq!(after.fingerprints, before.fingerprints);
     assert_eq!(index.watermark().unwrap(), 8);
 }

@@ -6,6 +6,7 @@ mod judged;
 mod judged_set;
 mod lifecycle;
 mod queries;
+mod rules;
 mod share;
 mod wording;
 
@@ -16,7 +17,7 @@ fn build_index(documents: Vec<Document>) -> Index {
     let mut writer = index.writer().unwrap();
     documents
         .iter()
-        .for_each(|document| writer.replace(document).unwrap());
+        .for_each(|document| writer.add(document).unwrap());
     writer.commit(1).unwrap();
     index
 }

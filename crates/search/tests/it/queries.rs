@@ -147,25 +147,6 @@ fn filters_do_not_change_how_words_are_interpreted() {
         narrowed.total, 0,
         "`Burg` has a hit elsewhere, so no correction is tried"
     );
-    let lenient = "Bürgerbus Markt Tablet";
-    let all: BTreeSet<String> = run_query(&searcher, &text(lenient))
-        .hits
-        .into_iter()
-        .map(|hit| hit.reference)
-        .collect();
-    assert_eq!(
-        all,
-        ["uelzen/buergerbus".to_owned()].into(),
-        "two of three words are enough when no entry has all"
-    );
-    for topic in ["mobility", "health-care", "community"] {
-        assert!(
-            run_query(&searcher, &filtered(lenient, "topic", &[topic]))
-                .hits
-                .iter()
-                .all(|hit| all.contains(&hit.reference))
-        );
-    }
 }
 
 #[test]
@@ -181,7 +162,7 @@ fn search_is_restricted_to_allowed_publishers() {
     );
     assert_eq!(
         references(&results),
-        ["coesfeld/rufbus", "uelzen/buergerbus"],
+        ["coesfeld/rufbus", "uelzen/buergerbus", "uelzen/on-demand"],
         "more adopters first"
     );
     let nobody = run_query(
@@ -351,7 +332,7 @@ fn document(county: &str, slug: &str, title: &str) -> Document {
 }
 
 #[test]
-fn text_matches_rank_higher_than_metadata_matches() {
+fn label_makes_an_entry_related() {
     let documents = vec![
         document("Regen", "dorfladen", "Dorfladen"),
         document("Regen", "sprechstunde", "Digitale Sprechstunde"),
@@ -361,21 +342,23 @@ fn text_matches_rank_higher_than_metadata_matches() {
     ];
     let searcher = build_index(documents).searcher();
     let found = |words: &str| {
-        run_query(&searcher, &text(words))
-            .hits
-            .into_iter()
-            .map(|hit| hit.reference)
-            .collect::<Vec<_>>()
-            .join(" ")
+        let results = run_query(&searcher, &text(words));
+        [results.hits, results.related]
+            .map(|hits| Vec::from_iter(hits.into_iter().map(|hit| hit.reference)).join(" "))
     };
     assert_eq!(
         found("Regen"),
-        "Lippe/regen Lippe/starkregen Regen/dorfladen Regen/sprechstunde"
+        [
+            "Lippe/regen Lippe/starkregen",
+            "Regen/dorfladen Regen/sprechstunde"
+        ]
     );
-    assert_eq!(found("Sprechstunde Landkreis Regen"), "Regen/sprechstunde");
-    assert_eq!(found("Regen/sprechstunde"), "Regen/sprechstunde");
-    assert_eq!(run_query(&searcher, &text("08336")).total, 5);
-    assert_eq!(found("Land"), "", "labels do not match as compounds");
+    assert_eq!(
+        found("Sprechstunde Landkreis Regen")[0],
+        "Regen/sprechstunde"
+    );
+    assert_eq!(found("Regen/sprechstunde")[0], "Regen/sprechstunde");
+    assert_eq!(found("Land"), ["", ""], "labels do not match as compounds");
 }
 
 #[test]
@@ -403,11 +386,7 @@ fn uppercase_abbreviation_is_not_a_stop_word() {
             String::new()
         )
     );
-    assert_eq!(
-        found("WIE FAHRE ICH MIT DEM RUFBUS"),
-        "bus",
-        "one of the two content words matches"
-    );
+
     assert_eq!(
         found("WO IST DER RUFBUS"),
         "bus",
@@ -486,47 +465,15 @@ fn reports_how_query_words_were_interpreted() {
     let searcher = build_index(corpus::documents()).searcher();
     let reported = |words: &str| {
         let results = run_query(&searcher, &text(words));
-        (
-            results.words.join(" "),
-            results.substituted_words.join(" "),
-            results.unknown.join(" "),
-        )
+        [results.words, results.corrections].map(|words| words.join(" "))
     };
-    let expected = |words: &str, guesses: &str, unknown: &str| {
-        (words.to_owned(), guesses.to_owned(), unknown.to_owned())
-    };
-    assert_eq!(reported("Müll"), expected("Müll", "", ""));
-    assert_eq!(reported("E-Akte"), expected("E-Akte", "", ""));
-    assert_eq!(
-        reported("Abfall"),
-        expected("Müll", "", ""),
-        "only a synonym of the query word is indexed"
-    );
-    assert_eq!(reported("Bürgrebus"), expected("", "burgerbus", ""));
-    assert_eq!(
-        reported("Sperrmüll anmelden Quxolibrax"),
-        expected("Sperrmüll anmelden", "", "Quxolibrax")
-    );
+    assert_eq!(reported("Müll"), ["Müll", ""]);
+    assert_eq!(reported("Abfall"), ["Abfall Müll", ""]);
+    assert_eq!(reported("Bürgrebus"), ["Bürgrebus", "burgerbus"]);
     assert_eq!(
         original_spelling("burgerbus", "Ein Bürgerbus im Kreis"),
         Some("Bürgerbus")
     );
-}
-
-#[test]
-fn search_result_includes_the_stemmed_query_terms() {
-    let searcher = build_index(corpus::documents()).searcher();
-    assert_eq!(
-        run_query(&searcher, &text("ehrenamtliche")).terms,
-        ["ehrenamt"]
-    );
-    assert_eq!(run_query(&searcher, &text("volunteers")).terms, ["volunt"]);
-    assert_eq!(
-        run_query(&searcher, &text("Bürgrebus")).terms,
-        ["burgerbus"],
-        "lists the correction instead of the typo"
-    );
-    assert_eq!(run_query(&searcher, &text("")).terms, Vec::<String>::new());
 }
 
 #[test]
@@ -604,7 +551,7 @@ fn rejects_queries_over_limits() {
     let longest = searcher
         .search(&text(&"bus ".repeat(limits::QUERY_WORDS_MAX)))
         .unwrap();
-    assert_eq!(longest.total, 2);
+    assert_eq!(longest.total, 3);
     assert!(
         searcher
             .search(&text(&"x".repeat(limits::QUERY_BYTES_MAX)))

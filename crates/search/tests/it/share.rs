@@ -94,7 +94,7 @@ fn paging_returns_every_hit_exactly_once() {
             adopters_confirmed: (number * number % 11 % 5) as u64,
             ..document(publisher, number, "Rufbus", "")
         };
-        writer.replace(&document).unwrap();
+        writer.add(&document).unwrap();
         if number % 200 == 199 {
             writer.commit(number as u64).unwrap();
         }

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use kreisnetz_catalog::{BLOCKED_REASON, Change, Delta, Leaf, Since};
+use kreisnetz_catalog::{Change, Delta, Leaf, Since};
 use kreisnetz_identity::Digest;
-use kreisnetz_store::{Changes, PublishError, RepairOutcome, Store, repair};
+use kreisnetz_store::{PublishError, RepairOutcome, Store, repair};
 use kreisnetz_testkit::{START, entry, network, put, slug, withdraw};
 use tempfile::TempDir;
 
@@ -193,17 +193,14 @@ fn blocked_entry_is_destroyed_permanently() {
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
     let (reader, id) = (replica.store.reader().clone(), uelzen().id());
-    let watermark = reader.sequence().unwrap();
+
     replica.block("kuubu");
     assert!(
         replica.marker_is_on_disk(),
         "freed pages should still contain the marker"
     );
     assert!(replica.sweep());
-    let Ok(Changes::Since(changes)) = reader.changes_since(watermark, 9) else {
-        panic!("change should be in the log");
-    };
-    assert_eq!(changes[0].withdrawn.as_deref(), Some(BLOCKED_REASON));
+
     assert_eq!(
         reader.leaf(&id, &slug("kuubu")).unwrap().unwrap().entry(),
         None

@@ -46,7 +46,7 @@ fn closed_store_can_be_reopened_read_only() {
     assert_eq!(reader.network(), network());
     let second = Reader::open_read_only(&home.store()).unwrap();
     assert_eq!(
-        second.sequence().unwrap(),
+        second.publishers().unwrap().len(),
         1,
         "concurrent readers should be allowed"
     );

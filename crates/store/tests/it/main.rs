@@ -10,7 +10,6 @@ mod files;
 mod fixtures;
 mod forks;
 mod full_disk;
-mod index_log;
 mod order;
 mod pins;
 mod publishing;

@@ -22,7 +22,6 @@ fn stored_update_can_be_read_back() {
     assert_eq!(
         store.put(&update).unwrap(),
         ApplyOutcome::Stored {
-            sequence: 2,
             changed: 2,
             has_loser: false
         }
@@ -64,7 +63,6 @@ fn put_is_idempotent() {
     let update = uelzen.full_update(&[], vec![put("kuubu", "Nachnutzung")], 1, &[]);
     store.put(&update).unwrap();
     assert_eq!(store.put(&update).unwrap(), ApplyOutcome::AlreadyStored);
-    assert_eq!(store.reader().sequence().unwrap(), 1);
 }
 
 #[test]

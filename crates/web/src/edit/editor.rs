@@ -35,19 +35,19 @@ impl Editor<'_> {
         wording::user(self.ui, &self.desk.user().name)
     }
 
-    /// Whether the URL asks for the form that releases a new version.
-    pub(super) fn is_release(&self) -> bool {
-        self.ui.parameter("view") == Some("release")
+    /// Whether the URL asks for a short form: a new version, or an answer.
+    pub(super) fn is_short(&self) -> bool {
+        self.ui.parameter("view") == Some("short")
     }
 
-    pub(super) fn preview_href(&self, id: &str, is_release: bool) -> String {
+    pub(super) fn preview_href(&self, id: &str, is_short: bool) -> String {
         let path = format!("/edit/proposals/{}", encode_segments(id));
-        self.ui.href(&path, [view(is_release)])
+        self.ui.href(&path, [view(is_short)])
     }
 
-    pub(super) fn form_href(&self, id: &str, is_release: bool, more: &[(&str, &str)]) -> String {
+    pub(super) fn form_href(&self, id: &str, is_short: bool, more: &[(&str, &str)]) -> String {
         let path = format!("/edit/proposals/{}/form", encode_segments(id));
-        let parameters = more.iter().copied().chain([view(is_release)]);
+        let parameters = more.iter().copied().chain([view(is_short)]);
         self.ui.href(&path, parameters)
     }
 
@@ -79,6 +79,6 @@ impl Editor<'_> {
     }
 }
 
-const fn view(is_release: bool) -> (&'static str, &'static str) {
-    ("view", if is_release { "release" } else { "" })
+const fn view(is_short: bool) -> (&'static str, &'static str) {
+    ("view", if is_short { "short" } else { "" })
 }

@@ -1,5 +1,6 @@
 //! The page with a form, its errors and its conflicts.
 
+use crate::rich_text::{self, Block};
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, ShowData};
@@ -36,6 +37,8 @@ struct Page<'a> {
     title: String,
     intro: Option<String>,
     subject: Option<Link>,
+    /// The text of the question that the form answers.
+    question: Vec<Block>,
     /// Links to related tasks and proposals.
     pointers: Vec<Link>,
     comment: Option<String>,
@@ -58,12 +61,12 @@ struct Page<'a> {
 pub(super) fn blank(
     editor: &Editor<'_>,
     action: &Action,
-    is_release: bool,
+    is_short: bool,
 ) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let mut proposal = editor.desk.start(action)?;
     let kind = writable(&proposal.summary.kind);
-    let is_release = is_release && kind == Some(Kind::Asset);
+    let is_short = is_short && matches!(kind, Some(Kind::Asset | Kind::Offer));
     match (&proposal.summary.action, kind) {
         (Action::New { .. }, Some(kind)) => prefill::new_entry(ui, kind, &mut proposal.values),
         (Action::Use { reference }, _) if proposal.slug.is_none() => {
@@ -75,17 +78,17 @@ pub(super) fn blank(
                 return Ok(Outcome::SeeOther(ui.href("/edit/use", [("ref", about)])));
             }
         }
-        _ if is_release => prefill::release(&mut proposal.values),
+        _ if is_short => prefill::release(&mut proposal.values),
         _ => {}
     }
     prefill::same_product(ui, &mut proposal.values);
-    page(editor, &proposal, is_release, &[], 200)
+    page(editor, &proposal, is_short, &[], 200)
 }
 
 pub(super) fn stored(editor: &Editor<'_>, id: &str) -> Result<Outcome, Failure> {
     let mut proposal = editor.desk.load(id)?;
     prefill::same_product(editor.ui, &mut proposal.values);
-    page(editor, &proposal, editor.is_release(), &[], 200)
+    page(editor, &proposal, editor.is_short(), &[], 200)
 }
 
 /// Returns the errors that keep a proposal from being published.
@@ -112,15 +115,20 @@ pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> V
 pub(super) fn page(
     editor: &Editor<'_>,
     proposal: &Proposal,
-    is_release: bool,
+    is_short: bool,
     mistakes: &[Mistake],
     status: u16,
 ) -> Result<Outcome, Failure> {
     let (ui, summary) = (editor.ui, &proposal.summary);
     let action = &summary.action;
-    let (mut layout, is_release) = layout(proposal, is_release, mistakes)?;
+    let (mut layout, is_short) = layout(proposal, is_short, mistakes)?;
     let fields = layout.names();
-    let subject = editor.subject(action);
+    let question = proposal
+        .values
+        .get("about[0]")
+        .filter(|_| is_short)
+        .and_then(|it| it.split('@').next());
+    let subject = editor.subject(action).or(question.map(str::to_owned));
     let subject = subject.filter(|it| ui.source.title(it, ui.language).is_some());
     let subject = subject.and_then(|it| Some(ui.show(&it).ok()?.data));
     let (has_version, is_recalled) = subject.as_ref().map_or((false, false), |data| {
@@ -160,8 +168,14 @@ pub(super) fn page(
     let page = Page {
         ui,
         user: editor.user_name(),
-        title: wording::title(ui, action, is_release),
-        intro: wording::intro(ui, action, is_release),
+        title: wording::title(ui, action, is_short),
+        intro: wording::intro(ui, action, is_short),
+        question: subject
+            .iter()
+            .filter(|_| question.is_some())
+            .flat_map(|it| &it.description)
+            .flat_map(|it| rich_text::blocks(it.as_untrusted()))
+            .collect(),
         subject: subject.as_ref().map(|data| subject_link(ui, data)),
         pointers: pointers(editor, proposal, is_recalled),
         comment: editor.comment(summary),
@@ -172,7 +186,7 @@ pub(super) fn page(
         },
         errors,
         conflicts: conflicts(wording, proposal, &layout),
-        target: editor.form_href(id, is_release, &[]),
+        target: editor.form_href(id, is_short, &[]),
         hidden,
         more_title: wording.more(),
         is_more_open: (more.iter()).any(|it| it.has_focus || !it.error.is_empty()),
@@ -187,22 +201,22 @@ pub(super) fn page(
     Outcome::html(status, &page)
 }
 
-/// Chooses the form's layout. Also returns whether it is the short form used for releases.
+/// Chooses the form's layout. Also returns whether it is a short form.
 fn layout(
     proposal: &Proposal,
-    is_release: bool,
+    is_short: bool,
     mistakes: &[Mistake],
 ) -> Result<(Layout, bool), Failure> {
-    let layout = |is_release| {
-        Layout::new(&proposal.summary.action, &proposal.summary.kind, is_release)
+    let layout = |is_short| {
+        Layout::new(&proposal.summary.action, &proposal.summary.kind, is_short)
             .ok_or_else(|| Failure::new(ErrorCode::NotFound))
     };
-    let names = layout(is_release)?.names();
+    let names = layout(is_short)?.names();
     let keys = mistakes.iter().map(|mistake| field_of(&mistake.key));
     let mut keys = keys.chain(proposal.conflicts.iter().map(|it| it.field.as_str()));
-    let is_release =
-        is_release && keys.all(|key| key.is_empty() || key.starts_with('_') || names.contains(key));
-    Ok((layout(is_release)?, is_release))
+    let is_short =
+        is_short && keys.all(|key| key.is_empty() || key.starts_with('_') || names.contains(key));
+    Ok((layout(is_short)?, is_short))
 }
 
 fn is_recalled(data: &ShowData) -> bool {

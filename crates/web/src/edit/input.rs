@@ -28,11 +28,11 @@ pub(super) fn text<'f>(form: &'f Submission, name: &str) -> &'f str {
 }
 
 pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
-    let (ui, is_release) = (editor.ui, editor.is_release());
+    let (ui, is_short) = (editor.ui, editor.is_short());
     let usage = || Failure::new(ErrorCode::Usage);
     let action: Action = serde_json::from_str(text(form, "_action")).map_err(|_| usage())?;
     let kind = text(form, "_kind");
-    let layout = Layout::new(&action, kind, is_release).ok_or_else(usage)?;
+    let layout = Layout::new(&action, kind, is_short).ok_or_else(usage)?;
     let operation = text(form, "_op");
     let (verb, target) = operation.split_once(':').unwrap_or((operation, ""));
 
@@ -67,17 +67,26 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
             text: ui.say("edit-was-closed"),
         });
     }
-    if is_release && verb == "preview" && !proposal.values.contains_key("version") {
+    // A short form has one field that its kind of entry does not require.
+    if let Some(main) = layout
+        .first
+        .first()
+        .filter(|_| is_short && verb == "preview")
+        && !proposal
+            .values
+            .keys()
+            .any(|name| field_of(name) == main.name)
+    {
         mistakes.push(Mistake {
-            key: "version".to_owned(),
+            key: main.name.to_owned(),
             text: ui.say("edit-problem-missing"),
         });
     }
     if !mistakes.is_empty() {
-        return form::page(editor, &proposal, is_release, &mistakes, 422);
+        return form::page(editor, &proposal, is_short, &mistakes, 422);
     }
     let id = &proposal.summary.id;
-    let back = |parameters: &[(&str, &str)]| editor.form_href(id, is_release, parameters);
+    let back = |parameters: &[(&str, &str)]| editor.form_href(id, is_short, parameters);
     Ok(Outcome::SeeOther(match verb {
         "add" if target == "tasks" => back(&[("at", target)]),
         "add" => {
@@ -95,7 +104,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         _ if !text(form, FILTER).is_empty() && rows(&proposal.values, "tasks").is_empty() => {
             back(&[("at", "tasks"), (FILTER, text(form, FILTER))])
         }
-        _ => editor.preview_href(id, is_release),
+        _ => editor.preview_href(id, is_short),
     }))
 }
 
@@ -202,5 +211,5 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
         text: ui.fill("edit-unsaved-text", wording::failure(ui, failure)),
     }];
     let status = failure.http_status();
-    form::page(editor, &proposal, editor.is_release(), &mistakes, status)
+    form::page(editor, &proposal, editor.is_short(), &mistakes, status)
 }

@@ -21,6 +21,8 @@ const PARTS: [&str; 7] = [
     "costs.estimate",
     "costs.covers",
 ];
+const ANSWER: &str = "answer";
+
 const PLAIN_TEXT: Shape = Shape::Line { max: 500 };
 const VERSIONS: Field = field("versions", Shape::Line { max: 200 }, Optional);
 
@@ -40,13 +42,14 @@ pub(super) fn writable(name: &str) -> Option<Kind> {
 
 impl Layout {
     /// Returns the layout of the form for `action`, or `None` if `kind` has no form.
-    pub(super) fn new(action: &Action, kind: &str, is_release: bool) -> Option<Self> {
+    pub(super) fn new(action: &Action, kind: &str, is_short: bool) -> Option<Self> {
         let (form, first) = match action {
             Action::Use { .. } => return Some(Self::use_of_entry()),
             Action::New { .. } | Action::Change { .. } => {
                 let is_new = matches!(action, Action::New { .. });
                 return Some(match writable(kind)? {
-                    Kind::Asset if is_release => Self::release(),
+                    Kind::Asset if is_short => Self::release(),
+                    Kind::Offer if is_short => Self::answer(),
 
                     kind => Self::entry(kind, is_new),
                 });
@@ -86,7 +89,7 @@ impl Layout {
                 "product.name product.vendor tasks summary stage costs.yearly costs.once costs.estimate"
             }
             Kind::Report => "title type about tasks description recommendation files",
-            Kind::Request if is_new => "title tasks description deadline",
+            Kind::Request if is_new => "title tasks description",
             Kind::Request => "title tasks description deadline state",
             Kind::Offer => "title about tasks description form paid",
             Kind::Programme => "title summary funder eligible amount own_share duties deadline",
@@ -118,6 +121,17 @@ impl Layout {
         }
     }
 
+    /// Returns the form for an answer. Its title and its question are filled in, and not shown.
+    fn answer() -> Self {
+        let mut first = take(&mut editable(Kind::Offer), "description");
+        require(&mut first, "description");
+        Self {
+            form: ANSWER,
+            first,
+            more: Vec::new(),
+        }
+    }
+
     /// Returns the form for the use of an entry or a product that the user has already chosen.
     fn use_of_entry() -> Self {
         let mut more = editable(Kind::Adoption);
@@ -138,8 +152,13 @@ impl Layout {
     /// Returns the names of all top-level fields.
     pub(super) fn names(&self) -> BTreeSet<String> {
         let fields = self.first.iter().chain(&self.more);
+        let hidden = ["title", "about"]
+            .into_iter()
+            .filter(|_| self.form == ANSWER);
         fields
-            .map(|field| field_of(field.name).to_owned())
+            .map(|field| field_of(field.name))
+            .chain(hidden)
+            .map(str::to_owned)
             .collect()
     }
 }

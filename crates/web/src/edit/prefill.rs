@@ -2,16 +2,17 @@
 
 use jiff::ToSpan as _;
 use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Admission, TaskRequest};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_present::wording::task::answer_title;
+use kreisnetz_present::wording::text::format_list;
 use kreisnetz_present::wording::text::line;
 
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{Values, field_of};
 
 const REQUEST_MONTHS: i64 = 3;
-const TITLE_MAX: usize = 100;
 
 /// Fills in the initial values of the form for a new entry.
 pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
@@ -29,6 +30,12 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     if let Some(subtype) = ui.parameter("type") {
         set("type", subtype);
     }
+    if let Some(task) = ui
+        .parameter("task")
+        .and_then(kreisnetz_entries::task::by_id)
+    {
+        set("tasks[0]", task.id());
+    }
     if kind == Kind::Adoption {
         set("stage", Stage::Operation.value());
     } else if kind == Kind::Request {
@@ -39,10 +46,45 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     {
         set("about[0]", reference);
         if kind == Kind::Offer {
-            let answer = Language::German.text("edit-offer-title", &args!["title" => &title]);
-            set("title.de", &shorten(&answer, TITLE_MAX));
+            set("title.de", &answer_title(title.as_untrusted()));
+            if let Some(names) = own_solutions(ui, reference) {
+                set(
+                    "description.de",
+                    &Language::German.text("edit-answer-we-use", &args!["names" => names]),
+                );
+            }
         }
     }
+}
+
+/// Names what we use for the tasks of the question `reference`, if anything.
+fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
+    let question = ui.show(reference).ok()?.data.entry;
+    let mut names = std::collections::BTreeSet::new();
+    for task in question
+        .tasks
+        .into_iter()
+        .filter(|_| question.kind == Kind::Request.name())
+    {
+        let request = TaskRequest {
+            task,
+            like: None,
+            lang: Some(Language::German.tag().to_owned()),
+        };
+        for solution in ui
+            .source
+            .task(&request)
+            .map(|it| it.data.used)
+            .unwrap_or_default()
+        {
+            let is_ours = solution
+                .users
+                .iter()
+                .any(|it| it.publisher.admission == Admission::Own);
+            names.extend(is_ours.then(|| line(&solution.entry.title)));
+        }
+    }
+    (!names.is_empty()).then(|| format_list(Language::German, names, usize::MAX))
 }
 
 /// Chooses the first task of the solution `reference`.

@@ -120,7 +120,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
         "approve" => {
             let done = match desk.load(id).map(|proposal| proposal.summary.action) {
                 Ok(Action::New { .. }) => "created",
-                Ok(Action::Change { .. }) if editor.is_release() => "released",
+                Ok(Action::Change { .. }) if editor.is_short() => "released",
                 Ok(Action::Use { .. }) => "reported",
                 Ok(Action::Table) => "imported",
                 Ok(Action::Recall { .. }) => "recalled",
@@ -137,6 +137,23 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
     };
     match result {
         Ok(entries) => {
+            // The first use also publishes the county's profile.
+            let shown = Vec::from_iter(
+                entries
+                    .iter()
+                    .filter(|it| entries.len() == 1 || !it.ends_with("/county")),
+            );
+            if let [entry] = shown[..]
+                && matches!(done, "created" | "released" | "reported" | "published")
+                && ui.show(entry).is_ok_and(|it| {
+                    !matches!(it.data.entry.kind.parse(), Ok(Kind::Recall | Kind::Vouch))
+                })
+            {
+                return Ok(Outcome::SeeOther(ui.href(
+                    &format!("/entries/{}", encode_segments(entry)),
+                    [("done", done)],
+                )));
+            }
             let linked = entries.iter().take(LINKED_MAX);
             let linked = linked.map(|entry| ("ref", entry.as_str()));
             let href = ui.href("/edit/", [("done", done)].into_iter().chain(linked));
@@ -155,7 +172,7 @@ pub(super) fn page(
     id: &str,
     refusal: Option<Refusal<'_>>,
 ) -> Result<Outcome, Failure> {
-    let (ui, user, is_release) = (editor.ui, editor.desk.user(), editor.is_release());
+    let (ui, user, is_short) = (editor.ui, editor.desk.user(), editor.is_short());
     let proposal = editor.desk.load(id)?;
     let preview = editor.desk.preview(id)?;
     let summary = &proposal.summary;
@@ -163,7 +180,7 @@ pub(super) fn page(
     let mistakes = form::mistakes(ui, &proposal, &preview);
     let is_invalid = !mistakes.is_empty() || !proposal.conflicts.is_empty();
     if is_invalid && !is_submitted && refusal.is_none() {
-        return form::page(editor, &proposal, is_release, &mistakes, 200);
+        return form::page(editor, &proposal, is_short, &mistakes, 200);
     }
 
     let may_approve = preview.may_approve && preview.digest.is_some();
@@ -201,7 +218,7 @@ pub(super) fn page(
     let page = Page {
         ui,
         user: editor.user_name(),
-        task: wording::title(ui, &summary.action, is_release),
+        task: wording::title(ui, &summary.action, is_short),
         title: wording::proposal_title(ui, summary),
         meta: vec![
             ui.fill("edit-by", wording::editors(ui, summary)),
@@ -226,7 +243,7 @@ pub(super) fn page(
             ui.text("edit-pages", &args)
         }),
         neighbours: neighbours(ui, number, pages, digest),
-        target: editor.preview_href(id, is_release),
+        target: editor.preview_href(id, is_short),
         digest: preview.digest.clone().filter(|_| may_approve),
         approve: ui.say(match summary.action {
             Action::Withdraw { .. } => "edit-approve-withdraw",
@@ -238,7 +255,7 @@ pub(super) fn page(
         may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
         typed_comment: terminal::block(refusal.as_ref().map_or("", |it| it.comment)),
         form: (!matches!(summary.action, Action::Confirm { .. } | Action::Undo))
-            .then(|| editor.form_href(id, is_release, &[])),
+            .then(|| editor.form_href(id, is_short, &[])),
     };
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
 }

@@ -118,10 +118,11 @@ pub(super) fn optional(ui: &Ui<'_>, key: &str) -> Option<String> {
 }
 
 /// Returns the name of `action` for use in message keys.
-fn task(action: &Action, is_release: bool) -> &str {
+fn task(action: &Action, is_short: bool) -> &str {
     match action {
+        Action::New { .. } if is_short => "answer",
         Action::New { kind } => kind.as_str(),
-        Action::Change { .. } if is_release => "release",
+        Action::Change { .. } if is_short => "release",
         Action::Change { .. } => "change",
         Action::Use { .. } => "use",
         Action::Confirm { slug } if slug == "county" => "confirm-all",
@@ -135,14 +136,14 @@ fn task(action: &Action, is_release: bool) -> &str {
     }
 }
 
-pub(super) fn title(ui: &Ui<'_>, action: &Action, is_release: bool) -> String {
-    let task = task(action, is_release);
+pub(super) fn title(ui: &Ui<'_>, action: &Action, is_short: bool) -> String {
+    let task = task(action, is_short);
     optional(ui, &format!("edit-title-{task}"))
         .unwrap_or_else(|| ui.fill("edit-new", labels::kind(ui.language, task)))
 }
 
-pub(super) fn intro(ui: &Ui<'_>, action: &Action, is_release: bool) -> Option<String> {
-    optional(ui, &format!("edit-intro-{}", task(action, is_release)))
+pub(super) fn intro(ui: &Ui<'_>, action: &Action, is_short: bool) -> Option<String> {
+    optional(ui, &format!("edit-intro-{}", task(action, is_short)))
 }
 
 pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {

@@ -107,7 +107,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             )
         });
     let sources = data.items.iter().filter(|item| !item.is_product()).map(|item| {
-        ui.text("web-compare-source", &args!["ref" => &item.reference, "name" => &item.publisher.name, "day" => utc_day(language, item.updated), "digest" => format!("{:.12}", item.digest)])
+        ui.text("web-compare-source", &args!["ref" => &item.title, "name" => &item.publisher.name, "day" => utc_day(language, item.updated)])
     });
     Response::html(&Page {
         ui,

@@ -8,7 +8,6 @@ use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{ApiResponse, Freshness, InboxKind, ShowData};
-use kreisnetz_identity::PublisherId;
 use kreisnetz_present::wording::entry::age_warnings;
 use kreisnetz_present::wording::recalls;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
@@ -34,10 +33,11 @@ struct Page<'a> {
     publisher: Link,
     meta: Vec<String>,
     writing_actions: Vec<Link>,
+    /// Recalling and withdrawing, which stand apart from the other actions.
+    grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     figures: Vec<Figure>,
-    /// A sentence that lists the missing key figures.
-    unstated: Option<String>,
+
     description: Vec<Block>,
     fields: fields::Fields,
     /// Details on how to obtain the solution.
@@ -54,7 +54,6 @@ struct Page<'a> {
     pictures: Pictures,
     links: Vec<Link>,
     signature: String,
-    check_digits: String,
 }
 
 struct Notice {
@@ -111,34 +110,57 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         wording::entry::state(language, entry),
         Some(labels::updated(language, entry.updated.day())),
     ];
-    let id: PublisherId = entry.publisher.id.parse().map_err(Failure::internal)?;
+
     let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
-    let (figures, unstated) = usage::figures(ui, data);
+    let is_grave = |link: &Link| {
+        ["/recall", "/withdraw"].iter().any(|end| {
+            link.href
+                .split('?')
+                .next()
+                .is_some_and(|path| path.ends_with(end))
+        })
+    };
+    let (grave_actions, writing_actions) =
+        actions::writing(ui, data).into_iter().partition(is_grave);
     Response::html(&Page {
         ui,
         data,
         notices: notices(ui, &response),
         kicker: join_nonempty(kicker, " · "),
-        publisher: Link::new(full_name(&entry.publisher), ui.publisher_href(&entry.publisher)),
-        meta: match entry.is_product() { true => vec![wording::solution::vendor(language, entry)], false => meta.into_iter().flatten().collect() },
-        writing_actions: actions::writing(ui, data),
+        publisher: Link::new(
+            full_name(&entry.publisher),
+            ui.publisher_href(&entry.publisher),
+        ),
+        meta: match entry.is_product() {
+            true => vec![wording::solution::vendor(language, entry)],
+            false => meta.into_iter().flatten().collect(),
+        },
+        writing_actions,
+        grave_actions,
         reading_actions: actions::reading(ui, data, files_summary.is_some()),
-        figures,
-        unstated,
-        description: data.description.iter().flat_map(|text| rich_text::blocks(text.as_untrusted())).collect(),
+        figures: usage::figures(ui, data),
+        description: data
+            .description
+            .iter()
+            .flat_map(|text| rich_text::blocks(text.as_untrusted()))
+            .collect(),
         fields: fields::Fields::new(ui, data),
         sourcing: sourcing(ui, data),
-tasks: linked(ui, &wording::solution::tasks(language, data, LISTED_MAX)),
+        tasks: linked(ui, &wording::solution::tasks(language, data, LISTED_MAX)),
         adopters: usage::adopter_table(ui, data),
         costs: usage::cost_table(ui, data),
         findings: finding_list(ui, data),
-        contact: entry.is_offered().then(|| contact(ui, data).into_iter().collect()),
+        contact: entry
+            .is_offered()
+            .then(|| contact(ui, data).into_iter().collect()),
         files_summary,
         files: super::files::FileList::of_entry(ui, data, LISTED_MAX),
         pictures: Pictures::new(ui, data),
         links: links(ui, data),
-        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name, "day" => utc_day(language, data.signed.issued), "seq" => data.signed.seq.to_string()]),
-        check_digits: id.check_digits().to_string(),
+        signature: ui.text(
+            "web-signature",
+            &args!["name" => &entry.publisher.name, "day" => utc_day(language, data.signed.issued)],
+        ),
     })
 }
 
@@ -146,6 +168,14 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let (data, entry) = (&response.data, &response.data.entry);
     let mut notices = Vec::new();
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
+    let done = ui
+        .parameter("done")
+        .filter(|_| entry.publisher.admission == kreisnetz_api::Admission::Own);
+    if let Some(text) =
+        done.filter(|it| matches!(*it, "created" | "released" | "reported" | "published"))
+    {
+        add("plain", ui.say(&format!("edit-done-{text}")), None);
+    }
     if entry.freshness == Freshness::Withdrawn {
         add("bad", ui.say("web-recalled"), None);
     }

@@ -87,7 +87,9 @@ impl Message {
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let (mut urgent, mut other) = (Vec::new(), Vec::new());
-    for item in ui.overview.news.iter().take(MESSAGES_MAX) {
+    let mut items = Vec::from_iter(ui.overview.news.iter().take(MESSAGES_MAX).cloned());
+    ui.source.add_details(&mut items, ui.language)?;
+    for item in &items {
         let mut message = Message::new(ui, item);
         if !item.what.needs_decision() {
             if let Some(note) = notices::held_back(ui.language, item) {
@@ -122,8 +124,14 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
     ))
 }
 
-/// Returns a link to the form for editing the adoption that `item` is about.
+/// Returns a link to the form with which we respond to `item`.
 fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
+    if item.what == InboxKind::Request && ui.can_edit() {
+        return Some(Link::new(
+            ui.say("web-action-answer"),
+            ui.href("/edit/answer", [("ref", item.reference.as_str())]),
+        ));
+    }
     let is_about_use = match item.what {
         InboxKind::Refused => false,
         what => what.needs_decision(),

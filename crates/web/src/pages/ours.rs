@@ -36,10 +36,10 @@ type Builder = fn(&Ui<'_>, &Report<'_>) -> Rows;
 const LISTS: [(&str, Builder); 7] = [
     ("waiting", waiting),
     ("old", old),
+    ("uses", uses),
     ("offers", offers),
     ("adopters", adoptions),
     ("findings", reports),
-    ("uses", uses),
     ("others", others),
 ];
 
@@ -78,6 +78,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         }
         None => (LISTS.into_iter())
             .map(|(name, build)| List::beginning(ui, name, build(ui, &report)))
+            // An empty list of uses says how to begin.
+            .filter(|list| !list.table.rows.is_empty() || list.name == "uses")
             .collect(),
     };
     let figures = report.figures().into_iter().enumerate();
@@ -164,7 +166,8 @@ impl List {
                 caption: ui.say(&format!("ours-list-{name}")),
                 headings: headings.into_iter().map(|key| ui.heading(key)).collect(),
                 rows: rows.into_iter().map(|row| Row::new(row, false)).collect(),
-            },
+            }
+            .without_empty_columns(),
             empty: ui.say(&format!("ours-empty-{name}")),
             links: Vec::new(),
         }
@@ -344,10 +347,20 @@ fn uses(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
                 .note(provider(own)),
             Cell::new(capitalize(&stage)).note(join_nonempty(notes, ", ")),
             Cell::new(cost.unwrap_or_default()),
+            Cell::new(
+                own.contract_until
+                    .map(|it| day(language, it))
+                    .unwrap_or_default(),
+            ),
         ];
         (cells, &item.adoption_ref)
     });
-    let headings = vec!["compare-title", "column-stage", "ours-column-year"];
+    let headings = vec![
+        "compare-title",
+        "column-stage",
+        "ours-column-year",
+        "ours-column-contract",
+    ];
     editable(ui, headings, rows)
 }
 

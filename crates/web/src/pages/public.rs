@@ -85,6 +85,8 @@ pub(crate) fn robots(ui: &Ui<'_>) -> Response {
         "/compare",
         "/record",
         "/map?",
+        "/tasks?",
+        "/tasks/*?",
         "/map.",
     ]
     .map(|path| format!("Disallow: {base}{path}\n"))

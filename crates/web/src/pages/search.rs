@@ -3,13 +3,15 @@
 mod facets;
 
 use askama::Template;
+use kreisnetz_api::TaskData;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_present::sheet;
+use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::task as task_text;
 use kreisnetz_present::wording::text::{join_nonempty, line};
-use kreisnetz_present::wording::{labels, solution};
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -22,6 +24,9 @@ const PAGE_SIZE: u64 = 20;
 /// Maximum number of rows in a download. Equals the limit of a single search.
 const TABLE_ROWS_MAX: u64 = 1_000;
 const PAGES_MAX: u64 = 500;
+
+/// Number of solutions that are shown for a task.
+const TASK_SOLUTIONS_MAX: usize = 3;
 
 #[derive(Template)]
 #[template(path = "search.html")]
@@ -42,35 +47,41 @@ struct Page<'a> {
     more: Vec<Link>,
     table: Link,
     facets: Vec<facets::Group>,
-    suggestions: Vec<Link>,
+    task: Option<&'a TaskData>,
+    related: Vec<Teaser>,
     request_href: String,
 }
 
-pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let mut request = request(ui);
-    // The county in `like` is typed by hand, so a wrong name must not end in an error page.
-    let (response, unknown) = match ui.source.search(&request) {
-        Err(failure) if request.like.take().is_some() => {
-            let note = failure.message(ui.language);
-            (ui.source.search(&request)?, Some(note))
+impl Page<'_> {
+    fn no_hits_key(&self) -> &'static str {
+        match self
+            .task
+            .is_some_and(|it| !it.used.is_empty() || it.offered().next().is_some())
+        {
+            true => "web-nothing-else",
+            false => "web-nothing",
         }
-        result => (result?, None),
-    };
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let request = request(ui);
+    let response = ui.source.search(&request)?;
     let (data, words) = (&response.data, request.q.as_str());
     let mut notes: Vec<_> = response
         .warnings
         .iter()
         .map(|warning| warning.text(ui.language))
         .collect();
-    if !data.not_found.is_empty() && data.total > 0 {
+    if !data.corrections.is_empty() {
         notes.push(ui.fill(
-            "web-search-unknown",
-            quoted_words(ui.language, data.not_found.iter().map(String::as_str)),
+            "web-search-corrected",
+            quoted_words(
+                ui.language,
+                data.corrections.iter().map(|it| it.as_untrusted()),
+            ),
         ));
     }
-    notes.extend(unknown);
-    let peers = data.like.iter();
-    notes.extend(peers.map(|group| solution::peer_group(ui.language, group)));
     let orders = ["relevance", "adopters", "similar", "fresh"].into_iter();
     let orders = orders.filter(|order| *order != "similar" || ui.has_county());
     let orders = orders.map(|order| {
@@ -79,6 +90,16 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             ui.with_parameter("sort", order),
         )
         .current(ui.parameter("sort").unwrap_or("relevance") == order)
+    });
+    let above = data
+        .task
+        .iter()
+        .flat_map(|it| it.used.iter().take(TASK_SOLUTIONS_MAX));
+    let mut related = data.related.clone();
+    related.retain(|hit| {
+        above
+            .clone()
+            .all(|it| it.entry.reference != hit.entry.reference)
     });
     let (count, chosen) = (ui.fill("web-hits", data.total), facets::active_filters(ui));
     let title = [count.clone(), words.to_owned()]
@@ -106,12 +127,18 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             ui.same_at("/entries.xlsx"),
         ),
         facets: facets::groups(ui, data),
-        suggestions: data
-            .suggestions
-            .iter()
-            .map(|word| Link::new(line(word), ui.with_parameter("q", word.as_untrusted())))
-            .collect(),
-        request_href: ui.form_href("/edit/new/request", ("title", words)),
+        task: data.task.as_ref(),
+        related: Teaser::list(ui, &related),
+        request_href: match ui.can_edit() {
+            true => ui.href(
+                "/edit/new/request",
+                [
+                    ("title", words),
+                    ("task", data.task.as_ref().map_or("", |it| &it.id)),
+                ],
+            ),
+            false => ui.to("/contribute"),
+        },
     })
 }
 
@@ -139,7 +166,7 @@ pub(crate) fn request(ui: &Ui<'_>) -> SearchRequest {
         q: ui.parameter("q").unwrap_or_default().to_owned(),
         all: ui.parameter("all").is_some(),
         sort: ui.parameter("sort").map(str::to_owned),
-        like: ui.parameter("like").map(str::to_owned),
+
         offset: (page_number(ui) - 1) * PAGE_SIZE,
         ..ui.search_request(PAGE_SIZE)
     };

@@ -2,12 +2,14 @@
 
 use askama::Template;
 use kreisnetz_api::Entry;
+use kreisnetz_api::TasksRequest;
 use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{SearchHit, SearchRequest};
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::vocabulary::TOPIC;
-use kreisnetz_present::wording::{labels, notices, text};
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_present::wording::{notices, text};
+use std::cmp::Reverse;
 
 use super::news::Message;
 use crate::exchange::Response;
@@ -18,6 +20,9 @@ use crate::ui::Ui;
 
 /// Number of rows per list.
 const ROWS: usize = 3;
+/// Maximum number of tasks listed.
+const TASKS_MAX: usize = 12;
+
 /// Maximum number of open requests listed.
 const NEEDS_MAX: usize = 5;
 /// Maximum number of hits that are examined for one list.
@@ -28,12 +33,15 @@ const HITS_MAX: u64 = 60;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     title: String,
-    examples: Vec<Link>,
+
     germany: &'static Geometry,
     members: Vec<&'static Shape>,
     news: Vec<Message>,
     needs: Vec<Entry>,
-    topics: Vec<Link>,
+    /// The most common tasks.
+    tasks: Vec<Link>,
+    /// Number of tasks for which only similar counties list something.
+    others: usize,
     /// Two lists of entries, each with its heading.
     lists: [(String, Vec<Teaser>); 2],
 }
@@ -41,14 +49,6 @@ struct Page<'a> {
 impl Page<'_> {
     fn is_empty(&self) -> bool {
         self.lists.iter().all(|(_, teasers)| teasers.is_empty())
-    }
-
-    /// Returns the slug of this node's county. It is empty on a reader and on the public
-    /// page.
-    fn own_county(&self) -> &str {
-        let own = self.ui.overview.own.as_ref();
-        own.filter(|own| own.ags.is_some())
-            .map_or("", |own| &own.slug)
     }
 
     fn all_needs(&self) -> String {
@@ -74,8 +74,14 @@ fn supported_hits(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchH
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let facets = ui.source.search(&ui.search_request(0))?.data.facets;
-    let topics = facets.get("topic").map_or(&[][..], Vec::as_slice);
+    let tasks = ui.source.tasks(&TasksRequest::default())?.data;
+    let mut common = Vec::from_iter(tasks.items.iter().filter(|it| it.counties > 0));
+    common.sort_by_key(|it| {
+        (
+            task::by_id(&it.id).is_some_and(Task::is_general),
+            Reverse(it.counties),
+        )
+    });
     let list = |key, request: SearchRequest| {
         Ok::<_, Failure>((ui.say(key), Teaser::list(ui, &supported_hits(ui, request)?)))
     };
@@ -99,17 +105,11 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         sort: Some("fresh".to_owned()),
         ..solutions
     };
-    // Topic labels are indexed, so these example queries always have hits.
-    let examples = topics.iter().take(4).filter_map(|topic| {
-        let label = labels::term(&TOPIC, ui.language, &topic.value);
-        let word = label.rsplit(' ').next()?;
-        Some(Link::new(word, ui.href("/entries", [("q", word)])))
-    });
     let germany = &MAPS[0];
     Response::html(&Page {
         ui,
         title: ui.say(title),
-        examples: examples.collect(),
+
         germany,
         members: ui
             .overview
@@ -125,16 +125,12 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .map(|item| Message::new(ui, item))
             .collect(),
         needs: ui.source.open_requests(NEEDS_MAX, ui.language)?,
-        topics: topics
-            .iter()
-            .map(|topic| {
-                Link::new(
-                    labels::term(&TOPIC, ui.language, &topic.value),
-                    ui.href("/entries", [("topic", topic.value.as_str())]),
-                )
-                .note(ui.number(topic.count))
-            })
+        tasks: common
+            .into_iter()
+            .take(TASKS_MAX)
+            .map(|it| super::task::link(ui, it))
             .collect(),
+        others: tasks.of_others().len(),
         lists: [
             list("web-start-used", used)?,
             list("web-start-fresh", fresh)?,

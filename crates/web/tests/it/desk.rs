@@ -158,6 +158,10 @@ impl Desk for FakeDesk {
         Ok(vec![self.summary()])
     }
 
+    fn mark_read(&self, _: &str) -> Result<(), Failure> {
+        Ok(())
+    }
+
     fn searches(&self) -> Result<Vec<String>, Failure> {
         Ok(vec![MARKUP.to_owned()])
     }

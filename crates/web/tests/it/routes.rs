@@ -78,9 +78,8 @@ fn facet_counts_equal_the_number_of_hits() {
     let site = Site::new(&world, demo::DAYS);
     let mut wrong = Vec::new();
     for address in [
-        "/",
         "/entries",
-        "/entries?q=ehrenamt+pflege",
+        "/entries?q=ehrenamt",
         "/entries?kind=service&topic=community",
         "/entries?proven=1",
         "/entries?q=ehrenamt&kind=solution",

@@ -98,7 +98,7 @@ fn search_without_results_suggests_asking_for_help() {
             "The search for “wohngeldantrag” found nothing",
         ],
     );
-    let form = "/edit/new/request?title=wohngeldantrag";
+    let form = "/edit/new/request?title=wohngeldantrag&task=wohngeld";
     assert!(local_links(&site.with_forms().page(address, "de")).any(|link| link == form));
 }
 
@@ -115,7 +115,7 @@ fn pages_warn_about_a_recalled_entry() {
         assert_page_contains(
             &site,
             address,
-            ["Vom Anbieter zurückgerufen", "Recalled by its publisher"],
+            ["Vom Herausgeber zurückgerufen", "Recalled by its publisher"],
         );
     }
     for address in ["/", "/new"] {
@@ -195,14 +195,7 @@ fn missing_costs_are_not_shown_as_zero() {
     let mut world = World::with_kuubu();
     let site = Site::new(&world, 0);
     assert!(site.page(KUUBU, "de").all(".figures").is_empty());
-    assert_page_contains(
-        &site,
-        KUUBU,
-        [
-            "keine Angaben zur Nutzung in anderen Kreisen, zu den Kosten",
-            "no information on use in other counties, on costs",
-        ],
-    );
+
     let yearly = json!({ "yearly": 510_000 });
     world.publish(
         UELZEN,

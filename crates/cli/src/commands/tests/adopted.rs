@@ -91,7 +91,7 @@ fn blocked_entries_and_inactive_publishers_are_marked() {
         &screen(Language::German),
     );
     assert!(
-        text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Anbieter inaktiv)"),
+        text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Herausgeber inaktiv)"),
         "{text}"
     );
 }

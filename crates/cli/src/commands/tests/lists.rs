@@ -38,21 +38,20 @@ fn search_response() -> ApiResponse<SearchData> {
         ),
     ];
     let hit = |(rank, entry)| SearchHit {
-        why: kreisnetz_api::HitReason::default(),
+        marks: Vec::new(),
         entry,
         rank,
         score: 1.0,
         snippet: None,
         usage: Default::default(),
-        peer_uses: Vec::new(),
     };
     wrap_response(SearchData {
-        like: None,
-        suggestions: Vec::new(),
+        task: None,
+        related: Vec::new(),
         query: "ehrenamtlich".into(),
-        terms: vec!["ehrenamt".into()],
+
         words: vec!["ehrenamtlich".into()],
-        not_found: Vec::new(),
+        corrections: Vec::new(),
         filters: BTreeMap::new(),
         total: 3,
         hidden_expired: 2,
@@ -248,16 +247,6 @@ fn search_results_are_limited_to_the_terminal_height() {
 }
 
 #[test]
-fn lists_search_terms_that_were_not_found() {
-    let mut results = search_response();
-    results.data.not_found = vec!["Quxolibrax".into()];
-    assert!(
-        search::render(&results, &screen(Language::German))
-            .contains("\nNicht gefunden: „Quxolibrax“\n")
-    );
-}
-
-#[test]
 fn empty_result_shows_hint() {
     let mut results = search_response();
     results.data.items.clear();
@@ -312,7 +301,7 @@ fn renders_entry_in_both_languages() {
         &kuubu(Language::German),
         &screen(Language::German)
     ));
-    let all = show::render_full(&kuubu(Language::English), &screen(Language::English));
+    let all = show::render_files(&kuubu(Language::English).data, &screen(Language::English));
     assert!(
         all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
         "{all}"
@@ -362,6 +351,10 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
         version_after: None,
         release_notes: None,
         recall: None,
+        about_title: None,
+        contact: None,
+        contract: None,
+        text: None,
         stage: None,
         reason: None,
         other_users: Vec::new(),

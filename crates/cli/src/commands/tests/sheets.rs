@@ -27,13 +27,12 @@ fn kuubu() -> SearchHit {
         estimates: 0,
     });
     SearchHit {
-        why: kreisnetz_api::HitReason::default(),
+        marks: Vec::new(),
         entry,
         rank: 1,
         score: 1.0,
         snippet: None,
         usage,
-        peer_uses: Vec::new(),
     }
 }
 

@@ -2,13 +2,15 @@
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::licence::{self, Family};
+use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::publiccode;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AUDIENCE, REPORT_TYPE, TOPIC};
 use kreisnetz_identity::Class;
 
 use crate::derived::KnownPublisher;
 
 /// Builds an entry's search labels, such as its publisher, topics and licence.
-pub(super) fn build(publisher: &KnownPublisher, entry: &Entry, programmes: &[Entry]) -> String {
+pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
     let (name, slug) = (publisher.claim().name(), publisher.stable_slug());
     let ags = publisher.identity.ags().map(|ags| ags.to_string());
     let mut labels = vec![&*name, &slug];
@@ -52,16 +54,24 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry, programmes: &[Ent
             .flat_map(|term| [term.de, term.en]),
     );
 
-    for programme in programmes {
-        labels.push(programme.slug().as_str());
+    labels.extend(
+        entry
+            .tasks()
+            .flat_map(|id| ["de", "en"].map(|language| task::label(id, language))),
+    );
+    if let Some(software) = entry.asset().and_then(|asset| asset.software()) {
+        let categories = software
+            .texts("categories")
+            .filter_map(publiccode::category);
+        let scopes = software.texts("scopes").filter_map(publiccode::scope);
         labels.extend(
-            programme
-                .title()
-                .into_iter()
-                .flat_map(|title| title.iter())
-                .map(|(_, title)| title),
+            categories
+                .chain(scopes)
+                .flat_map(|known| [known.term.de, known.synonyms]),
         );
     }
+    let programmes = Vec::from_iter(entry.funding());
+    labels.extend(programmes.iter().map(|programme| programme.slug().as_str()));
     labels.join("\n")
 }
 

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Admission, AdoptionCounts, ShowData};
-use kreisnetz_present::wording::text::{format_list, join_nonempty, line};
+use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs, sourcing};
 
 use crate::links::mailto;
@@ -10,25 +10,19 @@ use crate::pages::map::distance_km;
 use crate::table::{Cell, Figure, Row, Table};
 use crate::ui::Ui;
 
-/// Returns an entry's key figures, and a sentence that lists the missing ones.
-pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> (Vec<Figure>, Option<String>) {
+/// Returns the key figures that are known for an entry.
+pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     if data.entry.kind != "asset" && data.entry.adopters == AdoptionCounts::default() {
-        return (Vec::new(), None);
+        return Vec::new();
     }
-    let (mut figures, mut unstated) = (Vec::new(), Vec::new());
-    for (figure, key) in [
-        (use_figure(ui, data.entry.adopters), "web-unstated-use"),
-        (cost_figure(ui, data), "web-unstated-costs"),
-        (report_figure(ui, data), "web-unstated-reports"),
-    ] {
-        match figure {
-            Some(figure) => figures.push(figure),
-            None => unstated.push(ui.say(key)),
-        }
-    }
-    let list = format_list(ui.language, unstated, usize::MAX);
-    let sentence = (!list.is_empty()).then(|| ui.fill("web-unstated", list));
-    (figures, sentence)
+    [
+        use_figure(ui, data.entry.adopters),
+        cost_figure(ui, data),
+        report_figure(ui, data),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 fn use_figure(ui: &Ui<'_>, counts: AdoptionCounts) -> Option<Figure> {
@@ -94,6 +88,7 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
             .into(),
         rows: rows.collect(),
     }
+    .without_empty_columns()
 }
 
 pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
@@ -116,4 +111,5 @@ pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
             .collect(),
         rows: table.rows.into_iter().map(row).collect(),
     }
+    .without_empty_columns()
 }

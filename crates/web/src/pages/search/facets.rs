@@ -2,7 +2,7 @@
 
 use kreisnetz_api::facets::{Facet, MIN_ADOPTERS, PRODUCTS};
 use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
-use kreisnetz_entries::{county, schema};
+use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::{capitalize, line};
 
 use crate::links::Link;
@@ -10,6 +10,9 @@ use crate::ui::Ui;
 
 /// Number of values shown while a facet is collapsed.
 const VALUES_SHOWN: usize = 6;
+
+/// Fewer hits are read faster than they are narrowed.
+const HITS_MIN: u64 = 3;
 
 /// URL parameter that filters by number of adopters.
 const PROVEN_PARAMETER: &str = "proven";
@@ -60,9 +63,7 @@ pub(super) fn apply_filters(ui: &Ui<'_>, mut request: SearchRequest) -> SearchRe
 
 /// Returns the active filters as links that remove them.
 pub(super) fn active_filters(ui: &Ui<'_>) -> Vec<Link> {
-    let filters = [("kind", "kind"), ("like", "like")]
-        .into_iter()
-        .chain(FACETS);
+    let filters = [("kind", "kind")].into_iter().chain(FACETS);
     filters
         .filter_map(|(parameter, facet)| {
             let labels: Vec<_> = ui
@@ -96,7 +97,7 @@ pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
             }
             let mut links = offered
                 .into_iter()
-                .filter(|facet_value| facet_value.count != data.total)
+                .filter(|facet_value| facet_value.count < data.total)
                 .map(|facet_value| {
                     let link = Link::new(
                         label(ui, facet, &facet_value.value),
@@ -109,7 +110,7 @@ pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
                     }
                 });
             let first: Vec<_> = links.by_ref().take(VALUES_SHOWN).collect();
-            (!first.is_empty()).then(|| Group {
+            (data.total >= HITS_MIN && !first.is_empty()).then(|| Group {
                 name: ui.say(&format!("web-facet-{parameter}")),
                 first,
                 rest: links.collect(),
@@ -124,13 +125,7 @@ fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
         ("kind", SOLUTIONS) => Some(ui.say("web-solutions")),
         ("kind", PRODUCTS) => Some(ui.say("web-products")),
         ("kind", "asset") => Some(ui.say("web-kind-asset")),
-        ("like", "self") => Some(ui.say("web-like-own")),
-        ("like", _) => {
-            let member = ui.member(value).map(|member| line(&member.name));
-            let name =
-                member.or_else(|| Some(county::find_by_prefix(value).ok()?.name().to_owned()));
-            Some(ui.fill("web-like-filter", name.as_deref().unwrap_or(value)))
-        }
+
         (MIN_ADOPTERS, _) => value
             .parse::<u64>()
             .ok()

@@ -1,0 +1,112 @@
+//! `kreisnetz.task/1` and `kreisnetz.tasks/1`: what counties use for their tasks.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::{Adopter, CostSummary, Document, Entry, SearchHit, UntrustedText};
+
+/// Everything that is listed for one task.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct TaskData {
+    pub id: String,
+    /// Name of the county that the users are compared with.
+    pub county: Option<UntrustedText>,
+    /// What counties introduce or operate for the task. Those of similar counties come first.
+    pub used: Vec<TaskSolution>,
+    /// Number of further solutions in use.
+    pub more_used: u64,
+    /// The other entries. No group is empty.
+    pub groups: Vec<TaskGroup>,
+}
+
+/// A product, an asset or a service that is used for a task.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct TaskSolution {
+    pub entry: Entry,
+    /// The price among all users, whatever their task.
+    pub costs: CostSummary,
+    /// Up to ten users for this task: the compared county, and then the most similar ones. Their
+    /// `distance` refers to that county.
+    pub users: Vec<Adopter>,
+    /// Number of further users, for this or another task.
+    pub more_users: u64,
+}
+
+/// The entries of one sort that name a task.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct TaskGroup {
+    pub what: TaskGroupKind,
+    pub items: Vec<SearchHit>,
+    /// Whether there are more such entries.
+    pub has_more: bool,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum TaskGroupKind {
+    Reusable,
+    Services,
+    Reports,
+    Offers,
+    Plans,
+    Requests,
+}
+
+/// All tasks, and how many counties list something for each.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct TasksData {
+    /// Name of the county that the others are compared with.
+    pub county: Option<UntrustedText>,
+    /// Names of the up to ten members that resemble it, the most similar first.
+    pub peers: Vec<UntrustedText>,
+    /// If `false`, no member is similar, and `peers` lists the closest ones.
+    pub is_similar: bool,
+    /// In the order of the list of tasks.
+    pub items: Vec<TaskCount>,
+}
+
+/// Who uses or offers something for a task. A county counts once with its municipalities.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct TaskCount {
+    pub id: String,
+    pub counties: u64,
+    /// Names of those that are among `peers`.
+    pub peers: Vec<UntrustedText>,
+    /// Whether the compared county is among them.
+    pub is_listed: bool,
+}
+
+impl TaskData {
+    /// Returns the solutions and services that are offered for the task, but not in `used`.
+    pub fn offered(&self) -> impl Iterator<Item = &Entry> {
+        let groups = self
+            .groups
+            .iter()
+            .filter(|it| matches!(it.what, TaskGroupKind::Reusable | TaskGroupKind::Services));
+        groups.flat_map(|group| &group.items).map(|hit| &hit.entry)
+    }
+}
+
+impl TasksData {
+    /// Returns the tasks for which the peers list something and the compared county does not, the most
+    /// common first. Catch-all tasks are left out.
+    pub fn of_others(&self) -> Vec<&TaskCount> {
+        let is_specific =
+            |id| kreisnetz_entries::task::by_id(id).is_some_and(|task| !task.is_general());
+        let mut items = Vec::from_iter(
+            self.items
+                .iter()
+                .filter(|it| !it.peers.is_empty() && !it.is_listed && is_specific(&it.id)),
+        );
+        items.sort_by_key(|it| std::cmp::Reverse((it.peers.len(), it.counties)));
+        items
+    }
+}
+
+impl Document for TaskData {
+    const SCHEMA: &'static str = "kreisnetz.task/1";
+}
+
+impl Document for TasksData {
+    const SCHEMA: &'static str = "kreisnetz.tasks/1";
+}

@@ -1,0 +1,159 @@
+//! Text on what counties use for a task.
+
+use kreisnetz_api::i18n::{Language, integer};
+use kreisnetz_api::{Adopter, TaskData, TaskGroupKind, TaskSolution, TasksData, args};
+use kreisnetz_entries::vocabulary::Stage;
+
+use super::text::{format_list, join_nonempty, line};
+use super::{costs, labels, notices, solution};
+
+/// Maximum number of counties named in a sentence.
+const NAMES_MAX: usize = 3;
+
+pub fn group_heading(language: Language, group: TaskGroupKind) -> String {
+    language.say(match group {
+        TaskGroupKind::Reusable => "task-reusable",
+        TaskGroupKind::Services => "task-services",
+        TaskGroupKind::Reports => "task-reports",
+        TaskGroupKind::Offers => "task-offers",
+        TaskGroupKind::Plans => "task-plans",
+        TaskGroupKind::Requests => "task-requests",
+    })
+}
+
+/// Returns the heading of the solutions in use, or says that there are none.
+pub fn used_heading(language: Language, data: &TaskData) -> String {
+    language.say(if data.used.is_empty() {
+        "task-unused"
+    } else {
+        "task-used"
+    })
+}
+
+/// Names up to `max` solutions that are offered for the task, if there are any.
+pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String> {
+    let names = format_list(
+        language,
+        data.offered()
+            .map(|it| format!("{} ({})", line(&it.title), line(&it.publisher.name))),
+        max,
+    );
+    (!names.is_empty()).then(|| language.text("task-offered", &args!["names" => names]))
+}
+
+/// Formats the vendor of a product or the publisher of an entry, and any warning about it.
+pub fn origin(language: Language, it: &TaskSolution) -> String {
+    let entry = &it.entry;
+    let maker = match entry.product {
+        Some(_) => solution::vendor(language, entry),
+        None => language.text("task-made-by", &args!["name" => &entry.publisher.name]),
+    };
+    join_nonempty(
+        [Some(maker), notices::warning_badge(language, entry)],
+        " · ",
+    )
+}
+
+/// Formats the price of a solution, or returns an empty string.
+pub fn price(language: Language, it: &TaskSolution) -> String {
+    costs::summary(language, &it.costs, &it.entry.publisher.name).join("; ")
+}
+
+/// Formats the median, if there is one. Single figures stand beside their counties.
+pub fn median(language: Language, it: &TaskSolution) -> String {
+    let prices = [("cost-year", &it.costs.year), ("cost-once", &it.costs.once)];
+    join_nonempty(
+        prices.map(|(key, price)| {
+            Some(costs::price(
+                language,
+                key,
+                price.as_ref().filter(|it| it.median().is_some())?,
+            ))
+        }),
+        "; ",
+    )
+}
+
+/// Names the first users, as in "genutzt von Uelzen und Coesfeld".
+pub fn used_by(language: Language, it: &TaskSolution) -> String {
+    let names = Vec::from_iter(
+        it.users
+            .iter()
+            .take(NAMES_MAX)
+            .map(|user| line(&user.publisher.name)),
+    );
+    let more = (it.users.len() - names.len()) as u64 + it.more_users;
+    match more {
+        0 => language.text(
+            "solution-used-by",
+            &args!["names" => format_list(language, names, NAMES_MAX)],
+        ),
+        _ => language.text(
+            "task-used-by-more",
+            &args!["names" => names.join(", "), "count" => more],
+        ),
+    }
+}
+
+/// Describes a user beside its name: its size, whether it is similar, and whether it is still introducing
+/// the solution.
+pub fn user_note(language: Language, user: &Adopter) -> String {
+    let parts = [
+        user.inhabitants.map(|count| {
+            language.text(
+                "task-inhabitants",
+                &args!["count" => integer(language, count)],
+            )
+        }),
+        user.distance.map(|_| language.say("task-similar")),
+        (user.stage != Stage::Operation).then(|| labels::stage(language, user.stage)),
+    ];
+    join_nonempty(parts, ", ")
+}
+
+/// Describes a user in one line, with its price, provider and contact.
+pub fn user(language: Language, user: &Adopter) -> String {
+    let note = Some(user_note(language, user)).filter(|it| !it.is_empty());
+    let name = join_nonempty(
+        [
+            Some(line(&user.publisher.name)),
+            note.map(|it| format!("({it})")),
+        ],
+        " ",
+    );
+    let parts = [
+        Some(costs::stated(language, &user.costs)),
+        user.contract
+            .provider
+            .as_ref()
+            .map(|name| language.text("sourcing-provider", &args!["name" => name])),
+        user.contact.as_ref().map(|it| {
+            language.text(
+                "task-contact",
+                &args!["contact" => labels::format_contact(it)],
+            )
+        }),
+    ];
+    join_nonempty([name, join_nonempty(parts, "; ")], ": ")
+}
+
+/// Says which counties are compared, or why there is nothing to compare.
+pub fn comparison(language: Language, data: &TasksData) -> Option<String> {
+    let key = match data.is_similar {
+        _ if data.peers.is_empty() => "like-nobody",
+        true => "like-similar",
+        false => "like-closest",
+    };
+    let names = format_list(language, data.peers.iter().map(line), usize::MAX);
+    Some(language.text(
+        key,
+        &args!["county" => data.county.as_ref()?, "names" => names],
+    ))
+}
+
+/// Returns the German title of an answer to the question `title`.
+pub fn answer_title(title: &str) -> String {
+    const TITLE_MAX: usize = 100;
+    let title = Language::German.text("edit-offer-title", &args!["title" => title]);
+    kreisnetz_entries::text::shorten(&title, TITLE_MAX)
+}

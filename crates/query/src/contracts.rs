@@ -1,0 +1,104 @@
+//! Reminders of our contracts that end.
+
+use jiff::ToSpan;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{ContractNotice, InboxItem, InboxKind};
+use kreisnetz_home::system::clock::midnight;
+use kreisnetz_replica::derived::{Adoption, Subject};
+
+use super::costs::price;
+use crate::QueryView;
+
+/// How many months before the end of a contract a reminder is due, the latest first.
+const REMINDER_MONTHS: [i32; 3] = [3, 6, 12];
+
+/// Maximum number of counties and of alternatives in a reminder.
+const LISTED_MAX: usize = 10;
+
+impl QueryView {
+    /// Returns the latest reminder that is due for our adoption of `subject`. It stays until the next one
+    /// replaces it, so a node that was off misses none.
+    pub(super) fn contract_message(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(until) = adoption
+            .contract_until
+            .filter(|until| adoption.stage.is_in_use() && *until >= self.today())
+        else {
+            return Ok(None);
+        };
+        let mut days = REMINDER_MONTHS
+            .iter()
+            .map(|months| until.saturating_sub(months.months()));
+        let Some(due) = days.find(|due| *due <= self.today()) else {
+            return Ok(None);
+        };
+        let (name, own) = (
+            self.solution_name(subject),
+            self.qualified_name(&adoption.adopter, &adoption.slug),
+        );
+        Ok(Some(InboxItem {
+            title: self.live_entry(subject)?.map(|it| self.title(&it, lang)),
+            reason: Some(until.to_string()),
+            next: format!("kreisnetz show {name}"),
+            reference: name,
+            about: Some(own.clone()),
+            ..self.message(
+                InboxKind::ContractEnding,
+                &own,
+                self.derived.publisher(&adoption.adopter),
+                midnight(due),
+                &format!("{until} {due}"),
+            )
+        }))
+    }
+
+    /// Collects what others state about the subject of our adoption `own`.
+    pub(super) fn contract_notice(
+        &self,
+        own: &Subject,
+        lang: &str,
+    ) -> Result<Option<ContractNotice>, Failure> {
+        let mut adoptions = self.derived.adoptions.by_adopter(own.0);
+        let Some((subject, ours)) = adoptions.find(|(_, it)| it.slug == own.1) else {
+            return Ok(None);
+        };
+        let voice = self.own()?.voice();
+        let mut others = self.derived.users(subject, &self.membership);
+        others.retain(|(known, it)| known.voice() != voice && it.stage.is_in_use());
+        let year = price(&others, |amounts| amounts.yearly);
+
+        let near = ours
+            .contract_until
+            .map(|day| day.saturating_sub(1.year())..=day.saturating_add(1.year()));
+        others.retain(|(_, it)| {
+            near.as_ref()
+                .zip(it.contract_until)
+                .is_some_and(|(near, day)| near.contains(&day))
+        });
+        others.dedup_by_key(|(known, _)| known.voice());
+        let also_ending = others.iter().filter_map(|(known, it)| {
+            Some((known.name().as_ref().into(), it.contract_until?.into()))
+        });
+
+        let lead = self.derived.products.lead(subject);
+        let rivals = self.derived.adoptions.all().filter(|(other, it)| {
+            it.tasks()
+                .any(|task| !task.is_general() && ours.tasks().any(|own| own.id() == task.id()))
+                && it.stage.is_in_use()
+                && it.adopter != ours.adopter
+                && self.membership.is_member_or_own(&it.adopter)
+                && self.derived.products.lead(other) != lead
+        });
+        let mut alternatives = self.known_solutions(rivals.map(|(other, _)| other), lang)?;
+        alternatives.truncate(LISTED_MAX);
+        Ok(Some(ContractNotice {
+            year,
+            alternatives,
+            also_ending: also_ending.take(LISTED_MAX).collect(),
+        }))
+    }
+}

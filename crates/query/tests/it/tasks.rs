@@ -1,0 +1,256 @@
+//! The page of a task, what others have, and contracts that end.
+
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{InboxKind, InboxRequest, TaskRequest, TasksRequest};
+use kreisnetz_catalog::Change;
+use kreisnetz_present::wording::notices;
+use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
+use serde_json::json;
+
+use crate::output::{page_in, paper_text};
+
+const MUENCHEN: &str = "09162";
+const TASK: &str = "terminvergabe";
+
+fn for_task(change: Change, task: &str) -> Change {
+    with_envelope(change, "tasks", tree(&json!([task])))
+}
+
+fn used(name: &str, euros: u64) -> Change {
+    for_task(
+        product_use(&name.to_lowercase(), name, "Uhrwerk GmbH", Some(euros)),
+        TASK,
+    )
+}
+
+/// Uelzen is similar to our county, and the city of München is not.
+fn world() -> World {
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN, LUECHOW, MUENCHEN]);
+    world.publish(
+        MUENCHEN,
+        vec![used("Aufruf", 90_000), used("Terminus", 50_000)],
+    );
+    world.publish(
+        COESFELD,
+        vec![
+            used("Aufruf", 9_000),
+            for_task(asset("leitfaden", "Leitfaden", "1"), TASK),
+        ],
+    );
+    world.publish(UELZEN, vec![used("Terminus", 3_900)]);
+    world
+}
+
+fn task(world: &World, like: Option<&str>) -> Vec<String> {
+    let request = TaskRequest {
+        task: TASK.into(),
+        like: like.map(Into::into),
+        lang: None,
+    };
+    let used = world.view(9).task(&request).unwrap().used;
+    let first_user = |it: &kreisnetz_api::TaskSolution| {
+        format!(
+            "{} {}",
+            it.entry.title.as_untrusted(),
+            it.users[0].publisher.slug
+        )
+    };
+    used.iter().map(first_user).collect()
+}
+
+#[test]
+fn similar_counties_come_first() {
+    assert_eq!(task(&world(), Some("Lüneburg"))[1], "Terminus uelzen");
+    assert_eq!(
+        task(&world(), Some("Lüchow")),
+        ["Terminus uelzen", "Aufruf coesfeld"]
+    );
+    assert!(
+        task(&world(), Some("Köln"))
+            .iter()
+            .all(|it| it.contains("muenchen"))
+    );
+}
+
+#[test]
+fn page_gives_each_user_with_size_and_price() {
+    let page = page_in("de", &world(), 9, "/tasks/terminvergabe").replace('\u{a0}', " ");
+    for expected in [
+        "Dafür setzen Kreise ein",
+        "92.572 Einwohner",
+        "3.900 €",
+        "zur Nachnutzung",
+        "Leitfaden",
+    ] {
+        assert!(page.contains(expected), "{expected} in {page}");
+    }
+    assert!(
+        !page.contains("Offene Fragen") && !page.contains("Einmalig"),
+        "{page}"
+    );
+}
+
+#[test]
+fn user_for_another_task_is_only_counted() {
+    let mut world = world();
+    world.publish(DUELMEN, vec![for_task(used("Terminus", 1), "rufbus")]);
+    let request = TaskRequest {
+        task: TASK.into(),
+        ..TaskRequest::default()
+    };
+    let terminus = world.view(9).task(&request).unwrap().used.remove(0);
+    assert_eq!((terminus.users.len(), terminus.more_users), (2, 1));
+}
+
+#[test]
+fn user_without_a_task_counts_for_the_task_of_the_solution() {
+    let mut world = world();
+    let about = world.entry_ref(COESFELD, "leitfaden");
+    world.publish(
+        LUECHOW,
+        vec![kreisnetz_testworld::entries::adoption(
+            "a",
+            &about,
+            "operation",
+        )],
+    );
+    assert!(task(&world, None).contains(&"Leitfaden luechow-dannenberg".to_owned()));
+    let tasks = world.view(9).tasks(&TasksRequest::default()).unwrap();
+    assert!(tasks.items.iter().any(|it| it.id == TASK && it.is_listed));
+}
+
+#[test]
+fn one_county_cannot_fill_the_page() {
+    let mut world = world();
+    world.publish(
+        DUELMEN,
+        (0..40)
+            .map(|number| used(&format!("A{number}"), 1))
+            .collect(),
+    );
+    let shown = task(&world, None);
+    assert_eq!(shown.len(), 2 + 5, "{shown:?}");
+}
+
+#[test]
+fn named_task_stands_above_the_hits_and_in_the_record() {
+    let (world, words) = (world(), "Wartemarken");
+    let found = search(&world.view(9), words).data;
+    assert_eq!((found.total, found.task.unwrap().used.len()), (0, 2));
+    let record = page_in("de", &world, 9, "/record?q=Wartemarken");
+    assert!(
+        record.contains("Terminus") && !record.contains("nicht gefunden"),
+        "{record}"
+    );
+    assert!(
+        search(&world.view(9), "Rufbus")
+            .data
+            .task
+            .unwrap()
+            .used
+            .is_empty()
+    );
+}
+
+#[test]
+fn others_have_what_we_do_not_list() {
+    let mut world = world();
+    let others = |world: &World, like: Option<&str>| {
+        let data = world
+            .view(9)
+            .tasks(&TasksRequest {
+                like: like.map(Into::into),
+            })
+            .unwrap();
+        Vec::from_iter(data.of_others().into_iter().map(|it| it.id.clone()))
+    };
+    world.publish(
+        UELZEN,
+        vec![
+            for_task(used("Ruftaxi", 1), "rufbus"),
+            for_task(used("Rest", 1), "sonstiges"),
+        ],
+    );
+    assert_eq!(others(&world, None), [TASK, "rufbus"]);
+    world.publish(
+        LUECHOW,
+        vec![for_task(asset("eigen", "Eigenbau", "1"), TASK)],
+    );
+    assert_eq!(others(&world, None), ["rufbus"]);
+    // Gifhorn is no member.
+    assert!(others(&world, Some("Gifhorn")).contains(&TASK.to_owned()));
+}
+
+#[test]
+fn paper_starts_from_a_task_in_the_usual_order() {
+    let paper = paper_text(&world(), &[TASK]);
+    let parts = [
+        "Terminvergabe und Aufruf",
+        "Beschlussvorschlag",
+        "Sachverhalt",
+        "Alternativen",
+        "Finanzielle Auswirkungen",
+        "Vergaberecht",
+        "Quellen",
+    ];
+    assert!(
+        parts.map(|part| paper.find(part).expect(part)).is_sorted(),
+        "{paper}"
+    );
+    assert!(!paper.contains("Prüfsumme"));
+    let single = paper_text(&world(), &["product/uhrwerk/terminus"]);
+    assert!(
+        single[single.find("Alternativen").unwrap()..].contains("Aufruf"),
+        "{single}"
+    );
+}
+
+#[test]
+fn contract_reminds_three_times_with_what_others_state() {
+    let mut world = world();
+    let until = |change, day: &str| with_field(change, "contract_until", tree(&json!(day)));
+    world.publish(LUECHOW, vec![until(used("Terminus", 1), "2028-06-30")]);
+    world.publish(UELZEN, vec![until(used("Terminus", 3_900), "2029-03-31")]);
+    world.publish(
+        MUENCHEN,
+        vec![until(used("Terminus", 50_000), "2029-07-01")],
+    );
+    let reminder = |days| {
+        let request = InboxRequest {
+            lang: Some("de".into()),
+        };
+        let mut items = world
+            .view(days)
+            .inbox(&request)
+            .unwrap()
+            .data
+            .items
+            .into_iter();
+        items.find(|it| it.what == InboxKind::ContractEnding)
+    };
+    // Day 222 is 30 June 2027.
+    let mut ids = Vec::from_iter(
+        [221, 222, 404, 405, 495, 496, 588, 589].map(|days| reminder(days).map(|it| it.id)),
+    );
+    assert!(
+        ids[0].is_none()
+            && ids[7].is_none()
+            && ids[1] == ids[2]
+            && ids[3] == ids[4]
+            && ids[5] == ids[6]
+    );
+    ids.dedup();
+    assert_eq!(ids.len(), 5);
+
+    let text =
+        notices::summary(Language::German, &reminder(300).unwrap(), "").replace('\u{a0}', " ");
+    for expected in [
+        "endet am 30.06.2028",
+        "3.900 € im Jahr (laut Uelzen)",
+        "Aufruf (Uhrwerk GmbH)",
+        "darüber aus: Uelzen (31.03.2029).",
+    ] {
+        assert!(text.contains(expected), "{expected} in {text}");
+    }
+}

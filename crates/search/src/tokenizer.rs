@@ -1,0 +1,73 @@
+//! The terms under which a word is indexed, and the tantivy tokenizer that produces them.
+
+use std::collections::HashMap;
+
+use tantivy::tokenizer::{PreTokenizedStream, PreTokenizedString, Token, Tokenizer};
+
+use crate::analysis::{self, Form, Language, Word, compound, stem};
+
+pub(crate) const NAME: &str = "words";
+
+/// Number of analyzed words that a tokenizer remembers.
+const CACHED_MAX: usize = 16_384;
+
+/// Returns the terms that match a whole word: its German stem, and its English stem after a `~`.
+///
+/// Every text is indexed in both languages, because tables and `publiccode.yml` files often state the
+/// wrong one.
+pub(crate) fn word_terms(form: &Form) -> [String; 2] {
+    [form.german.stem.clone(), format!("~{}", form.english.stem)]
+}
+
+/// Returns the term that matches the compounds which contain `word`.
+pub(crate) fn part_term(word: &Word) -> String {
+    format!("+{}", word.stem)
+}
+
+/// Returns all terms of a word as it is written.
+pub(crate) fn terms(raw: &str) -> Vec<String> {
+    let form = Form::new(raw);
+    let parts = compound::parts(&form.german.surface).into_iter();
+    let mut terms =
+        Vec::from_iter(parts.map(|part| part_term(&stem::word(part.to_owned(), Language::German))));
+    terms.sort_unstable();
+    terms.dedup();
+    terms.extend(word_terms(&form));
+    terms
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WordTokenizer {
+    cache: HashMap<String, Vec<String>>,
+}
+
+impl Tokenizer for WordTokenizer {
+    type TokenStream<'a> = PreTokenizedStream;
+
+    fn token_stream<'a>(&'a mut self, text: &'a str) -> PreTokenizedStream {
+        let mut tokens = Vec::new();
+        analysis::for_each_word(text, |raw, place| {
+            let token = |text| Token {
+                text,
+                position: place.position,
+                ..Token::default()
+            };
+            if !place.may_be_compound {
+                return tokens.extend(word_terms(&Form::new(raw)).map(token));
+            }
+            if self.cache.len() == CACHED_MAX {
+                self.cache.clear();
+            }
+            let terms = self
+                .cache
+                .entry(raw.to_owned())
+                .or_insert_with(|| terms(raw));
+            tokens.extend(terms.iter().cloned().map(token));
+        });
+        PreTokenizedString {
+            text: String::new(),
+            tokens,
+        }
+        .into()
+    }
+}
