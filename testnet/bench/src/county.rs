@@ -188,7 +188,6 @@ impl County {
 
     /// Signs, stores and announces changes to this node's catalog.
     pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<PublishedHead> {
-        let slugs = changes.iter().map(Change::slug).cloned().collect();
         let based_on = self
             .shelf
             .derived()

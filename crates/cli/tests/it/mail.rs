@@ -113,7 +113,8 @@ fn mail_survives_an_outage_and_restarts() {
     let _relay = Relay::start(&folder, port);
     user.spawn_with(&trust);
 
-    let recall = wait_mail(&folder, "Rückruf: uelzen/raeume");
+    let subject = "Uelzen warnt vor einer Lösung, die wir nutzen";
+    let recall = wait_mail(&folder, subject);
     assert_eq!(recall["recipients"], json!([STAFF]));
     let headers = "Auto-Submitted Content-Transfer-Encoding Content-Type Date From MIME-Version \
                    Message-ID Subject To";
@@ -121,8 +122,8 @@ fn mail_survives_an_outage_and_restarts() {
     let body = recall["body"].as_str().unwrap();
     let ours = body.lines().filter(|line| !line.starts_with("  | "));
     let link = format!("  {PAGE}/entries/uelzen/raeume");
-    let expected = ["Rückruf: uelzen/raeume", &link, "", "-- "];
-    assert_eq!(Vec::from_iter(ours.take(4)), expected, "{body}");
+    let expected = ["Guten Tag,", "", subject, &link, "", "-- "];
+    assert_eq!(Vec::from_iter(ours.take(6)), expected, "{body}");
     assert!(body.contains("https[:]//evil[.]example/"), "{body}");
     assert_eq!(
         wait_mail(&folder, "Speicherplatz")["recipients"],
@@ -147,7 +148,7 @@ fn mail_survives_an_outage_and_restarts() {
                 .contains("www[.]evil[.]example")
         })
     });
-    assert_eq!(received(&folder, "Rückruf").len(), 1);
+    assert_eq!(received(&folder, subject).len(), 1);
     assert_eq!(received(&folder, "Speicherplatz").len(), 1);
     assert_eq!(user.stop(), 0);
 
