@@ -166,6 +166,7 @@ web-away =
        *[other] etwa { $value } km entfernt
     }
 web-stage = Stand
+web-operation = Betrieb und Vertrag
 web-ask = Kontakt
 web-costs = Kosten
 web-findings = Erfahrungsberichte

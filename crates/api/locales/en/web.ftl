@@ -170,6 +170,7 @@ web-away =
        *[other] about { $value } km from us
     }
 web-stage = Stage
+web-operation = Operation and contract
 web-ask = Whom to ask
 web-costs = What it costs
 web-findings = What is reported

@@ -219,7 +219,7 @@ fn report_includes_key_facts_in_both_formats() {
                 "Grenzen: Zwei Kreise.",
                 "Lörrach, beendet am 01.01.2026.",
                 "Hilfe im Alltag: Kein anderer Kreis hat gemeldet",
-                "Alle Lösungen: Ob die Lösung barrierefrei ist",
+                "Alle Lösungen: Die Barrierefreiheit ist noch zu prüfen",
                 "personenbezogene Daten",
                 "[kuubu / Hilfe im Alltag]",
                 source,

@@ -83,7 +83,7 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
     });
     Table {
         caption: ui.say("web-adopters-caption"),
-        headings: ["web-county", "web-stage", "web-facet-model", "web-ask"]
+        headings: ["web-county", "web-stage", "web-operation", "web-ask"]
             .map(|key| ui.heading(key))
             .into(),
         rows: rows.collect(),
