@@ -6,7 +6,6 @@ use kreisnetz_home::system::hardening::protect_memory;
 
 /// The global allocator. Unlike the system allocator, jemalloc returns memory to the OS after load
 /// peaks.
-#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
