@@ -202,7 +202,7 @@ impl County {
                 .published(signed.head.clone(), signed.change.clone())
                 .await?;
             // Like the daemon, wait for the index while the head propagates.
-            let (index, own) = (self.shelf.index(), self.publisher);
+            let index = self.shelf.index();
             tokio::spawn(async move { index.wait_own_indexed().await });
             Ok(signed)
         })
