@@ -9,6 +9,18 @@ check:
     - .ci/prepare
     - .ci/run
 
+# A system newer than Debian 12 would make the program need a newer C library.
+package:
+  image: rust:1.95-bookworm
+  timeout: 1h
+  rules:
+    - if: $CI_COMMIT_TAG || $CI_PIPELINE_SOURCE == "web"
+  script:
+    - .ci/prepare
+    - .ci/long artifacts
+  artifacts:
+    paths: [target/debian/*.deb, target/debian/*.tar.gz]
+
 # Add a weekly pipeline schedule in the project's settings. The package is built on Debian 12, and its trial needs a privileged runner.
 long:
   image: rust:1.95-bookworm

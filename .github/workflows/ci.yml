@@ -3,6 +3,8 @@ name: CI
 on:
   push:
     branches: [main]
+    tags: ["*"]
+  workflow_dispatch:
   pull_request:
   schedule:
     - cron: "17 1 * * 6"
@@ -25,6 +27,26 @@ jobs:
           persist-credentials: false
       - run: .ci/prepare
       - run: .ci/run
+
+  artifacts:
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    # A newer system would make the program need a newer C library.
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: .ci/prepare
+      - run: .ci/long artifacts
+      - uses: actions/upload-artifact@v4
+        with:
+          name: kreisnetz
+          path: |
+            target/debian/*.deb
+            target/debian/*.tar.gz
+          if-no-files-found: error
 
   long:
     if: github.event_name == 'schedule'

@@ -64,6 +64,8 @@ pub(crate) struct Assets {
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// The picture task's current error, if any. Reported by `status`.
     pub(crate) picture_error: tokio::sync::watch::Sender<Option<String>>,
+    /// Whether this node keeps all freely licensed files, to offer them in public.
+    pub(crate) offers_files: bool,
     /// Start time of the node.
     started: Instant,
 }
@@ -95,6 +97,7 @@ impl Assets {
             refused: tokio::sync::watch::Sender::default(),
             serves_pages: tokio::sync::watch::Sender::default(),
             picture_error: tokio::sync::watch::Sender::default(),
+            offers_files: false,
             started: Instant::now(),
         }
     }

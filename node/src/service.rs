@@ -6,7 +6,7 @@
 
 mod announcer;
 mod bundles;
-mod dial_back;
+pub(crate) mod dial_back;
 mod editing;
 mod files;
 mod handover;
@@ -17,6 +17,7 @@ mod pages;
 mod peers;
 mod publish_from;
 mod publishing;
+mod site;
 mod status;
 mod sync;
 
@@ -120,6 +121,10 @@ pub(crate) struct NodeState {
     pub(crate) lookups: Lookups,
     /// The current problem with sending mail, if any.
     pub(crate) mail_problem: watch::Sender<Option<kreisnetz_query::MailProblem>>,
+    /// This node's peer id and current addresses. `None` for a reader.
+    this_node: Option<watch::Receiver<LocalNode>>,
+    /// The configured addresses, if members have failed to reach all of them.
+    pub(crate) stale_addresses: watch::Sender<Vec<String>>,
     /// Notified when a user saves a search.
     pub(crate) search_saved: tokio::sync::Notify,
     sync: sync::SyncState,
@@ -133,6 +138,11 @@ impl Node {
             self.look_up(publisher).await;
         }
         self.with_context(move |context| request.run(context)).await
+    }
+
+    /// Whether no other member can have a newer version of our catalog, as far as we can know.
+    pub(crate) fn is_caught_up(&self) -> bool {
+        self.net.is_caught_up() || self.store_view.membership().is_alone()
     }
 
     /// Wraps `data` in a response envelope.
@@ -187,7 +197,7 @@ impl Node {
             clock,
             announcer,
         )
-        .with_node(this_node);
+        .with_node(this_node.clone());
         let proposals = Proposals::new(home.root(), Arc::clone(assets.store()));
         proposals.recover(&authoring);
         let started = Instant::now();
@@ -213,6 +223,8 @@ impl Node {
                 supervisor,
                 lookups: Lookups::default(),
                 mail_problem: watch::Sender::new(None),
+                this_node,
+                stale_addresses: watch::Sender::default(),
                 search_saved: tokio::sync::Notify::new(),
                 sync: sync::SyncState::default(),
                 handover: tokio::sync::Mutex::default(),

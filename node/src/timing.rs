@@ -29,6 +29,8 @@ pub struct Timing {
     pub fetch_timeout: Duration,
     /// Timeout for dialling a holder and opening a stream.
     pub dial_timeout: Duration,
+    /// Interval for asking members to dial this node, while it has no inbound connection.
+    pub reach_interval: Duration,
 }
 
 impl Timing {
@@ -42,5 +44,6 @@ impl Timing {
         isolation_delay: Duration::from_secs(30),
         fetch_timeout: Duration::from_secs(20),
         dial_timeout: Duration::from_secs(8),
+        reach_interval: Duration::from_mins(2),
     };
 }

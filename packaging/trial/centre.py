@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+from county import invitation
 from manual import REPOSITORY
 from shell import expect, sh
 
@@ -35,10 +36,12 @@ def all_have_the_catalogs():
 def start():
     play(sh("ls kreisnetz_*.deb"))
     for name in COUNTIES:
+        sh(f"kreisnetz --home @{name} --yes connect {invitation()}")
         sh(f"kreisnetz --home @{name} --yes init --county {name} --contact it@{name}.example --sheet /run/sheet-{name}/sheet.txt")
     sh("kreisnetz config set --system metrics.enabled true")
     sh(f"systemctl start {' '.join(UNITS)}")
     all_have_the_catalogs()
+    expect("Aurich", "curl --silent http://127.0.0.1:8500/")
     expect("kreisnetz_ready", "curl --silent http://127.0.0.1:8501/metrics")
     sh("kreisnetz --home @nowhere status", exits=(4,))
     sh("kreisnetz --home @nowhere --yes init --county stade --contact it@stade.example --sheet /tmp/x", exits=(4,))

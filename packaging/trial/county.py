@@ -9,6 +9,9 @@ FOUNDERS = {"coesfeld": 5001, "celle": 5002, "goslar": 5003}
 def founder(name):
     return f"/srv/unpacked/usr/bin/kreisnetz --home /srv/{name}/home --yes"
 
+def invitation():
+    return sh(f"{founder('celle')} invite | grep -o 'kreisnetz:/[^ ]*'").split()[0]
+
 def prepare():
     sh(f"""
         useradd --create-home {ADMIN}; chown {ADMIN} .
@@ -28,7 +31,7 @@ def prepare():
             cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}
             sed -i '1i repository = "https://git.example.org/{name}/kuubu"' /srv/{name}/kuubu.toml
         """)
-        peer = sh(rf"{founder(name)} edit node | grep -om1 '12D3\w*'")
+        peer = sh(rf"EDITOR=cat {founder(name)} edit node 2>/dev/null | grep -om1 '12D3\w*'")
         addresses += f" --trustee /srv/{name}/home/identity.cbor --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
     sh(f"{founder('celle')} charter propose {addresses} -o charter.cbor")
     sh(f"{founder('celle')} charter sign charter.cbor --sheet /srv/celle/sheet.txt")

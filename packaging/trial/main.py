@@ -11,7 +11,7 @@ from sections import BY_HEADING, HOME
 from shell import sh
 
 # All other sections build on these.
-INSTALLATION = ["Installing", "Joining the network", "Users, files and settings"]
+INSTALLATION = ["The first ten minutes", "Users, files and settings", "Joining a network"]
 
 
 def follow(section):
@@ -24,7 +24,11 @@ def follow(section):
 if sh("systemd-detect-virt --container", exits=None) != "systemd-nspawn":
     sys.exit("This deletes the machine's node. Call packaging/trial/run instead.")
 
-steps = [(section.heading, partial(follow, section)) for section in manual.sections() if section.commands]
+assert manual.outline("manual") == manual.outline("de/handbuch"), "the manuals differ in their sections or commands"
+
+sections = [section for section in manual.sections() if section.commands or section.heading in BY_HEADING]
+sections.sort(key=lambda section: section.heading not in INSTALLATION)
+steps = [(section.heading, partial(follow, section)) for section in sections]
 steps[len(INSTALLATION):len(INSTALLATION)] = [(check.__name__.replace("_", " "), check) for check in service.CHECKS]
 if unknown := {*BY_HEADING, *sys.argv[1:]} - {name for name, _ in steps}:
     sys.exit(f"No such sections: {unknown}")
@@ -42,7 +46,7 @@ for name, step in steps:
     except Exception:
         print("FAILED", traceback.format_exc(), sh("journalctl -u 'kreisnetz*' -p warning -n 5 -o cat", exits=None), sep="\n")
         failed.append(name)
-        if name == "Installing":
+        if name == "Joining a network":
             break
         sh("systemctl start kreisnetz", exits=None)
 

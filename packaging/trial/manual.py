@@ -1,4 +1,4 @@
-"""Extracts the commands of docs/operating.md and the pages that it lists."""
+"""Extracts the commands of docs/manual.md and docs/everyday-work.md."""
 
 import re
 from dataclasses import dataclass, field
@@ -7,9 +7,9 @@ from pathlib import Path
 from shell import ADMIN, type_in
 
 REPOSITORY = Path(__file__).parents[2]
-PAGES = ["operating", "running", "maintenance", "everyday-work", "web", "charter", "recovery"]
+PAGES = ["manual", "everyday-work"]
 # These run after all other sections.
-LAST = {"Support", "Removing"}
+LAST = {"Leaving", "Removing"}
 PARTS = re.compile(
     r"^#+ (?P<heading>[^\n]+)|^ *```(?P<language>\w*)\n(?P<block>.*?)```|`(?P<inline>[^`]+)`", re.MULTILINE | re.DOTALL
 )
@@ -17,8 +17,6 @@ PLACEHOLDERS = {
     "REF REF": "coesfeld/kuubu celle/kuubu", "REF…": "coesfeld/kuubu", "REF": "coesfeld/kuubu",
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
-# Sentences name these commands without asking the administrator to run them.
-MENTIONED = {"sudo kreisnetz connect INVITATION"}
 # Sections that are not about the package. The process tests in crates/cli cover them.
 ELSEWHERE = {"Without a server", "Publishing each release from CI"}
 
@@ -28,7 +26,10 @@ class Section:
     heading: str
     # Commands that have not been run yet.
     commands: list = field(default_factory=list)
+    # Lines with the prompt of a county, without that prompt. The process tests in crates/cli run them.
+    recipe: list = field(default_factory=list)
     nginx: str = ""
+    script: str = ""
 
     def run(self, until=None, **placeholders):
         """Types the remaining commands, up to and including the first that contains `until`."""
@@ -44,6 +45,12 @@ class Section:
         return output
 
 
+def outline(page):
+    """Returns the levels of a page's headings and its code blocks, which do not depend on the language."""
+    parts = PARTS.finditer((REPOSITORY / f"docs/{page}.md").read_text())
+    return [part["block"] or part[0].split()[0] for part in parts if not part["inline"]]
+
+
 def sections():
     text = "".join((REPOSITORY / f"docs/{page}.md").read_text() for page in PAGES)
     parts = list(PARTS.finditer(text))
@@ -55,11 +62,13 @@ def sections():
             found.append(Section(part["heading"]))
         elif part["language"] == "nginx":
             found[-1].nginx += part["block"]
+        elif part["language"] == "sh":
+            found[-1].script += part["block"]
+        elif part["language"] == "console":
+            found[-1].recipe += re.findall(r"\$ (.*)", part["block"])
         elif part["language"] == "":
             lines = re.sub(r"\\\n *| +# .*", "", part["block"]).splitlines()
             found[-1].commands += filter(None, map(str.strip, lines))
-        elif inline in MENTIONED:
-            continue
         # Without sudo, a sentence may just be naming a command that a block shows in full.
         elif inline.startswith("sudo ") or re.match("(kreisnetz|systemctl|journalctl) ", inline) and inline not in blocks:
             found[-1].commands.append(inline)

@@ -1,17 +1,23 @@
 """Prerequisites and postconditions for the sections of the manual."""
 
+import json
+import re
 import time
 from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
+from urllib.parse import urljoin
 
 import centre
-from county import FOUNDERS, HOST, founder
+import gitlab
+from county import FOUNDERS, HOST, founder, invitation
 from manual import REPOSITORY
 from service import pid, restart
-from shell import ANSWERS, ASKS_COUNTY, expect, sh, sheet
+from shell import ADMIN, ANSWERS, ASKS_COUNTY, expect, sh, sheet, type_in
 
 HOME = "/var/lib/kreisnetz"
+SITE = "/var/www/kreisnetz-site"
+INVENTORY = REPOSITORY / "crates/authoring/src/tests/cases/libreoffice.xlsx"
 CURL = "curl --silent --show-error --include"
 BY_HEADING = {}
 
@@ -44,28 +50,43 @@ def nginx(locations):
     finally:
         sh("systemctl stop nginx; rm /etc/nginx/conf.d/public.conf")
 
-@section("Installing")
-def installing(text):
+@section("The first ten minutes")
+def alone(text):
+    assert len(text.commands) <= 5
+    sh(f"install -m 600 -o {ADMIN} {INVENTORY} software.xlsx")
     start = time.monotonic()
-    assert "[Y/n]" not in text.run(until="apt install")
+    output = text.run(until="apt install")
+    assert "[Y/n]" not in output and all(command in output for command in text.commands), output
     # As at a reboot before `init`.
     sh("systemctl is-enabled kreisnetz; systemctl start kreisnetz; ! systemctl is-active kreisnetz kreisnetz-backup.timer")
-    sh("""mkdir /etc/kreisnetz/conf.d; echo 'network.private_ranges = ["127.0.0.0/8"]' >/etc/kreisnetz/conf.d/trial.toml""")
-    assert "sudo systemctl start kreisnetz" in text.run()
-    expect("kuubu", "kreisnetz search ehrenamt")
-    print(f"  {time.monotonic() - start:.1f} s from apt to the first hit from another county (the aim is 30 s)")
-
-@section("Joining the network")
-def joining(text):
     text.run()
+    print(f"  {time.monotonic() - start:.1f} s from apt to the exported site")
+    expect("Uelzen", f"{CURL} --fail http://127.0.0.1:8480/", seconds=0)
+    assert json.loads(sh("kreisnetz search Abfallkalender --json"))["data"]["items"]
+    with nginx("location /some/path/ { alias /srv/work/website/; }") as address:
+        front = f"{address}/some/path/"
+        page = sh(f"{CURL} --fail {front}")
+        assert "Uelzen" in page
+        links = {link for link in re.findall(r'(?:href|src)="([^"#]+)', page) if ":" not in link}
+        assert links
+        for link in {*links, "catalogs.bundle"}:
+            assert urljoin(front, link).startswith(front), link
+            sh(f"{CURL} --fail --output /dev/null '{urljoin(front, link)}'")
+
+@section("Joining a network")
+def joining(text):
+    sh(f"dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mkdir /etc/kreisnetz/conf.d")
+    sh("""echo 'network.private_ranges = ["127.0.0.0/8"]' >/etc/kreisnetz/conf.d/trial.toml""")
+    text.commands[:0] = [f"sudo {command}" for command in text.recipe]
+    text.run(INVITATION=invitation())
+    expect("kuubu", "kreisnetz search ehrenamt")
     for name in FOUNDERS:
         expect("success", f"{founder(name)} vouch uelzen; echo success")
-    sh(f"cp -r /srv/celle/kuubu* .")
+    sh("cp -r /srv/celle/kuubu* .")
     publishes()
 
-@section("Users, files and settings", "Network")
+@section("Users, files and settings", "Firewall and proxy")
 def settings(text):
-    Path("proxy.txt").write_text("name:password\n")
     with settings_put_back():
         text.run()
         restart()
@@ -77,31 +98,51 @@ def reachable(text):
         restart()
         expect("12D3", f"{CURL} {address}/kreisnetz/1")
 
+@section("Mirroring a software directory")
+def mirroring(text):
+    Path("collect.sh").write_text(text.script)
+    with gitlab.serve() as address:
+        text.run(**{"https://gitlab.opencode.de": address})
+    assert sh("find opencode -type f | sort").split() == [f"opencode/{path}/publiccode.yml" for path in sorted(gitlab.DESCRIBED)]
+    expect("Baumkataster", f"{founder('celle')} search Baumkataster --json | grep -o '\"title.*'")
+
+@section("Mail")
+def mail(text):
+    """There is no relay here. The process tests in crates/cli deliver mail."""
+    with settings_put_back():
+        text.run(until="reload")
+        assert "mail.kreis.example" in sh(text.commands.pop(), exits=(1, 3))
+
 @section("Monitoring")
 def monitoring(text):
     sh("mkdir -p /usr/lib/check_mk_agent/local")
     text.run()
     restart()
     expect("peers=", "/usr/lib/check_mk_agent/local/kreisnetz")
+    # A private copy must not hide that the machine's node is down.
+    user = f"runuser -u {ADMIN} -- kreisnetz"
+    sh(f"{user} --home ~{ADMIN}/.local/share/kreisnetz connect {invitation()} --yes; systemctl stop kreisnetz")
+    assert "OK" not in sh(f"{user} status --format nagios", exits=(1, 2, 3))
+    sh(f"rm -r ~{ADMIN}/.local/share/kreisnetz")
+    restart()
     for metric in sh(r"grep -o 'kreisnetz_\w*' /usr/share/kreisnetz/alerts.yml").split():
         expect(f"# TYPE {metric} ", f"{CURL} http://127.0.0.1:8481/metrics")
 
-@section("Backup")
-def backup(text):
-    text.run(FILE="$(sudo find /srv/backup -type f)")
-
-@section("The signing key as a credential")
+@section("Encrypting the signing key")
 def credential(text):
     text.run(until="shred")
     publishes()
     text.run()
     publishes()
 
-@section("Cloned machines")
-def cloned(text):
+@section("Moving")
+def moving(text):
+    text.run(until="tar -C / -cz")
+    assert pid() == 0 and sh("stat -c %a move.tar.gz") == "600"
+    sh("dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb")
     text.run()
-    assert pid() == 0
-    sh("systemctl enable --now kreisnetz kreisnetz-backup.timer")
+    publishes()
+    assert "foreign_head" not in sh("kreisnetz status --format nagios", exits=(0, 1))
 
 @section("Upgrade")
 def upgrade(text):
@@ -118,7 +159,7 @@ def upgrade(text):
 @section("Several counties on one machine")
 def several_counties(text):
     with patch.dict(ANSWERS, {ASKS_COUNTY: "Harburg"}), patch.dict(sheet):
-        assert "sudo systemctl start kreisnetz@harburg" in text.run(until="init")
+        assert "sudo systemctl start kreisnetz@harburg" in text.run(until=" init", INVITATION=invitation())
     assert "kreisnetz@harburg" in text.run(until="status")
     text.run()
     centre.run()
@@ -132,18 +173,20 @@ def everyday(text):
 
 @section("Importing your inventory")
 def inventory(text):
-    sh(f"install -m 644 {REPOSITORY}/crates/authoring/src/tests/cases/libreoffice.xlsx software.xlsx")
+    sh(f"install -m 644 {INVENTORY} software.xlsx")
     sh("kreisnetz adopt https://aktenplan.example.org --title Aktenplan --yes")
     text.run(NAME="aktenplan")
 
-@section("Which uses are one product")
-def similar(text):
-    text.run(COUNTY="uelzen", WORDS="ehrenamt")
+@section("What counties use for a task")
+def tasks(text):
+    sh("kreisnetz adopt --title Terminplaner --vendor Beispiel --task terminvergabe --yes")
+    text.run(TASK="terminvergabe")
 
 @section("Questions")
 def questions(text):
-    sh("kreisnetz new request --title Kalender >kalender.toml; kreisnetz publish kalender.toml --yes")
-    text.commands.clear()
+    text.run(until="request", TITLE="Kalender", TASK="terminvergabe")
+    expect("Kalender", f"{founder('celle')} show uelzen/kalender")
+    text.commands.clear()  # An answer would wait in the editor.
 
 @section("nginx", "Apache")
 def web_server(text):
@@ -165,59 +208,66 @@ def editing(text):
     sh(f"! curl --silent --fail {link}")
     text.run()
 
-@section("A public page")
+@section("A static site")
+def static_site(text):
+    sh(f"mkdir -p {SITE}; echo kept >{SITE}/other.txt")
+    text.run()
+    with nginx(text.nginx) as address:
+        expect("https://www.kreis.example/impressum", f"{CURL} {address}/katalog/", seconds=0)
+        expect("kept", f"{CURL} {address}/katalog/other.txt", seconds=0)
+        reader = "kreisnetz --home /srv/reader"
+        sh(f"{reader} connect {address}/katalog/ --yes")
+        expect("celle/kuubu", f"{reader} search ehrenamt", seconds=0)
+
+@section("A live page")
 def public_page(text):
     with settings_put_back(), nginx(text.nginx) as address:
         text.run()
-        for path, status in ("", 200), ("sitemap.xml", 200), ("status", 404):
+        for path, status in ("", 200), ("join", 200), ("sitemap.xml", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/katalog/{path}")
 
 @section("Without a network")
 def bundles(text):
+    text.commands.remove("kreisnetz connect FILE")  # For a machine without a node.
     text.run(until="import")
     sh("install -m 644 /tmp/kreise.bundle /var/www/html")
     tls = "listen 443 ssl; ssl_certificate /etc/ssl/certs/kreisnetz.pem; ssl_certificate_key /etc/ssl/private/kreisnetz.key;"
     with nginx(f"{tls} root /var/www/html;"):
         text.run(URL=f"https://{HOST}/kreise.bundle")
 
-@section("Data portals and other catalogs")
+@section("Data portals")
 def portals(text):
     text.run()
     with nginx(text.nginx) as address:
         for path, status in ("dcat/catalog.ttl", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/{path}")
 
-@contextmanager
-def home_put_back():
-    """For sections that create a second Uelzen."""
-    sh(f"systemctl stop kreisnetz; cp -a {HOME} {HOME}.aside")
-    try:
-        with patch.dict(sheet):
-            yield
-    finally:
-        sh(f"systemctl stop kreisnetz; rm -rf {HOME} {HOME}.old /run/recovery; mv {HOME}.aside {HOME}")
-        restart()
-
 @section("The recovery sheet")
 def sheet_in_a_file(text):
-    with home_put_back():
-        sh(f"rm -r {HOME}")
-        text.run()
+    """Creates a second Uelzen for a moment."""
+    sh(f"systemctl stop kreisnetz; mv {HOME} {HOME}.aside; systemd-tmpfiles --create kreisnetz.conf")
+    try:
+        type_in("sudo kreisnetz init --found --sheet /run/recovery/sheet.html")
         assert sh(f"find {HOME} ! -user kreisnetz") == ""
         expect("Uelzen", "kreisnetz recover --sheet /run/recovery/sheet.html --offline --dry-run", seconds=0)
+    finally:
+        sh(f"rm -rf {HOME} /run/recovery; mv {HOME}.aside {HOME}")
+        restart()
 
 @section("The machine is lost")
 def machine_lost(text):
-    sh("""
-        install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried
-        cp -r /etc/kreisnetz/{conf.d,charter.cbor} /root
-        dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; mv /root/{conf.d,charter.cbor} /etc/kreisnetz
-    """)
-    text.run(until="start", FILE=sh("find /tmp/carried -type f"))
+    def lose():
+        sh("cp -a /etc/kreisnetz /root/etc; dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; cp -a /root/etc/. /etc/kreisnetz; rm -r /root/etc")
+
+    sh("install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried")
+    backup = sh("find /tmp/carried -type f")
+    without_backup = [f"sudo kreisnetz connect {invitation()}", *text.commands[1:3]]
+    lose()
+    text.run(FILE=backup)
     publishes()
-    sh("systemctl stop kreisnetz")
-    text.run(**{"http://proxy.intern:3128": "none", "10.0.0.0/8": "127.0.0.0/8"})
-    restart()
+    lose()
+    text.commands += without_backup
+    text.run()
     expect("celle/kuubu", "kreisnetz search ehrenamt")
     publishes()
 
@@ -232,25 +282,29 @@ def foreign_head(text):
     assert "Acknowledged" in text.run()
     publishes()
 
-@section("The charter")
+@section("For trustees")
 def charter(text):
-    assert "Celle" in text.run(FILE="/etc/kreisnetz/charter.cbor")
+    text.run()
+    assert "Celle" in type_in("sudo kreisnetz charter show")
 
-@section("If the thief erased entries")
-def erased_entries(text):
-    # This needs a theft. The process test `recovery` in crates/cli runs these commands.
-    text.commands.clear()
-
-@section("A damaged store", "The key is stolen")
+@section("The key is stolen")
 def still_publishes(text):
     text.run()
+    publishes()
+
+@section("Leaving")
+def leaving(text):
+    text.run()
+    sh(f"! test -e {HOME}/keys/signing.key")
+    type_in("sudo kreisnetz recover")
+    sh("systemctl enable --now kreisnetz")
     publishes()
 
 @section("Removing")
 def removing(text):
     sh("""
         systemctl start kreisnetz-backup; kreisnetz-instance add leer
-        kreisnetz --home @leer --yes init --county leer --contact it@leer.example --sheet /run/sheet-leer/sheet.txt
+        kreisnetz --home @leer --yes init --found --county leer --contact it@leer.example --sheet /run/sheet-leer/sheet.txt
         systemctl start kreisnetz@leer; pgrep --uid kreisnetz-leer
     """)
     text.run(until="remove")
@@ -264,4 +318,4 @@ def removing(text):
         find /var/lib /run -maxdepth 1 -name 'kreisnetz*'
         find /etc /var /run/kreisnetz* -path /etc/kreisnetz -print -o -user kreisnetz -prune -print 2>/dev/null || true
     """)
-    assert left == "/var/backups/kreisnetz", left
+    assert {*left.split()} - {SITE} == {"/var/backups/kreisnetz"}, left

@@ -11,6 +11,7 @@ ASKS_COUNTY = r"County \(name or AGS\):"
 ANSWERS = {
     ASKS_COUNTY: "Uelzen",
     r"Role mailbox:": "it@kreis.example",
+    r"if they cannot\):": "",
     r"none: no proxy\):": "",
     r"\[[yY]/[nN]\]": "y",
     r"[Nn]ew password:": "geheim",

@@ -46,6 +46,14 @@ pub fn is_invitation(text: &str) -> bool {
     text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
 }
 
+/// Returns the URL of a public page without what a browser adds to it, and without a trailing slash.
+pub fn base_url(url: &str) -> &str {
+    let url = url.split(['?', '#']).next().unwrap_or(url);
+    ["/index.html", "/", "/join", PAGE_PATH]
+        .iter()
+        .fold(url, |url, end| url.strip_suffix(end).unwrap_or(url))
+}
+
 /// Builds an invitation from the node addresses in `charter`. Returns `None` if there are none.
 pub fn invitation_of(charter: &Chain) -> Option<String> {
     let nodes = AddressBook::charter_contacts(charter).into_iter();
@@ -103,12 +111,7 @@ impl Network {
     ///
     /// `import_invalid` if the page has no invitation, and the errors of [`Self::from_invitation`].
     pub async fn from_page(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
-        let base = url.split(['?', '#']).next().unwrap_or(url);
-        let base = base.trim_end_matches('/');
-        let url = format!(
-            "{}{PAGE_PATH}",
-            base.strip_suffix(PAGE_PATH).unwrap_or(base)
-        );
+        let url = format!("{}{PAGE_PATH}", base_url(url));
         let failure = Failure::new(ErrorCode::ImportInvalid).with("url", &url);
         let mut body = Vec::new();
         if let Err(error) =

@@ -1,15 +1,14 @@
 //! Founding: the addresses of the founder, and the first charter.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs, UdpSocket};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::Identity;
-use kreisnetz_net::dial_rules::{DialRules, PORT_MIN, Refusal, socket_of};
-use kreisnetz_net::invitation::is_local;
+use kreisnetz_net::dial_rules::{DialRules, PORT_MIN, Refusal, is_local, socket_of};
 
 pub const DEFAULT_PORT: u16 = 4480;
 const HTTPS_PORT: u16 = 443;
@@ -21,6 +20,10 @@ const HTTPS_LISTEN: &str = "127.0.0.1:4481";
 pub struct Founder {
     /// Multiaddresses without the peer id.
     pub addresses: Vec<String>,
+    /// The addresses for the setting `network.external`: those that the node cannot find by itself.
+    pub(crate) external: Vec<String>,
+    /// The private IPs that the addresses stand for.
+    pub private_ips: BTreeSet<IpAddr>,
     /// New value for the setting `network.listen`. Empty if no change is needed.
     pub(crate) listen: Vec<String>,
     pub(crate) https_listen: Option<&'static str>,
@@ -33,14 +36,24 @@ impl Founder {
             .map(|it| it.port())
             .collect();
         let port = ports.iter().copied().find(|port| *port != 0);
-        let mut founder = Self::default();
+        let (mut founder, mut wanted) = (Self::default(), BTreeSet::new());
         for host in hosts {
-            let addresses = resolve(host, port.unwrap_or(DEFAULT_PORT))?;
+            let (addresses, sockets) = lookup(host, port.unwrap_or(DEFAULT_PORT))?;
+            founder
+                .external
+                .extend(addresses.iter().filter(|it| !is_own(it)).cloned());
             founder.addresses.extend(addresses);
+            founder.private_ips.extend(private_ips(&Vec::from_iter(
+                sockets.iter().copied().map(multiaddress),
+            )));
+            // The node cannot bind 443, so a firewall forwards that port.
+            wanted.extend(
+                sockets
+                    .into_iter()
+                    .filter(|it| it.port() != HTTPS_PORT)
+                    .map(listen_socket),
+            );
         }
-        // The node cannot bind 443, so a firewall forwards that port.
-        let wanted = sockets(&founder.addresses).filter(|it| it.port() != HTTPS_PORT);
-        let wanted: BTreeSet<_> = wanted.map(listen_socket).collect();
         if wanted.iter().any(|it| !ports.contains(&it.port())) {
             founder.listen = wanted.into_iter().map(multiaddress).collect();
         }
@@ -74,18 +87,23 @@ impl Founder {
 
 /// Converts `HOST`, `HOST:PORT` or `https://HOST/kreisnetz` to multiaddresses.
 ///
-/// Host names are resolved to IP addresses, except in HTTPS URLs. Nodes accept DNS names only for
-/// HTTPS.
+/// A public host name is kept, so that its node can move. Any other name is resolved to IP addresses,
+/// because peers do not dial names of the intranet.
 ///
 /// # Errors
 ///
 /// `usage` if the address is unusable, `not_found` if the name does not resolve.
 pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
+    Ok(lookup(host, default_port)?.0)
+}
+
+/// Like [`resolve`], and also returns the sockets at which a direct connection arrives today.
+fn lookup(host: &str, default_port: u16) -> Result<(Vec<String>, Vec<SocketAddr>), Failure> {
     let failure = |code, detail| {
         let failure = Failure::new(code).with("value", host);
         failure.detail(detail).hint(detail)
     };
-    let addresses = if let Some(url) = host.strip_prefix("https://") {
+    let (addresses, sockets) = if let Some(url) = host.strip_prefix("https://") {
         let (authority, path) = url.split_once('/').unwrap_or((url, ""));
         if !matches!(path.trim_end_matches('/'), "" | "kreisnetz" | "kreisnetz/1") {
             return Err(failure(ErrorCode::Usage, "host"));
@@ -95,7 +113,7 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
         if address.parse().is_ok_and(|it| is_local(&it)) {
             return Err(failure(ErrorCode::Usage, "host"));
         }
-        vec![address]
+        (vec![address], Vec::new())
     } else if host.contains('/') {
         return Err(failure(ErrorCode::Usage, "host"));
     } else {
@@ -116,7 +134,18 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
         {
             return Err(failure(ErrorCode::Usage, "host"));
         }
-        found.into_values().map(multiaddress).collect()
+        let sockets = Vec::from_iter(found.into_values());
+        let name = host.split(':').next().unwrap_or(host).to_lowercase();
+        let named = sockets
+            .first()
+            .and_then(|it| named_address(&name, it.port()));
+        (
+            named.map_or_else(
+                || sockets.iter().copied().map(multiaddress).collect(),
+                |it| vec![it],
+            ),
+            sockets,
+        )
     };
     let rules = DialRules::new(&[], &[]);
     let is_valid = |text: &String| {
@@ -126,7 +155,25 @@ pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
     if addresses.is_empty() || !addresses.iter().all(is_valid) {
         return Err(failure(ErrorCode::Usage, "host"));
     }
-    Ok(addresses)
+    Ok((addresses, sockets))
+}
+
+/// Returns the multiaddress of `name`, if that is a public host name.
+fn named_address(name: &str, port: u16) -> Option<String> {
+    let text = format!("/dns/{name}/tcp/{port}");
+    let address = text.parse().ok()?;
+    (DialRules::default().check(&address).is_ok() && !is_local(&address)).then_some(text)
+}
+
+/// Whether the node finds `address` by itself, as a public IP of this machine on which it listens.
+fn is_own(address: &str) -> bool {
+    let public = address
+        .parse()
+        .ok()
+        .filter(|it| DialRules::default().check(it).is_ok());
+    public
+        .and_then(|it| socket_of(&it).ok())
+        .is_some_and(|it| it.port() != HTTPS_PORT && UdpSocket::bind((it.ip(), 0)).is_ok())
 }
 
 /// Returns the private IPs in `addresses`.
@@ -180,6 +227,24 @@ mod tests {
             ),
         ] {
             assert_eq!(resolve(host, 4490).unwrap().join(" "), expected);
+        }
+    }
+
+    #[test]
+    fn keeps_only_public_host_names() {
+        assert_eq!(
+            named_address("kreisnetz.uelzen.de", 4480).unwrap(),
+            "/dns/kreisnetz.uelzen.de/tcp/4480"
+        );
+        for name in [
+            "localhost",
+            "knoten.kreis.intern",
+            "84.200.69.80",
+            "[2a00",
+            "2a00",
+            "",
+        ] {
+            assert_eq!(named_address(name, 4480), None, "{name}");
         }
     }
 

@@ -370,7 +370,11 @@ fn next_steps(plan: &Plan, home: &Home, publisher: &PublisherId) -> Vec<String> 
     let steps: &[&str] = if plan.is_file_unused || !charter_file::is_founded(&plan.charter) {
         &["kreisnetz charter take FILE", start]
     } else if plan.charter.trustee(publisher).is_some() {
-        &[start, "kreisnetz publish", "kreisnetz invite"]
+        &[
+            "kreisnetz publish software.xlsx --starter",
+            start,
+            "kreisnetz web",
+        ]
     } else if start == "kreisnetz run" {
         // A home without a service needs no running node.
         &["kreisnetz sync", "kreisnetz publish"]

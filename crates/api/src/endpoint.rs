@@ -192,6 +192,10 @@ pub struct Rdf {
 #[derive(Debug)]
 pub enum Bundle {}
 
+/// Marks a response that streams a tar archive.
+#[derive(Debug)]
+pub enum Tar {}
+
 /// Marks a response that streams a file and supports `Range: bytes=N-`.
 #[derive(Debug)]
 pub enum Download {}

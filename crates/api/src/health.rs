@@ -60,6 +60,8 @@ checks! {
     ClockOff "clock_off" Warning;
     /// No node of another member is connected.
     NoPeers "no_peers" Warning;
+    /// Members cannot reach any address in `network.external`.
+    AddressStale "address_stale" Warning;
     /// The node has not compared its catalogs with a peer for too long.
     Lag "lag" Warning;
     /// Blocked or erased entries could not be removed from the disk.
@@ -105,6 +107,8 @@ checks! {
     EntryBlocked "entry_blocked" Warning;
     /// This county uses a recalled entry.
     Recalled "recalled" Warning;
+    /// The last exported site holds an entry that has since been erased, blocked or recalled.
+    SiteOutdated "site_outdated" Warning;
     /// Adopted files are hidden because their entry was erased or blocked, and await deletion.
     FilesToDelete "files_to_delete" Warning;
     /// Fewer than three members are confirmed to store the files of a local or adopted asset.

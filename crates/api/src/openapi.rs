@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 
 use schemars::generate::SchemaSettings;
-use schemars::transform::{RecursiveTransform, Transform};
-use schemars::{JsonSchema, Schema, SchemaGenerator};
+use schemars::transform::{RecursiveTransform, ReplaceBoolSchemas, Transform};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
 use crate::endpoint::{
-    Body, Bundle, Cbor, Download, Endpoint, Json, Method, Rdf, Route, Visit, Yaml,
+    Body, Bundle, Cbor, Download, Endpoint, Json, Method, Rdf, Route, Tar, Visit, Yaml,
 };
 use crate::failure::{ErrorCode, Failure};
 use crate::request::visit_endpoints;
@@ -252,8 +252,48 @@ fn limit_integer(schema: &mut Schema) {
     }
 }
 
-/// Removes rustdoc link syntax and empty default values from `schema`.
+/// Rewrites a choice between documented strings as an `enum`, which client generators understand.
+fn flatten_enum(schema: &mut Schema) {
+    let variants = schema
+        .get("oneOf")
+        .and_then(Value::as_array)
+        .cloned()
+        .unwrap_or_default();
+    if variants.is_empty() || !variants.iter().all(|it| it["type"] == "string") {
+        return;
+    }
+    let mut description = String::from(
+        schema
+            .get("description")
+            .and_then(Value::as_str)
+            .unwrap_or_default(),
+    );
+    let mut values = Vec::new();
+    for variant in &variants {
+        values.extend(
+            variant["enum"]
+                .as_array()
+                .into_iter()
+                .flatten()
+                .chain(variant.get("const"))
+                .cloned(),
+        );
+        if let (Some(value), Some(text)) =
+            (variant["const"].as_str(), variant["description"].as_str())
+        {
+            description += &format!("\n\n`{value}`: {text}");
+        }
+    }
+    *schema = json_schema!({ "description": description.trim(), "type": "string", "enum": values });
+}
+
+/// Removes rustdoc link syntax and empty default values from `schema`, and rewrites what client
+/// generators do not understand.
 fn tidy(schema: &mut Schema) {
+    flatten_enum(schema);
+    let mut booleans = ReplaceBoolSchemas::default();
+    booleans.skip_additional_properties = true;
+    booleans.transform(schema);
     if let Some(Value::String(text)) = schema.get_mut("description") {
         *text = text.replace("[`", "`").replace("`]", "`");
     }
@@ -331,6 +371,12 @@ impl Success for Bundle {
             "string",
         );
         json!({ "200": response })
+    }
+}
+
+impl Success for Tar {
+    fn responses(_: &mut SchemaGenerator) -> Value {
+        json!({ "200": raw_response("A tar archive.", &[OCTET_STREAM]) })
     }
 }
 

@@ -13,7 +13,7 @@ use kreisnetz_entries::vocabulary;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::endpoint::{Body, Bundle, Cbor, Download, Json, Rdf, Route, Yaml, endpoints};
+use crate::endpoint::{Body, Bundle, Cbor, Download, Json, Rdf, Route, Tar, Yaml, endpoints};
 use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
@@ -145,6 +145,8 @@ endpoints! {
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();
+        /// Exports the public page as plain files, in a tar archive.
+        SiteRequest => Tar, Route::post("/v1/export/site").body(Body::None).long();
         /// Verifies a bundle of up to 8 GiB and stores its newer catalogs.
         ImportRequest => ApiResponse<ImportData>, Route::post("/v1/import").body(Body::Bundle);
         /// Fetches an asset's files from peers. Reports the progress in JSON Lines.
@@ -155,6 +157,13 @@ endpoints! {
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct SyncRequest {}
+
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct SiteRequest {}
+
+/// The last member of an exported site's archive. It belongs in the home, not in the site.
+pub const SITE_RECORD: &str = ".record";
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -459,6 +468,8 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     pub table: Option<TableInput>,
     pub mirror: Option<MirrorInput>,
+    /// Whether to mirror the directory of products that is built into the program.
+    pub starter: bool,
     /// Whether to confirm that all entries are still accurate.
     pub confirm: bool,
     /// A former county or former identity whose entries are republished. Excludes the fields above.

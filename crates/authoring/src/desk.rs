@@ -290,12 +290,12 @@ pub struct LogRecord {
 }
 
 /// Why the node rejected a request below `/edit/`.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Rejection {
     /// The web server passed no user name, an invalid one, or more than one.
     Login,
-    /// The user is neither an editor nor an approver.
-    Role,
+    /// The user is neither an editor nor an approver. The fields hold what the web server passed.
+    Role { name: String, groups: Vec<String> },
     /// The sign-in link or the session is no longer valid.
     Link,
     /// The host name is not configured.

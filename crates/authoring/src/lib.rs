@@ -26,6 +26,7 @@ pub mod proposals;
 pub mod publiccode;
 mod publish;
 mod recall;
+pub mod starter;
 pub mod table;
 #[cfg(test)]
 #[path = "../../replica/src/test_home.rs"]

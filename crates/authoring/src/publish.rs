@@ -1,8 +1,9 @@
 //! `publish`: plans the changes and signs one head for all of them.
 
-use crate::plan::Plan;
-use crate::planner::Planner;
-use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, table, undo};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
@@ -12,9 +13,12 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
-use std::path::Path;
-use std::sync::Arc;
-use std::time::Duration;
+
+use crate::plan::Plan;
+use crate::planner::Planner;
+use crate::{
+    Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, starter, table, undo,
+};
 /// Interval for polling which peers have stored a publication.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Default time to wait for the first peer to store a publication.
@@ -169,6 +173,7 @@ impl<N: Announce> Authoring<N> {
             problems: plan.set.problems,
             table: plan.set.table,
             lapsing: plan.lapsing,
+            is_alone: self.sources.view().membership.is_alone(),
             held_by,
         });
         response.warnings = plan.set.warnings;
@@ -215,6 +220,9 @@ pub(crate) fn plan(
     }
     if let Some(input) = &request.mirror {
         mirror::add(&mut planner, input)?;
+    }
+    if request.starter {
+        starter::add(&mut planner)?;
     }
     if request.confirm {
         confirm(

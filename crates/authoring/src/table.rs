@@ -58,9 +58,14 @@ struct Choices<'a> {
     encoding: Option<&'a str>,
     /// `yes`, `no` or the address of a product, by row number.
     rows: BTreeMap<u32, &'a str>,
+    /// Whether a row without a task gets the suggested one.
+    suggests_tasks: bool,
     /// Corrected cells, by row number and column.
     cells: BTreeMap<u32, BTreeMap<u32, &'a str>>,
 }
+
+/// The choices that concern the whole file.
+const SETTINGS: &str = "sheet blatt headings kopfzeile encoding kodierung suggest vorschlagen";
 
 /// Adds the rows of a table to the plan, and a report on how it was read.
 ///
@@ -92,6 +97,14 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &TableInput) -> Result<(), F
                     .ok_or_else(|| invalid(it))
             })
             .transpose()?,
+        suggests_tasks: setting("suggest vorschlagen")
+            .map(|it| {
+                (Field::parse(it.1) == Some(Field::Tasks))
+                    .then_some(true)
+                    .ok_or_else(|| invalid(it))
+            })
+            .transpose()?
+            .unwrap_or_default(),
         ..Choices::default()
     };
     let (sheets, encoding) = read(planner, input, &choices)?;
@@ -107,7 +120,7 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &TableInput) -> Result<(), F
     for choice in input
         .choices
         .iter()
-        .filter(|(key, _)| !is_one_of(key, "sheet blatt headings kopfzeile encoding kodierung"))
+        .filter(|(key, _)| !is_one_of(key, SETTINGS))
     {
         choices
             .add(choice.0, choice.1, &mut columns)
@@ -192,6 +205,12 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &TableInput) -> Result<(), F
         (None, _) => note(ProblemLevel::Warning, &input.path, "table_no_name", ""),
         (_, false) => note(ProblemLevel::Warning, &input.path, "table_no_stage", ""),
         (_, true) => {}
+    }
+    if name.is_some()
+        && !choices.suggests_tasks
+        && !columns.iter().any(|it| it.field == Some(Field::Tasks))
+    {
+        note(ProblemLevel::Note, &input.path, "table_no_task", "");
     }
     let mut products = rows
         .iter()
@@ -602,7 +621,7 @@ impl Import<'_> {
             name: privacy::without_version(&values["product.name"]).to_owned(),
             vendor: values.get("product.vendor").cloned(),
             url: values.get("product.url").cloned(),
-            purpose: None,
+            purpose: values.get("summary.de").cloned(),
         };
         let before = planner
             .uses
@@ -650,6 +669,10 @@ impl Import<'_> {
             }
         }
         form_values::patch(Kind::Adoption, &mut fields, &values);
+        if self.choices.suggests_tasks && !fields.contains_key("tasks") {
+            let task = planner.sources.query().known(&product)?.task;
+            fields.extend(task.map(|id| ("tasks".to_owned(), vec![id].into())));
+        }
         let slug = before.map_or_else(|| planner.slug_for(&fields), |it| Ok(it.slug().clone()))?;
         let checked = planner.check_pruned(&report.number.to_string(), &slug, fields, is_error)?;
         let problems = planner.accept(checked);

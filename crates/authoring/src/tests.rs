@@ -23,14 +23,14 @@ use kreisnetz_catalog::{Chain, Delta, Since};
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::config::{Assets, Config};
+use kreisnetz_home::{Home, own_identity};
 use kreisnetz_protocol::StoreOutcome;
+use kreisnetz_replica::storage;
 use kreisnetz_search::Query;
 use tempfile::TempDir;
 
 use super::*;
 use crate::test_home::test_home;
-use kreisnetz_home::{Home, own_identity};
-use kreisnetz_replica::storage;
 
 /// Maximum number of times that a test polls the search index.
 const POLLS_MAX: usize = 40_000;
@@ -115,6 +115,7 @@ fn open_with(
     fs::create_dir_all(folder.path().join("drafts")).unwrap();
     let peer_id = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN".to_owned();
     let node = watch::channel(LocalNode {
+        page: None,
         peer_id,
         addresses: Vec::new(),
         proof: None,

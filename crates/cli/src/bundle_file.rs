@@ -7,8 +7,14 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
 use kreisnetz_bundle::{Bundle, BundleReport, Integrity, VerifyError};
+use kreisnetz_home::Scratch;
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{AtomicFile, io_failure, open_file};
+use kreisnetz_node::download;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
+use kreisnetz_replica::outbound;
+use kreisnetz_web::site::BUNDLE_PATH;
+use tempfile::NamedTempFile;
 
 /// Buffer size for copying a bundle to its file.
 const BUFFER_BYTES: usize = 64 * 1024;
@@ -19,6 +25,60 @@ pub(crate) struct VerifiedBundle {
     pub(crate) entries: u64,
     pub(crate) sha256: String,
     pub(crate) temp_file: Option<AtomicFile>,
+}
+
+pub(crate) fn is_url(text: &str) -> bool {
+    text.starts_with("https://") || text.starts_with("http://")
+}
+
+/// A downloaded bundle. It is deleted on drop.
+pub(crate) struct Download {
+    file: NamedTempFile,
+    _scratch: Scratch,
+}
+
+impl Download {
+    pub(crate) async fn start(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
+        let to_failure = |cause: io::Error| {
+            Failure::new(ErrorCode::ImportInvalid)
+                .detail("download")
+                .with("url", url)
+                .with("why", cause)
+        };
+        let file = NamedTempFile::new().map_err(to_failure)?;
+        let scratch = Scratch::mark(file.path());
+        let target = tokio::fs::File::from_std(file.reopen().map_err(to_failure)?);
+        let bytes = download(outbound::proxy(loaded)?, url, BUNDLE_BYTES_MAX, target).await;
+        if bytes.map_err(to_failure)? > BUNDLE_BYTES_MAX {
+            return Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX));
+        }
+        Ok(Self {
+            file,
+            _scratch: scratch,
+        })
+    }
+
+    /// Downloads and verifies the bundle of the exported site at `base`.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if the site has no bundle, `hash_mismatch` if any part of it is invalid.
+    pub(crate) async fn of_site(loaded: &LoadedConfig, base: &str) -> Result<Self, Failure> {
+        let url = format!("{}{BUNDLE_PATH}", base.trim_end_matches('/'));
+        let bundle = Self::start(loaded, &url).await?;
+        let (file, _) = open(bundle.path())?;
+        match Bundle::verify(BufReader::new(file), None) {
+            Ok(report) if report.is_valid() => Ok(bundle),
+            _ => Err(Failure::new(ErrorCode::HashMismatch)
+                .detail("site")
+                .hint("site")
+                .with("url", url)),
+        }
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        self.file.path()
+    }
 }
 
 /// Opens a bundle for import. Returns the file and its length.

@@ -19,6 +19,7 @@ mod doctor;
 mod download;
 mod edit;
 mod export;
+mod first_step;
 pub(crate) mod help;
 mod import;
 pub mod inbox;

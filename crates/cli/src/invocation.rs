@@ -70,7 +70,7 @@ impl Invocation<'_, '_> {
         load: impl FnOnce(Sources) -> Result<LoadedConfig, Failure>,
     ) -> Result<LoadedConfig, Failure> {
         let home = self.home();
-        let loaded = load(self.sources()).map_err(|failure| home.add_permission_hint(failure))?;
+        let loaded = load(self.sources()).map_err(|failure| home.explain(failure))?;
         load_counties(&home)?;
         Ok(loaded)
     }
@@ -99,7 +99,7 @@ impl Invocation<'_, '_> {
         interrupt::yield_to_handler();
         match result {
             Err(failure) if !is_broken_pipe(&failure) => {
-                let failure = Home::new(loaded.home()).add_permission_hint(failure);
+                let failure = Home::new(loaded.home()).explain(failure);
                 let failure = corrections::add(failure, &words, screen.language);
                 session.output.failure(&failure);
                 Ok(failure.exit_code())

@@ -675,13 +675,9 @@ fn translated_commands_parse_identically() {
 #[test]
 fn commands_in_the_operating_manual_are_valid() {
     let manual = concat!(
-        include_str!("../../../docs/operating.md"),
-        include_str!("../../../docs/running.md"),
-        include_str!("../../../docs/maintenance.md"),
+        include_str!("../../../docs/manual.md"),
+        include_str!("../../../docs/de/handbuch.md"),
         include_str!("../../../docs/everyday-work.md"),
-        include_str!("../../../docs/web.md"),
-        include_str!("../../../docs/charter.md"),
-        include_str!("../../../docs/recovery.md"),
     )
     .replace("\\\n", " ");
     let command = regex::Regex::new(r"(?m)(?:^ *|`)(?:sudo )?kreisnetz ([^`#|>\n]+)").unwrap();

@@ -19,6 +19,8 @@ pub struct LocalNode {
     /// The node's signature over [`Self::statement`]. It prevents a publisher from listing another
     /// publisher's node as its own.
     pub proof: Option<Signature>,
+    /// URL of the publisher's public page.
+    pub page: Option<String>,
 }
 
 impl LocalNode {
@@ -39,6 +41,7 @@ impl LocalNode {
             peer_id: first.peer_id()?.to_owned(),
             addresses,
             proof: first.proof(),
+            page: view.page().map(str::to_owned),
         })
     }
 
@@ -64,10 +67,14 @@ impl LocalNode {
         Entry::parse(&Tree::Map(root).encode()).ok()
     }
 
-    /// Writes this node's peer id, proof and addresses into the body of a `node` entry.
+    /// Writes this node's peer id, proof, addresses and page into the body of a `node` entry.
     ///
     /// Updates the item in `nodes` that has this peer id, or else the first item.
     pub(crate) fn write_to(&self, body: &mut TreeMap) {
+        match &self.page {
+            Some(page) => body.insert("page", Tree::from(page.as_str())),
+            None => body.remove("page"),
+        };
         let index = self.index_in(body);
         if body.get("nodes").is_none() {
             body.insert("nodes", Tree::List(vec![Tree::Map(TreeMap::default())]));

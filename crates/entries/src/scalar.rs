@@ -125,13 +125,13 @@ const ADDRESS_BYTES_MAX: usize = 128;
 /// - An address that starts with `/ip4/…` or `/ip6/…`, followed by `/tcp/PORT`.
 /// - `/dns/NAME/tcp/443/https`, for a node behind a web server.
 pub(crate) fn is_address(text: &str) -> bool {
-    let web = text.strip_prefix("/dns/");
-    if let Some(name) = web.and_then(|rest| rest.strip_suffix("/tcp/443/https")) {
-        return text.len() <= ADDRESS_BYTES_MAX && is_host(name) && !name.starts_with('[');
+    if text.ends_with("/https") && !text.ends_with("/tcp/443/https") {
+        return false;
     }
     let mut parts = text.split('/');
     let (root, family, address) = (parts.next(), parts.next(), parts.next().unwrap_or_default());
-    let literal = match family {
+    let host = match family {
+        Some("dns") => is_host(address) && !address.starts_with('['),
         Some("ip4") => address.parse::<Ipv4Addr>().is_ok(),
         Some("ip6") => address.parse::<Ipv6Addr>().is_ok(),
         _ => false,
@@ -145,7 +145,7 @@ pub(crate) fn is_address(text: &str) -> bool {
     };
     text.len() <= ADDRESS_BYTES_MAX
         && root == Some("")
-        && literal
+        && host
         && transport
         && port
         && parts.all(is_word)
@@ -259,12 +259,12 @@ mod tests {
             "/ip6/2001:db8::1/tcp/4480",
             "/ip4/10.0.0.1/tcp/1/p2p/12D3KooWabc/p2p-circuit",
             "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https",
+            "/dns/kreisnetz.landkreis-uelzen.de/tcp/4480",
         ] {
             assert!(is_address(text), "{text}");
         }
         for text in [
             "/dns4/a.example/tcp/1",
-            "/dns/a.example/tcp/443",
             "/dns/a.example/tcp/8443/https",
             "/dns/a/b.example/tcp/443/https",
             "/dns/[::1]/tcp/443/https",

@@ -10,6 +10,7 @@ pub mod config;
 mod credential;
 pub mod disk_space;
 pub mod failpoint;
+mod file_system;
 pub mod identity_file;
 mod instance;
 mod key;
@@ -206,6 +207,11 @@ impl Home {
     /// Path of the file with the time of the last successful sync.
     pub fn sync_record(&self) -> PathBuf {
         self.root.join("synced")
+    }
+
+    /// The list of the entries in the last exported site.
+    pub fn site_record(&self) -> PathBuf {
+        self.root.join("site.txt")
     }
 
     /// Whether this home is read-only and cannot publish.

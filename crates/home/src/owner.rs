@@ -274,8 +274,9 @@ impl Home {
         result
     }
 
-    /// Adds a hint about the home's owner to a permission error.
-    pub fn add_permission_hint(&self, failure: Failure) -> Failure {
+    /// Adds what the home's file system or its owner has to do with a failure.
+    pub fn explain(&self, failure: Failure) -> Failure {
+        let failure = self.blame_file_system(failure);
         let is_about_file =
             failure.code() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
         if is_about_file && self.is_own() {

@@ -1,7 +1,6 @@
 //! Rules for which multiaddresses may be dialled. Enforced by `dial_filter`.
 //!
-//! DNS names are allowed only in web addresses. Without a proxy, each resolved IP is checked again,
-//! and only checked IPs are dialled.
+//! A host name is resolved at each dial, and only IPs that pass the rules are dialled.
 
 use std::collections::BTreeSet;
 use std::net::{IpAddr, SocketAddr};
@@ -22,9 +21,9 @@ pub const PORT_MIN: u16 = 1024;
 /// The reason an address may not be dialled.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum Refusal {
-    /// The address is not a web address and does not start with an IP.
-    #[error("neither an IP nor a web address such as /dns/…/tcp/443/https")]
-    NotAnIp,
+    /// The address starts with neither an IP nor a valid host name.
+    #[error("expected an IP or a host name, such as /dns/kreisnetz.landkreis-x.de/tcp/4480")]
+    NoHost,
     /// Relay circuits are not supported.
     #[error("circuits are not dialled")]
     Circuit,
@@ -52,6 +51,10 @@ pub(super) enum Destination {
     Http(SocketAddr),
     /// `/dns/…/tcp/443/https`: a node behind a web server.
     Web(WebAddress),
+    /// `/dns/…/tcp/…`: a direct connection to a named host.
+    Host(WebAddress),
+    /// `/dns/…/tcp/…/http`: the same through the proxy. Never advertised to peers.
+    ProxiedHost(WebAddress),
 }
 
 impl Destination {
@@ -59,6 +62,12 @@ impl Destination {
     pub(super) fn of(address: &Multiaddr) -> Result<Self, Refusal> {
         if let Some(web) = WebAddress::of(address) {
             return Ok(Self::Web(web));
+        }
+        if let Some(host) = WebAddress::followed_by(address, None) {
+            return Ok(Self::Host(host));
+        }
+        if let Some(host) = WebAddress::followed_by(address, Some(Protocol::Http)) {
+            return Ok(Self::ProxiedHost(host));
         }
         match address.iter().nth(2) {
             Some(Protocol::Http) => {
@@ -76,6 +85,7 @@ pub struct DialRules {
     private_ranges: Arc<[IpNet]>,
     ourselves: Arc<BTreeSet<SocketAddr>>,
     proxy: Proxy,
+    is_unrestricted: bool,
 }
 
 impl DialRules {
@@ -89,7 +99,15 @@ impl DialRules {
         Self {
             private_ranges: private_ranges.into(),
             ourselves: Arc::new(ourselves),
-            proxy: Proxy::none(),
+            ..Self::default()
+        }
+    }
+
+    /// Creates rules for a URL that the user has typed, which may name any host and port.
+    pub(super) fn unrestricted() -> Self {
+        Self {
+            is_unrestricted: true,
+            ..Self::default()
         }
     }
 
@@ -114,8 +132,8 @@ impl DialRules {
 
     /// Checks whether an address may be dialled.
     ///
-    /// Host names always pass. They are checked in
-    /// [`Contact::of`](crate::peer_address::Contact::of).
+    /// Host names pass here. [`Contact::of`](crate::peer_address::Contact::of) drops those of the
+    /// intranet, and their IPs are checked when they are dialled.
     ///
     /// # Errors
     ///
@@ -126,25 +144,31 @@ impl DialRules {
             Destination::Http(socket) if self.is_behind_proxy(socket) => self.check_socket(socket),
             Destination::Http(_) => Err(Refusal::NoProxy),
             Destination::Web(_) => Ok(()),
+            Destination::ProxiedHost(host) if !self.proxy.is_for(&host.name, host.port) => {
+                Err(Refusal::NoProxy)
+            }
+            Destination::Host(host) | Destination::ProxiedHost(host) => check_port(host.port),
         }
     }
 
     /// Returns the routes to `address`: direct and, if possible, through the proxy.
     pub(super) fn routes(&self, address: &Multiaddr) -> impl Iterator<Item = Multiaddr> + use<> {
-        let through_proxy = match Destination::of(address) {
-            Ok(Destination::Socket(socket)) if self.is_behind_proxy(socket) => {
-                let mut parts: Vec<Protocol<'_>> = address.iter().collect();
-                parts.insert(2, Protocol::Http);
-                Some(parts.into_iter().collect())
-            }
-            _ => None,
+        let has_proxy = match Destination::of(address) {
+            Ok(Destination::Socket(socket)) => self.is_behind_proxy(socket),
+            Ok(Destination::Host(host)) => self.proxy.is_for(&host.name, host.port),
+            _ => false,
         };
+        let through_proxy = has_proxy.then(|| {
+            let mut parts: Vec<Protocol<'_>> = address.iter().collect();
+            parts.insert(2, Protocol::Http);
+            parts.into_iter().collect()
+        });
         [address.clone()].into_iter().chain(through_proxy)
     }
 
     pub fn is_through_proxy(&self, address: &Multiaddr) -> bool {
         match Destination::of(address) {
-            Ok(Destination::Http(_)) => true,
+            Ok(Destination::Http(_) | Destination::ProxiedHost(_)) => true,
             Ok(Destination::Web(web)) => self.proxy.is_for(&web.name, web.port),
             _ => false,
         }
@@ -157,9 +181,10 @@ impl DialRules {
 
     /// Checks whether a socket address may be dialled.
     pub(super) fn check_socket(&self, socket: SocketAddr) -> Result<(), Refusal> {
-        if socket.port() != PORT_HTTPS && socket.port() < PORT_MIN {
-            return Err(Refusal::Port(socket.port()));
+        if self.is_unrestricted {
+            return Ok(());
         }
+        check_port(socket.port())?;
         if !is_public(socket.ip()) && !self.is_private_range(socket.ip()) {
             return Err(Refusal::NotPublic(socket.ip()));
         }
@@ -174,12 +199,29 @@ impl DialRules {
     }
 }
 
-/// Formats an address for display, as `IP:port` or as a URL.
+fn check_port(port: u16) -> Result<(), Refusal> {
+    if port != PORT_HTTPS && port < PORT_MIN {
+        return Err(Refusal::Port(port));
+    }
+    Ok(())
+}
+
+/// Whether `address` has a host name that may refer to the intranet.
+pub fn is_local(address: &Multiaddr) -> bool {
+    match Destination::of(address) {
+        Ok(Destination::Web(web)) => !web.is_public(),
+        Ok(Destination::Host(host) | Destination::ProxiedHost(host)) => !host.has_public_name(),
+        _ => false,
+    }
+}
+
+/// Formats an address for display, as `host:port` or as a URL.
 pub fn display_address(address: &Multiaddr) -> String {
     match Destination::of(address) {
         Ok(Destination::Socket(socket) | Destination::Http(socket)) => socket.to_string(),
         Ok(Destination::Web(web)) if web.port == PORT_HTTPS => format!("https://{}", web.name),
         Ok(Destination::Web(web)) => format!("https://{web}"),
+        Ok(Destination::Host(host) | Destination::ProxiedHost(host)) => host.to_string(),
         Err(_) => address.to_string(),
     }
 }
@@ -193,7 +235,7 @@ pub fn socket_of(address: &Multiaddr) -> Result<SocketAddr, Refusal> {
     let ip = match parts.next() {
         Some(Protocol::Ip4(ip)) => IpAddr::V4(ip),
         Some(Protocol::Ip6(ip)) => IpAddr::V6(ip),
-        _ => return Err(Refusal::NotAnIp),
+        _ => return Err(Refusal::NoHost),
     };
     let Some(Protocol::Tcp(port)) = parts.next() else {
         return Err(Refusal::Transport);
@@ -233,6 +275,7 @@ mod tests {
             "/ip6/2003:e5::1/tcp/443/p2p/{id}",
             "/ip4/127.0.0.1/tcp/4480",
             "/ip6/fd00::7/tcp/4480",
+            "/dns/uelzen.de/tcp/4480/p2p/{id}",
         ] {
             assert!(rules().check(&address(text)).is_ok(), "{text}");
         }
@@ -242,11 +285,13 @@ mod tests {
     fn reports_refusal_reason() {
         let not_public = |ip: &str| Refusal::NotPublic(ip.parse().unwrap());
         for (text, reason) in [
-            ("/dns4/uelzen.example/tcp/443", Refusal::NotAnIp),
+            ("/dns/uelzen.de/tcp/22", Refusal::Port(22)),
+            ("/dns/uelzen.de/tcp/4480/http", Refusal::NoProxy),
+            ("/dns/uelzen.de/tcp/4480/ws", Refusal::NoHost),
             ("/ip4/84.200.69.81/tcp/443/http", Refusal::NoProxy),
-            ("/dnsaddr/uelzen.example", Refusal::NotAnIp),
-            ("/p2p/{id}", Refusal::NotAnIp),
-            ("/memory/7", Refusal::NotAnIp),
+            ("/dnsaddr/uelzen.example", Refusal::NoHost),
+            ("/p2p/{id}", Refusal::NoHost),
+            ("/memory/7", Refusal::NoHost),
             (
                 "/ip4/84.200.69.81/tcp/4480/p2p/{id}/p2p-circuit",
                 Refusal::Circuit,

@@ -23,7 +23,7 @@ use tokio::time::timeout;
 
 use super::client::{Client, DIAL_TIMEOUT};
 use super::dial_failure::{DialFailure, DialOutcome};
-use super::dial_rules::{DialRules, Refusal};
+use super::dial_rules::{DialRules, Refusal, is_local};
 use super::peer_address::Contact;
 use super::web_address::WebAddress;
 
@@ -242,11 +242,6 @@ fn unreachable(error: io::Error) -> FetchError {
 
 fn is_web(address: &Multiaddr) -> bool {
     WebAddress::of(address).is_some()
-}
-
-/// Whether `address` has a host name that may refer to the intranet.
-pub fn is_local(address: &Multiaddr) -> bool {
-    WebAddress::of(address).is_some_and(|web| !web.is_public())
 }
 
 #[cfg(test)]

@@ -42,6 +42,7 @@ pub mod proxy;
 pub mod public_ip;
 pub mod reputation;
 mod slots;
+mod socket;
 mod staggered_dial;
 pub mod storing;
 pub mod streams;

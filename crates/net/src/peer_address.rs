@@ -8,8 +8,10 @@ use libp2p::identity::PublicKey;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
+use super::dial_rules::is_local;
+use super::ip_block::ip_of;
 use super::limits::ADDRESSES_PER_DIAL_MAX;
-use super::web_address::{PUBLISHED_NAMES_MAX, WebAddress};
+use super::web_address::PUBLISHED_NAMES_MAX;
 
 /// A peer ID and its addresses.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -66,10 +68,9 @@ impl Contact {
             .into_iter()
             .filter_map(|text| address_of(text, peer))
             .filter(|address| {
-                WebAddress::of(address).is_none_or(|web| {
-                    names += 1;
-                    web.is_public() && names <= PUBLISHED_NAMES_MAX
-                })
+                let is_named = ip_of(address).is_none();
+                names += usize::from(is_named);
+                !is_local(address) && (!is_named || names <= PUBLISHED_NAMES_MAX)
             })
             .take(ADDRESSES_PER_DIAL_MAX)
             .collect();
@@ -175,6 +176,10 @@ mod tests {
     #[test]
     fn keeps_at_most_two_public_host_names() {
         let web = |name: &str| format!("/dns/{name}/tcp/443/https");
+        let hosts = ["/dns/nas.intern/tcp/4480", "/dns/a.uelzen.de/tcp/4480"];
+        let contact = Contact::of(&peer(UELZEN).to_string(), hosts).unwrap();
+        assert_eq!(contact.addresses(), [hosts[1].parse().unwrap()]);
+
         let texts = ["nas.intern", "a.uelzen.de", "b.uelzen.de", "c.uelzen.de"].map(web);
         let contact = Contact::of(
             &peer(UELZEN).to_string(),

@@ -83,7 +83,9 @@ impl Probe {
             Destination::Socket(socket) | Destination::Http(socket) => {
                 (socket.ip().to_string(), socket.port())
             }
-            Destination::Web(web) => (web.name, web.port),
+            Destination::Web(host) | Destination::Host(host) | Destination::ProxiedHost(host) => {
+                (host.name, host.port)
+            }
         };
         let proxy = self.rules.proxy();
         if !proxy.is_for(&host, port) {

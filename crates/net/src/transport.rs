@@ -5,7 +5,6 @@
 //! exchange), WebSocket, plaintext and relays.
 
 use std::io::{self, ErrorKind};
-use std::pin::Pin;
 
 use libp2p::core::muxing::StreamMuxerBox;
 use libp2p::core::transport::timeout::{TransportTimeout, TransportTimeoutError};
@@ -13,9 +12,6 @@ use libp2p::core::transport::{Boxed, OrTransport};
 use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
 use libp2p::{PeerId, Transport, tcp, tls, yamux};
-use tokio::io::BufReader;
-use tokio::net::TcpStream;
-use tokio_io_timeout::TimeoutStream;
 use tokio_util::compat::TokioAsyncReadCompatExt;
 
 use super::close_timeout::CloseTimeout;
@@ -23,14 +19,10 @@ use super::coalescing::Coalesced;
 use super::dial_filter::DialFilter;
 use super::dial_rules::DialRules;
 use super::https::{HttpTransport, WebServers};
-use super::limits::{
-    CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX, TCP_SILENCE_MAX,
-};
+use super::limits::{CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX};
+use super::socket::buffered;
 use super::staggered_dial::StaggeredDial;
 use super::tls::Tls;
-
-/// Size of the socket read buffer. Without it, rustls makes one system call per 4 KiB.
-const READ_BYTES: usize = 32 * 1024;
 
 /// Generating a certificate from the transport key failed.
 #[derive(Debug, thiserror::Error)]
@@ -56,7 +48,7 @@ pub(super) fn build(
         tcp::tokio::Transport::new(tcp::Config::new().nodelay(true)),
         rules.clone(),
     )
-    .map(|stream, _| BufReader::with_capacity(READ_BYTES, with_idle_timeout(stream)).compat());
+    .map(|stream, _| buffered(stream.into()).compat());
     let http = HttpTransport::new(key.public().into(), rules.clone(), servers);
     let streams = OrTransport::new(tcp, http)
         .map_err(|error| NotOpened(error.into_inner()))
@@ -81,14 +73,6 @@ fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
         TransportTimeoutError::TimerError(error) | TransportTimeoutError::Other(error) => error,
     }
-}
-
-/// Adds read and write timeouts to a TCP stream.
-fn with_idle_timeout(stream: tcp::tokio::TcpStream) -> Pin<Box<TimeoutStream<TcpStream>>> {
-    let mut stream = TimeoutStream::new(TcpStream::from(stream));
-    stream.set_read_timeout(Some(TCP_SILENCE_MAX));
-    stream.set_write_timeout(Some(TCP_SILENCE_MAX));
-    Box::pin(stream)
 }
 
 /// Warms up the RNG used by handshakes. Its first use gathers jitter entropy for about 30 ms, which

@@ -1,4 +1,5 @@
-//! Addresses of nodes behind a web server: `/dns/kreisnetz.landkreis-x.de/tcp/443/https`.
+//! Addresses with a host name: `/dns/kreisnetz.landkreis-x.de/tcp/4480`, or `…/tcp/443/https` for a
+//! node behind a web server.
 
 use std::fmt;
 
@@ -7,14 +8,14 @@ use libp2p::multiaddr::Protocol;
 
 pub(super) const PORT_HTTPS: u16 = 443;
 
-/// Maximum number of web addresses accepted from a peer's published entry.
+/// Maximum number of host names accepted from a peer's published entry.
 pub(super) const PUBLISHED_NAMES_MAX: usize = 2;
 
 /// Domains that are in the public suffix list but are not used for public hosts (RFC 8375, RFC
 /// 7686, and home routers).
 const LOCAL_DOMAINS: [&str; 3] = [".arpa", ".onion", ".box"];
 
-/// Host name and port of a web server that forwards requests to a node.
+/// Host name and port of a node, or of a web server that forwards requests to one.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct WebAddress {
     pub(super) name: String,
@@ -24,6 +25,11 @@ pub(super) struct WebAddress {
 impl WebAddress {
     /// Parses an address of the form `/dns/NAME/tcp/PORT/https[/p2p/ID]`.
     pub(super) fn of(address: &Multiaddr) -> Option<Self> {
+        Self::followed_by(address, Some(Protocol::Https))
+    }
+
+    /// Parses an address of the form `/dns/NAME/tcp/PORT[/PROTOCOL][/p2p/ID]`.
+    pub(super) fn followed_by(address: &Multiaddr, protocol: Option<Protocol<'_>>) -> Option<Self> {
         let mut parts = address.iter();
         let name = match parts.next()? {
             Protocol::Dns(name) | Protocol::Dns4(name) | Protocol::Dns6(name) => name,
@@ -32,7 +38,7 @@ impl WebAddress {
         let Protocol::Tcp(port) = parts.next()? else {
             return None;
         };
-        let is_valid = parts.next() == Some(Protocol::Https)
+        let is_valid = protocol.is_none_or(|protocol| parts.next() == Some(protocol))
             && matches!(
                 (parts.next(), parts.next()),
                 (None | Some(Protocol::P2p(_)), None)
@@ -44,16 +50,18 @@ impl WebAddress {
     }
 
     /// Returns whether this is a public domain name with the HTTPS port. Other addresses are unsafe
-    /// to dial through a proxy, because they could lead to the county's intranet.
+    /// to leave to a proxy, because they could lead to the county's intranet.
     pub(super) fn is_public(&self) -> bool {
+        self.port == PORT_HTTPS && self.has_public_name()
+    }
+
+    pub(super) fn has_public_name(&self) -> bool {
         let name = self.name.to_ascii_lowercase();
         // This also excludes names that a resolver would parse as an IP address, such as
         // `10.9.0.0x6`.
         let is_registrable =
             psl::domain(name.as_bytes()).is_some_and(|domain| domain.suffix().is_known());
-        self.port == PORT_HTTPS
-            && is_registrable
-            && !LOCAL_DOMAINS.iter().any(|local| name.ends_with(local))
+        is_registrable && !LOCAL_DOMAINS.iter().any(|local| name.ends_with(local))
     }
 }
 

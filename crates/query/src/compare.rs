@@ -7,19 +7,20 @@ use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number,
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, UntrustedText,
+    VocabularyTerm,
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
+use kreisnetz_replica::derived::AdoptionClass;
 
 use super::QueryView;
 use super::costs::{five_years, price};
 use super::resolve::ResolvedEntry;
 use super::similar::{distance, profile};
 use crate::{Context, Query};
-use kreisnetz_replica::derived::AdoptionClass;
 
 /// Allowed number of entries in a comparison.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
@@ -325,8 +326,8 @@ fn texts(values: impl IntoIterator<Item: Into<UntrustedText>>) -> Option<FactVal
 }
 
 fn term(vocabulary: &Vocabulary, value: &str) -> FactValue {
-    Term {
+    Term(VocabularyTerm {
         vocabulary: vocabulary.name.to_owned(),
         term: value.to_owned(),
-    }
+    })
 }

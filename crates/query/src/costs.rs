@@ -1,6 +1,6 @@
 //! Combines the amounts that users state into one price.
 
-use kreisnetz_api::{Costs, Figure, Price};
+use kreisnetz_api::{Costs, Figure, Median, Price};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::derived::{Adoption, Amounts, KnownPublisher};
 
@@ -31,13 +31,13 @@ pub(crate) fn price(
     match figures.len() {
         0 => None,
         1..MEDIAN_COUNTIES_MIN => Some(Price::Figures(figures)),
-        count => Some(Price::Median {
+        count => Some(Price::Median(Median {
             cents: figures[(count - 1) / 2]
                 .cents
                 .midpoint(figures[count / 2].cents),
             counties: count as u64,
             estimates: figures.iter().filter(|it| it.is_estimate).count() as u64,
-        }),
+        })),
     }
 }
 

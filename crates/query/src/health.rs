@@ -8,19 +8,19 @@ use std::time::Duration;
 use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
 use kreisnetz_api::{Check, KeysStatus};
+use kreisnetz_home::config::Size;
+use kreisnetz_home::system::clock::{ClockComparison, moment_of};
+use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::NetworkStatus;
+use kreisnetz_replica::derived::{KnownPublisher, Subject};
+use kreisnetz_replica::index::IndexState;
 
 use super::status::Disk;
 use super::stopped::modified_time;
 use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext};
-use kreisnetz_home::config::Size;
-use kreisnetz_home::system::clock::{ClockComparison, moment_of};
-use kreisnetz_home::{Home, SpaceLevel};
-use kreisnetz_replica::derived::{KnownPublisher, Subject};
-use kreisnetz_replica::index::IndexState;
 
 /// Causes of dial failures that point to a problem in the local network, in the order they should
 /// be fixed.
@@ -81,6 +81,7 @@ impl QueryView {
             let args = args!["files" => files.join(", ")];
             checks.report(CheckId::ProposalDamaged, &args);
         }
+        self.check_site(&mut checks, home);
         self.check_charter(&mut checks);
         self.check_version(&mut checks, context.node);
         self.check_load(&mut checks, context.node);
@@ -164,10 +165,16 @@ impl QueryView {
                 ],
             );
         }
+        if !node.stale_addresses.is_empty() {
+            checks.report(
+                CheckId::AddressStale,
+                &args!["addresses" => node.stale_addresses.join(", ")],
+            );
+        }
         let lag = network
             .reconciled_at
             .map_or(node.uptime_seconds, |at| self.now.since(at));
-        if lag > LAG_MAX.as_secs() {
+        if has_company && lag > LAG_MAX.as_secs() {
             let last = network
                 .reconciled_at
                 .map(|at| ago(checks.language(), moment_of(at), moment_of(self.now)));

@@ -9,7 +9,7 @@ use kreisnetz_net::invitation::Invitation;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 
-use super::{Context, Query, QueryView};
+use super::{Context, Query, QueryView, RunningNode};
 
 /// Maximum number of members considered for an invitation. Limits the signature checks that an
 /// anonymous visitor can trigger.
@@ -17,17 +17,19 @@ const CANDIDATES_MAX: usize = 64;
 
 impl Query for InvitationRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<InvitationData> {
-        Ok(context.catalogs.respond(context.catalogs.invitation()?))
+        let own = context.node.and_then(RunningNode::own_contact);
+        Ok(context.catalogs.respond(context.catalogs.invitation(own)?))
     }
 }
 
 impl QueryView {
-    /// Builds an invitation with the addresses of member nodes, starting with our own.
+    /// Builds an invitation with the addresses of member nodes, starting with our own. `own` is
+    /// the running node.
     ///
     /// # Errors
     ///
     /// `not_found` if no member has a usable address.
-    pub fn invitation(&self) -> Result<InvitationData, Failure> {
+    pub fn invitation(&self, own: Option<Contact>) -> Result<InvitationData, Failure> {
         let charter = &self.membership.charter;
         let trustees = charter.trustees.iter().map(|it| it.publisher());
         let mut members: Vec<PublisherId> = (self.derived.publishers.keys().copied())
@@ -45,8 +47,12 @@ impl QueryView {
             )
         });
         members.dedup();
-        let nodes = members.iter().take(CANDIDATES_MAX);
-        let invitation = Invitation::new(charter, nodes.map(|id| self.member_contacts(id)))
+        let mut own = own.filter(|it| !it.addresses().is_empty());
+        let nodes = members.iter().take(CANDIDATES_MAX).map(|id| {
+            let running = own.take_if(|_| *id == self.membership.own);
+            running.map_or_else(|| self.member_contacts(id), |it| vec![it])
+        });
+        let invitation = Invitation::new(charter, nodes)
             .ok_or_else(|| Failure::new(ErrorCode::NotFound).detail("invitation"))?;
         Ok(InvitationData {
             invitation: invitation.to_string(),

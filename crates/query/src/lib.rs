@@ -51,6 +51,7 @@ mod running_node;
 mod search;
 mod show;
 mod similar;
+mod site_record;
 pub mod source;
 mod status;
 mod stopped;
@@ -65,7 +66,7 @@ pub use home_view::HomeView;
 pub use inbox::READ_IDS_KEY;
 pub use joining::Voucher;
 pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
-pub use public::{PublicView, PublicViews};
+pub use public::{Offer, PublicView, PublicViews};
 pub use resolve::naming_failure;
 pub use running_node::{
     ChangedSettings, FilesStatus, MailError, MailProblem, RunningNode, RuntimeStatus,

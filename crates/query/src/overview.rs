@@ -3,13 +3,13 @@
 use kreisnetz_api::InboxKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
-
-use super::{Context, Query, QueryView, RunningNode};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
+
+use super::{Context, Query, QueryView, RunningNode};
 
 /// How long a message stays in the news if it needs no action.
 const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
@@ -90,6 +90,10 @@ impl Query for OverviewRequest {
             entries: view.listed_entries()?,
             compared_at: compared_at.map(moment_of),
             news,
+            needs_inventory: own.is_some()
+                && view
+                    .searched()
+                    .all(|(id, _)| view.derived.adoptions.by_adopter(*id).next().is_none()),
         }))
     }
 }

@@ -3,7 +3,7 @@
 //! A [`PublicView`] has no own county and knows only the publishers that are members without the
 //! local allowlist. It has no access to the home, the settings or the network.
 
-use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
+use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -13,6 +13,8 @@ use kreisnetz_api::{
     OverviewRequest, PaperData, PaperRequest, PublisherData, PublisherRequest, SearchData,
     SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, UntrustedText,
 };
+use kreisnetz_api::{ExportRequest, Publisher};
+use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_api::{KnownData, KnownRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::admission::{Policy, Register};
@@ -20,8 +22,10 @@ use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::address_book::NODE_SLUG;
+use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
-use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::files::{AssetFiles, NamedAsset};
 
 use super::source::{PublicSource, Source};
 use super::{Gallery, QueryView};
@@ -41,8 +45,17 @@ const WARNINGS: [&str; 8] = [
 
 type State = (Arc<Derived>, Arc<MembershipView>);
 
+/// The files that a node offers in public.
+pub trait Offer: fmt::Debug + Send + Sync {
+    /// Whether all files of `asset` are stored, and may be offered. `is_own` is set if the node's own
+    /// publisher has published them.
+    fn includes(&self, asset: &AssetFiles, is_own: bool) -> bool;
+}
+
 #[derive(Debug, Default)]
 pub struct PublicViews {
+    /// `None` offers no files.
+    offer: Option<Arc<dyn Offer>>,
     /// Cache of the last call: the local state, the public state derived from it, and the number of
     /// listed entries.
     latest: Mutex<Option<(State, State, u64)>>,
@@ -56,9 +69,17 @@ pub struct PublicView {
     operator: PublisherId,
     /// Number of listed entries.
     entries: u64,
+    offer: Option<Arc<dyn Offer>>,
 }
 
 impl PublicViews {
+    pub fn offering(offer: impl Offer + 'static) -> Self {
+        Self {
+            offer: Some(Arc::new(offer)),
+            ..Self::default()
+        }
+    }
+
     /// Creates a public view from `local` by removing private data. May block.
     pub fn of(&self, local: QueryView) -> Result<PublicView, Failure> {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
@@ -80,6 +101,7 @@ impl PublicViews {
             view,
             operator,
             entries,
+            offer: self.offer.clone(),
         })
     }
 }
@@ -130,16 +152,27 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
 }
 
 impl PublicView {
-    /// Returns the name of the publisher that operates the page, or `None` if that publisher is
-    /// unknown.
-    pub fn operator(&self) -> Option<String> {
-        Some(self.view.derived.publisher(&self.operator)?.full_name())
+    /// Returns the publisher that operates the page, or `None` if that publisher is unknown.
+    pub fn operator(&self) -> Option<Publisher> {
+        Some(
+            self.view
+                .membership
+                .publisher(self.view.derived.publisher(&self.operator)?),
+        )
     }
 
-    /// Looks up an asset published by the operator.
-    ///
-    /// Other assets are not served, because that would reveal which ones the operator's staff have
-    /// downloaded.
+    /// Starts writing the members' catalogs as a bundle.
+    pub fn export(&self) -> Result<Export, Failure> {
+        self.view.export(&ExportRequest::default(), ())
+    }
+
+    /// Returns the text of [`Home::site_record`](kreisnetz_home::Home::site_record) for a site that
+    /// is exported from this view.
+    pub fn site_record(&self) -> Result<String, Failure> {
+        self.view.site_record()
+    }
+
+    /// Looks up an asset whose files are offered.
     ///
     /// # Errors
     ///
@@ -147,10 +180,15 @@ impl PublicView {
     pub fn asset(&self, reference: &str) -> Result<NamedAsset, Failure> {
         let found = self.view.find(reference).map_err(redact_failure)?;
         require_listed(found.entry.kind_name())?;
-        if found.subject().0 != self.operator {
-            return Err(ErrorCode::NotFound.into());
-        }
-        self.view.asset(reference, None)
+        let asset = self.view.asset(reference, None)?;
+        let is_offered = self
+            .offer
+            .as_ref()
+            .zip(asset.files.as_ref())
+            .is_some_and(|(offer, files)| offer.includes(files, files.subject.0 == self.operator));
+        is_offered
+            .then_some(asset)
+            .ok_or(ErrorCode::NotFound.into())
     }
 
     /// Returns the path of an entry's picture. See [`QueryView::picture`].
@@ -191,6 +229,7 @@ impl Source for PublicView {
             entries: self.entries,
             compared_at: (issued.into_iter().filter(|at| *at <= view.now).max()).map(moment_of),
             news: Vec::new(),
+            needs_inventory: false,
         }))
     }
 
@@ -275,6 +314,15 @@ impl Source for PublicView {
         self.view.gallery(publisher, slug)
     }
 
+    fn page_of(&self, publisher: &str) -> Option<UntrustedText> {
+        let id = publisher.parse().ok().filter(|id| *id != self.operator)?;
+        let found = self
+            .view
+            .live_entry(&(id, NODE_SLUG.parse().ok()?))
+            .ok()??;
+        Some(found.entry.node()?.page()?.into())
+    }
+
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         let title = self.view.title_by_reference(reference, language)?;
         require_listed(self.view.find(reference).ok()?.entry.kind_name()).ok()?;
@@ -293,7 +341,7 @@ impl PublicSource for PublicView {
     }
 
     fn invitation(&self) -> Result<String, Failure> {
-        Ok(self.view.invitation()?.invitation)
+        Ok(self.view.invitation(None)?.invitation)
     }
 }
 

@@ -9,11 +9,11 @@ use kreisnetz_api::health::Component;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{File, PeerItem};
 use kreisnetz_catalog::Position;
+use kreisnetz_home::SpaceLevel;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkStatus;
+use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::derived::Subject;
-
-use kreisnetz_home::SpaceLevel;
 use kreisnetz_replica::files::NamedAsset;
 
 /// Data that only a running node has.
@@ -23,6 +23,8 @@ use kreisnetz_replica::files::NamedAsset;
 pub trait RunningNode: fmt::Debug + Sync {
     /// Returns the state of the node and its connections.
     fn status(&self) -> Result<RuntimeStatus, Failure>;
+    /// Returns the addresses that this node has now, which it may not have published yet.
+    fn own_contact(&self) -> Option<Contact>;
     fn peers(&self) -> Result<Vec<PeerItem>, Failure>;
     /// Returns the arrival times of a publisher's catalog updates since startup.
     fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
@@ -48,6 +50,8 @@ pub struct RuntimeStatus {
     /// A local error that keeps the node from storing or deleting pictures.
     pub picture_error: Option<String>,
     pub files: FilesStatus,
+    /// The configured addresses, if members have failed to reach all of them.
+    pub stale_addresses: Vec<String>,
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.

@@ -46,6 +46,10 @@ pub trait Source {
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
     /// Returns the stored pictures of an entry. `publisher` is a publisher id.
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
+    /// Returns the URL of another publisher's public page. Only the public page needs it.
+    fn page_of(&self, _publisher: &str) -> Option<UntrustedText> {
+        None
+    }
     /// Returns the title of an entry, if it is stored.
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }

@@ -108,17 +108,27 @@ impl QueryView {
             items.retain(|it| listed.insert(it.entry.reference.clone()));
             Ok::<_, Failure>(items)
         };
+        let (mirrors, reusable) = others(Kind::Asset)?
+            .into_iter()
+            .partition(|it| it.entry.mirror.is_some());
         let groups = [
-            (TaskGroupKind::Reusable, others(Kind::Asset)?),
+            (TaskGroupKind::Reusable, reusable),
             (TaskGroupKind::Services, others(Kind::Service)?),
+            (TaskGroupKind::Mirrors, mirrors),
             (TaskGroupKind::Reports, others(Kind::Report)?),
             (TaskGroupKind::Offers, others(Kind::Offer)?),
             (TaskGroupKind::Plans, plans),
             (TaskGroupKind::Requests, find(Kind::Request, "state=open")?),
         ];
         for (what, mut items) in groups.into_iter().filter(|(_, items)| !items.is_empty()) {
-            let has_more = items.len() > GROUP_MAX;
-            items.truncate(GROUP_MAX);
+            // In a new network, the directories are the only answer.
+            let max = if what == TaskGroupKind::Mirrors && data.used.is_empty() {
+                SOLUTIONS_MAX
+            } else {
+                GROUP_MAX
+            };
+            let has_more = items.len() > max;
+            items.truncate(max);
             data.groups.push(TaskGroup {
                 what,
                 items,

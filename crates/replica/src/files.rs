@@ -9,16 +9,19 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::schema::licence::{self, Family};
+use kreisnetz_home::Home;
+use kreisnetz_home::config::Assets as Settings;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::derived::Subject;
-use kreisnetz_home::Home;
-use kreisnetz_home::config::Assets as Settings;
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
     pub subject: Subject,
     pub summary: ManifestSummary,
+    /// Whether the licence lets anybody pass the files on.
+    pub is_free: bool,
 }
 
 impl AssetFiles {
@@ -43,7 +46,7 @@ impl AssetFiles {
 
     /// Returns the files that `entry` declares, or `None` if it has none.
     pub fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
-        let summary = entry.manifest()?;
+        let (summary, licence) = (entry.manifest()?, entry.asset().and_then(|it| it.licence()));
         let promised = ManifestSummary {
             digest: summary.digest(),
             bytes: summary.bytes(),
@@ -52,6 +55,7 @@ impl AssetFiles {
         Some(Self {
             subject: (publisher, entry.slug().clone()),
             summary: promised,
+            is_free: licence.is_some_and(|it| licence::family(it) != Family::NotOpen),
         })
     }
 }

@@ -42,6 +42,12 @@ pub(crate) static FOLDER: LazyLock<String> = LazyLock::new(|| {
     )
 });
 
+pub(crate) fn paths() -> impl Iterator<Item = String> {
+    ASSETS
+        .iter()
+        .map(|asset| format!("{}{}", *FOLDER, asset.name))
+}
+
 /// Looks up a static file by URL path.
 pub fn asset(path: &str) -> Option<&'static Asset> {
     let name = path.strip_prefix(FOLDER.as_str())?;

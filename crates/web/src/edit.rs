@@ -23,9 +23,11 @@ mod wording;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
 use kreisnetz_api::terminal;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_present::wording::text::join_nonempty;
+use kreisnetz_present::wording::text::quoted;
 
 use self::editor::Editor;
 pub use self::editor::Outcome;
@@ -132,9 +134,14 @@ const fn not_found() -> Failure {
 }
 
 fn rejection(ui: &Ui<'_>, why: Rejection, form: &Submission) -> Result<Response, Failure> {
+    const NAME_CHARS_MAX: usize = 1000;
     let (status, code) = match why {
         Rejection::Login => (403, "login"),
-        Rejection::Role => (403, "role"),
+        Rejection::Role { name, groups } => {
+            let quote = |text: &String| quoted(ui.language, &text.as_str().into(), NAME_CHARS_MAX);
+            let values = args!["name" => quote(&name), "count" => groups.len(), "groups" => Vec::from_iter(groups.iter().map(quote)).join(", ")];
+            return message(ui, 403, ui.text("edit-refused-role", &values), Some(form));
+        }
         Rejection::Link => (403, "link"),
         Rejection::Host => (403, "host"),
         Rejection::Origin => (403, "origin"),

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Moment, Publisher};
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::sheet::{self, Sheet};
 
@@ -48,11 +49,15 @@ impl TextFile {
 pub struct PublicSettings {
     /// Scheme, host and port for absolute URLs. The `Host` header is never trusted for this.
     pub origin: String,
-    /// Name of the member that operates the page.
-    pub operator: String,
-    /// URL of the operator's legal notice.
+    /// The member that operates the page.
+    pub operator: Option<Publisher>,
+    /// The day of the export, if the page is written as plain files.
+    pub exported: Option<Moment>,
+    /// Where to get the program. May be empty.
+    pub download_url: String,
+    /// URL of the operator's legal notice. May be empty in an exported site.
     pub legal_notice: String,
-    /// URL of the operator's privacy statement.
+    /// URL of the operator's privacy statement. May be empty in an exported site.
     pub privacy_statement: String,
 }
 
@@ -64,7 +69,7 @@ pub struct Settings {
     /// Email address for feedback. If empty, the county's contact address is used.
     pub feedback: String,
     /// Licence notices for bundled third-party data.
-    pub notices: &'static str,
+    pub notices: &'static [&'static str],
     /// Prefix of all links, without a trailing slash. Request paths do not include it.
     pub base_path: String,
     /// Whether the pages below `/edit/` are served.

@@ -11,6 +11,7 @@
 mod assets;
 mod edit;
 mod exchange;
+mod file_names;
 mod geometry;
 mod links;
 mod pages;
@@ -18,6 +19,7 @@ mod pictures;
 mod refusal;
 mod rich_text;
 mod routes;
+pub mod site;
 mod table;
 mod teaser;
 mod ui;

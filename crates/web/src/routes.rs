@@ -1,19 +1,19 @@
 //! URL routing.
 
-use crate::pages::task;
 use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_query::source::PublicSource;
+use kreisnetz_query::source::Source;
 use percent_encoding::percent_decode_str;
 
 use crate::assets::NOTICES;
 use crate::exchange::{Request, Response, Settings};
+use crate::pages::task;
 use crate::pages::{
     compare, entry, error, files, info, map, news, ours, paper, public, publisher, search, start,
     status,
 };
 use crate::ui::Ui;
-use kreisnetz_query::source::PublicSource;
-use kreisnetz_query::source::Source;
 
 /// Renders the page or file for `request`, or an error page. May block.
 ///
@@ -36,11 +36,14 @@ pub fn respond_in_public(
     settings: &Settings,
     request: &Request,
 ) -> Result<Response, Failure> {
-    let ui = Ui::new(source, settings, request)?;
-    public_route(&ui, source).or_else(|failure| match error::status(&failure) {
+    public_response(&Ui::new(source, settings, request)?, source)
+}
+
+pub(crate) fn public_response(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
+    public_route(ui, source).or_else(|failure| match error::status(&failure) {
         // The details of a server error may contain file names.
         500.. => Err(failure),
-        _ => error_response(&ui, &failure),
+        _ => error_response(ui, &failure),
     })
 }
 
@@ -60,6 +63,7 @@ fn error_response(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
 fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
+        (["entries"], "") if ui.is_static() => public::index(ui),
         (["product", ..], _)
         | (
             ["" | "about" | "accessibility" | "easy"]
@@ -76,8 +80,9 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
         (["entries", county, slug, "files"], "") => {
             files::public_page(ui, &format!("{county}/{slug}"))
         }
-        (["entries"], "atom") => public::feed(ui, search::request(ui)),
-        (["connect"], "") => public::connect(ui, source),
+        (["entries"], "atom") => public::feed(ui, None),
+        (["tasks", id], "atom") => public::feed(ui, Some(id)),
+        (["join"], "") => public::join(ui, source),
         (["invitation"], "") => public::invitation(source),
         (["robots"], "txt") => Ok(public::robots(ui)),
         (["sitemap"], "xml") => public::sitemap(ui, source),
@@ -150,7 +155,7 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["contribute"], "") if !ui.can_edit() => info::page(ui, "contribute"),
         (["licences"], "txt") => Ok(Response::new(
             "text/plain; charset=utf-8",
-            [NOTICES[0], NOTICES[1], ui.settings.notices].join("\n\n"),
+            [&NOTICES[..], ui.settings.notices].concat().join("\n\n"),
         )),
         _ => Err(Failure::new(ErrorCode::NotFound)),
     }

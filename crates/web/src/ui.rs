@@ -11,8 +11,12 @@ use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::text::slugify;
+
+use crate::file_names;
 pub(crate) use kreisnetz_present::wording::labels::{county_of, full_name};
 use kreisnetz_present::wording::text::line;
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 
 use crate::assets;
 use crate::exchange::{PublicSettings, Request, Settings};
@@ -40,6 +44,8 @@ pub(crate) struct Ui<'a> {
     pub(crate) is_language_chosen: bool,
     /// Non-empty query parameters, excluding `lang`.
     pub(crate) parameters: Vec<(String, String)>,
+    /// In an exported site, the paths that the page links to.
+    pub(crate) linked: RefCell<BTreeSet<String>>,
 }
 
 impl<'a> Ui<'a> {
@@ -76,6 +82,7 @@ impl<'a> Ui<'a> {
             path: format!("/{}", request.path.trim_matches(['/', '\\'])),
             is_language_chosen: chosen.is_some(),
             parameters,
+            linked: RefCell::default(),
         })
     }
 
@@ -134,7 +141,13 @@ impl<'a> Ui<'a> {
     }
 
     /// Prepends the base path to `path`. Unlike [`Self::to`], this adds no `lang` parameter.
+    ///
+    /// In an exported site, returns a relative link to the file for `path`.
     pub(crate) fn path_below_base(&self, path: &str) -> String {
+        if self.is_static() {
+            self.linked.borrow_mut().insert(path.to_owned());
+            return file_names::relative_link(&self.path, path);
+        }
         format!("{}{path}", self.settings.base_path)
     }
 
@@ -146,7 +159,13 @@ impl<'a> Ui<'a> {
         self.settings.public.is_some()
     }
 
-    /// Returns the scheme and host of the public page.
+    /// Whether the page is written as a plain file, which cannot depend on parameters.
+    pub(crate) fn is_static(&self) -> bool {
+        self.public()
+            .is_some_and(|public| public.exported.is_some())
+    }
+
+    /// Returns the scheme and host of the public page. Empty in an exported site.
     pub(crate) fn origin(&self) -> &str {
         self.public().map_or("", |public| &public.origin)
     }
@@ -164,7 +183,7 @@ impl<'a> Ui<'a> {
     ) -> String {
         build_href(
             &self.path_below_base(path),
-            parameters,
+            parameters.into_iter().filter(|_| !self.is_static()),
             self.is_language_chosen.then_some(self.language),
         )
     }
@@ -303,10 +322,17 @@ impl<'a> Ui<'a> {
         Some(self.show(&format!("{}/county", publisher.id)).ok()?.data)
     }
 
+    /// Returns the publisher that runs the page.
+    fn operator(&self) -> Option<&Publisher> {
+        self.overview
+            .own
+            .as_ref()
+            .or_else(|| self.public()?.operator.as_ref())
+    }
+
     /// Returns the email address of the node's operators.
     pub(crate) fn feedback(&self) -> Option<String> {
-        let own = self.overview.own.as_ref();
-        let from_profile = || Some(line(&self.profile(own?)?.contact?.email));
+        let from_profile = || Some(line(&self.profile(self.operator()?)?.contact?.email));
         Some(self.settings.feedback.clone())
             .filter(|address| !address.is_empty())
             .or_else(from_profile)
@@ -326,9 +352,7 @@ impl Ui<'_> {
     }
 
     pub(crate) fn own_name(&self) -> String {
-        let own = self.overview.own.as_ref();
-        let operator = self.public().map(|public| public.operator.clone());
-        own.map(full_name).or(operator).unwrap_or_default()
+        self.operator().map(full_name).unwrap_or_default()
     }
 
     /// Returns our publisher's id. Empty if this node has no publisher.
@@ -358,14 +382,18 @@ impl Ui<'_> {
         let news = Some(self.overview.news.len() as u64).filter(|count| *count > 0);
         if !self.has_county() {
             let mut menu = vec![
-                item("web-search", "/entries"),
+                item(
+                    if self.is_static() {
+                        "web-index"
+                    } else {
+                        "web-search"
+                    },
+                    "/entries",
+                ),
                 item("tasks-title", "/tasks"),
                 item("web-counties", "/map"),
             ];
-            menu.extend(
-                self.is_public()
-                    .then(|| item("web-public-connect", "/connect")),
-            );
+            menu.extend(self.is_public().then(|| item("web-join", "/join")));
             return menu;
         }
         vec![
@@ -422,7 +450,29 @@ impl Ui<'_> {
         ))
     }
 
+    /// Returns the link with which a county enters its software, while no county has done so.
+    pub(crate) fn first_step(&self) -> Option<String> {
+        let is_shown = self.overview.needs_inventory && !self.path.starts_with("/edit");
+        is_shown.then(|| self.form_href("/edit/table", ("", "")))
+    }
+
+    /// Returns the link to the feed that belongs to this page.
+    pub(crate) fn feed_href(&self) -> String {
+        match self
+            .path
+            .strip_prefix("/tasks/")
+            .and_then(kreisnetz_entries::task::by_id)
+        {
+            Some(_) => self.to(&format!("{}.atom", self.path)),
+            None if self.path == "/entries" => self.same_at("/entries.atom"),
+            None => self.to("/entries.atom"),
+        }
+    }
+
     pub(crate) fn foot(&self) -> String {
+        if let Some(exported) = self.public().and_then(|public| public.exported) {
+            return self.fill("web-exported", utc_day(self.language, exported));
+        }
         let when = instant(
             self.language,
             self.overview.compared_at.unwrap_or(self.now),

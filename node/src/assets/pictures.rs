@@ -502,6 +502,7 @@ mod tests {
             let source = |number: u8| PictureSource {
                 key: Digest::of(&[member, number]),
                 files: AssetFiles {
+                    is_free: false,
                     subject: (id(member), "kuubu".parse().unwrap()),
                     summary: ManifestSummary {
                         digest: Digest::of(&[]),

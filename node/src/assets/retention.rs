@@ -225,12 +225,14 @@ impl Assets {
                     Purpose::Stewarded { position: 0 }
                 });
             }
-            let position = (is_steward && (accepts_new_duties || kept.contains_key(&id)))
-                .then(|| self.stewardship().position(asset, own))?;
+            let may_be_steward = is_steward && (accepts_new_duties || kept.contains_key(&id));
+            let position = may_be_steward.then(|| self.stewardship().position(asset, own));
             // A node that runs a private version also keeps the current one. Otherwise peers could
             // tell from its answers that it has not updated.
-            let hides_version = private.contains(&asset.subject) && !adopted.contains_key(&id);
-            let position = position.or(hides_version.then_some(u8::MAX))?;
+            let hides_version =
+                may_be_steward && private.contains(&asset.subject) && !adopted.contains_key(&id);
+            let is_extra = hides_version || self.offers_files && asset.is_free;
+            let position = position.flatten().or(is_extra.then_some(u8::MAX))?;
             Some(Purpose::Stewarded { position })
         };
         let assets = known.values().flat_map(|(_, assets)| assets);
@@ -371,7 +373,7 @@ impl Assets {
         AssetFiles::from_entry(publisher, &entry)
     }
 
-    pub(super) fn is_stored(&self, id: &Digest) -> bool {
+    pub(crate) fn is_stored(&self, id: &Digest) -> bool {
         let manifest = self.store.manifest(id).ok().flatten();
         manifest.is_some_and(|manifest| {
             manifest

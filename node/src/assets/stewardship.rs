@@ -100,6 +100,7 @@ mod tests {
             serves_https: false,
         };
         let asset = AssetFiles {
+            is_free: false,
             subject: (candidate(0).publisher, "kuubu".parse().unwrap()),
             summary: ManifestSummary {
                 digest: Digest::of(b"manifest"),

@@ -6,10 +6,13 @@ use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, PublisherId, Signature};
 use kreisnetz_net::dial_rules::DialRules;
+use kreisnetz_net::handle::{Link, NetworkStopped};
 use kreisnetz_net::peer_address::Contact;
+use kreisnetz_net::translate::{Carrier, Direction, carrier};
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::storage::StoreView;
 use libp2p::Multiaddr;
@@ -19,7 +22,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::network::parse_all;
 use crate::service::Node;
-use kreisnetz_home::config::Config;
+use crate::service::dial_back::test_reachability;
 
 /// Minimum interval between two publications of this node's addresses. This keeps a flapping
 /// address from flooding the network.
@@ -72,13 +75,15 @@ struct AddressConfig {
     peer_id: String,
     /// Proof that the peer id belongs to this publisher.
     proof: Signature,
-    /// Addresses from the `network.external` setting. If any of them is an IP address, the listen
-    /// addresses are not published.
+    /// Addresses from the `network.external` setting. The listen addresses are published only if
+    /// these are all web addresses.
     external: Vec<Multiaddr>,
     /// Rules that decide which of the `external` addresses peers can dial.
     rules: DialRules,
     /// Whether inbound connections are enabled.
     accepts_inbound: bool,
+    /// URL of the public page, if others may link to it.
+    page: Option<String>,
 }
 
 impl AddressConfig {
@@ -96,7 +101,7 @@ impl AddressConfig {
             if let Err(why) = rules.check(address) {
                 tracing::warn!(event = "address_not_published", %address, %why, "not publishing an address from network.external");
             } else if !is_publishable(&peer_id, address) {
-                tracing::warn!(event = "address_not_published", %address, "not publishing this address: peers accept only public host names on port 443, and at most two");
+                tracing::warn!(event = "address_not_published", %address, "not publishing this address: peers accept only public host names, and a web server only on port 443");
             }
         }
         Ok(Self {
@@ -105,6 +110,7 @@ impl AddressConfig {
             external,
             rules,
             accepts_inbound: config.network.inbound,
+            page: Some(config.web.public.clone()).filter(|url| url.starts_with("https://")),
         })
     }
 
@@ -117,10 +123,13 @@ impl AddressConfig {
         let configured = self.external.iter().filter(|address| {
             self.rules.check(address).is_ok() && is_publishable(&self.peer_id, address)
         });
-        let has_external_ip = self.external.iter().any(|address| ip_of(address).is_some());
+        let has_external = self
+            .external
+            .iter()
+            .any(|address| carrier(address) == Carrier::Tcp);
         let mut own: Vec<&Multiaddr> = listening
             .iter()
-            .filter(|address| !has_external_ip && public.check(address).is_ok())
+            .filter(|address| !has_external && public.check(address).is_ok())
             .collect();
         // Sort, so that the same set of addresses always produces the same entry.
         own.sort_unstable_by_key(ToString::to_string);
@@ -137,6 +146,7 @@ impl AddressConfig {
             peer_id: self.peer_id.clone(),
             addresses,
             proof: Some(self.proof),
+            page: self.page.clone(),
         }
     }
 }
@@ -145,13 +155,6 @@ impl AddressConfig {
 fn is_publishable(peer_id: &str, address: &Multiaddr) -> bool {
     Contact::of(peer_id, [address.to_string().as_str()])
         .is_ok_and(|contact| !contact.addresses().is_empty())
-}
-
-fn ip_of(address: &Multiaddr) -> Option<Protocol<'_>> {
-    address
-        .iter()
-        .next()
-        .filter(|part| matches!(part, Protocol::Ip4(_) | Protocol::Ip6(_)))
 }
 
 fn without_peer(address: &Multiaddr) -> Multiaddr {
@@ -181,9 +184,41 @@ impl Schedule {
     }
 }
 
-/// Keeps this node's published peer id and addresses up to date. Publishes nothing until the node
-/// has synced with a peer.
+/// Keeps this node's published addresses up to date, and watches whether the configured ones work.
 pub(super) async fn run(node: Node, addresses: OwnAddresses, stop: CancellationToken) {
+    let is_configured = !addresses.reach.external.is_empty();
+    tokio::select! {
+        _ = watch_reachability(&node), if is_configured => {}
+        () = publish(&node, addresses, stop) => {}
+    }
+}
+
+/// Asks members to dial this node while nobody has done so. A setting that was copied from another
+/// machine or a backup would otherwise go unnoticed.
+async fn watch_reachability(node: &Node) -> Result<(), NetworkStopped> {
+    loop {
+        tokio::time::sleep(node.timing.reach_interval).await;
+        let is_reached = node.net.peers().await?.iter().any(|peer| {
+            matches!(
+                peer.link,
+                Link::Connected {
+                    direction: Direction::Inbound,
+                    ..
+                }
+            )
+        });
+        let mut stale = Vec::new();
+        if !is_reached {
+            let reach = test_reachability(&node.net).await?;
+            let failed = reach.unreached.into_iter().filter_map(|it| it.address);
+            stale.extend(failed.filter(|_| reach.reached.is_empty()));
+        }
+        node.stale_addresses.send_replace(stale);
+    }
+}
+
+/// Publishes this node's peer id and addresses when they change, once it has caught up.
+async fn publish(node: &Node, addresses: OwnAddresses, stop: CancellationToken) {
     let (OwnAddresses { reach, known }, net) = (addresses, &node.net);
     let mut schedule = Schedule::default();
     let mut logged: Option<ErrorCode> = None;
@@ -199,7 +234,7 @@ pub(super) async fn run(node: Node, addresses: OwnAddresses, stop: CancellationT
             if is_new {
                 schedule.checked = None;
             }
-            if !net.is_caught_up() || !schedule.is_due(Instant::now(), node.has_alarm().await) {
+            if !node.is_caught_up() || !schedule.is_due(Instant::now(), node.has_alarm().await) {
                 return Some(Ok(None));
             }
             let corrected = node.update_node_entry().await;
@@ -259,6 +294,7 @@ mod tests {
             external: addresses(external),
             rules: DialRules::new(&ranges, &[]),
             accepts_inbound: true,
+            page: None,
         }
     }
 
@@ -292,7 +328,8 @@ mod tests {
             LocalNode {
                 peer_id: UELZEN.to_owned(),
                 addresses: Vec::new(),
-                proof: Some(Signature::from_bytes([7; 64]))
+                proof: Some(Signature::from_bytes([7; 64])),
+                page: None
             }
         );
     }

@@ -39,7 +39,7 @@ impl HeadAge {
 /// node has synced with a peer.
 pub(super) async fn run(node: Node, stop: CancellationToken) {
     let renewing = async {
-        if node.net.caught_up().await.is_err() {
+        if !node.is_caught_up() && node.net.caught_up().await.is_err() {
             return;
         }
         let (mut age, mut logged) = (HeadAge::default(), None);

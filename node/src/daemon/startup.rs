@@ -139,10 +139,12 @@ impl Startup {
             store_view.clone(),
             self.stop.clone(),
         );
+        let mut assets = Assets::new(files, net, book, storage, is_serving, clock, self.timing);
+        assets.offers_files = config.web.offer_files;
         let node = Node::new(
             settings::channel(self.configured),
             home,
-            Assets::new(files, net, book, storage, is_serving, clock, self.timing),
+            assets,
             announcer,
             addresses.as_ref().map(OwnAddresses::subscribe),
             Supervisor::new(self.stop),

@@ -3,11 +3,15 @@
 //! lettre limits each response (100 kB), but not the duration of a session. So every delivery runs
 //! under a timeout, which closes the connection or kills sendmail.
 
+use std::error::Error;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::{Duration, UNIX_EPOCH};
 
+use futures_rustls::rustls;
+use futures_rustls::rustls::pki_types::CertificateDer;
+use futures_rustls::rustls::pki_types::pem::PemObject;
 use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, read_text};
 use kreisnetz_query::MailError;
@@ -26,6 +30,7 @@ use super::compose;
 use super::outbox::{Audience, Message};
 
 const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
+const CERTIFICATE_BYTES_MAX: u64 = 64 * 1024;
 /// The SMTP port that uses implicit TLS instead of STARTTLS (RFC 8314).
 const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -50,6 +55,8 @@ struct Smtp {
     host: String,
     port: u16,
     has_tls: bool,
+    /// The only certificate to accept. If `None`, the machine's authorities decide.
+    pinned: Option<CertificateDer<'static>>,
     /// The credentials for the relay. Always `None` without TLS.
     login: Option<Credentials>,
 }
@@ -127,7 +134,11 @@ impl Smtp {
             (false, true) => Some(read_login(&home.resolve(&mail.password_file))?),
             (false, false) => return Err(MailError::new("cleartext", "")),
         };
+        let is_pinned = mail.tls && !mail.certificate.as_os_str().is_empty();
         Ok(Self {
+            pinned: is_pinned
+                .then(|| read_certificate(&home.resolve(&mail.certificate)))
+                .transpose()?,
             host: host.trim_matches(['[', ']']).to_owned(),
             port,
             has_tls: mail.tls,
@@ -162,28 +173,60 @@ impl Smtp {
     ) -> Result<AsyncSmtpConnection, MailError> {
         let name = ClientId::Domain(from.domain().to_owned());
         // This loads the system's certificate authorities, so a new one needs no restart.
-        let tls = self.has_tls.then(|| TlsParameters::new(self.host.clone()));
+        // A pinned certificate is compared below, before anything but the greeting is sent.
+        let tls = TlsParameters::builder(self.host.clone())
+            .dangerous_accept_invalid_certs(self.pinned.is_some())
+            .dangerous_accept_invalid_hostnames(self.pinned.is_some());
+        let tls = self.has_tls.then(|| tls.build());
         let mut tls = tls.transpose().map_err(|it| MailError::new("tls", it))?;
         let implicit = tls.take_if(|_| self.port == IMPLICIT_TLS_PORT);
         let server = (self.host.as_str(), self.port);
         let mut connection =
             AsyncSmtpConnection::connect_tokio1(server, Some(timeout), &name, implicit, None)
                 .await
-                .map_err(|it| MailError::new("unreachable", it))?;
+                .map_err(|it| connection_error("unreachable", &it))?;
         if let Some(tls) = tls {
             if !connection.can_starttls() {
                 return Err(MailError::new("no_starttls", ""));
             }
             let secured = connection.starttls(tls, &name).await;
-            secured.map_err(|it| MailError::new("tls", it))?;
+            secured.map_err(|it| connection_error("tls", &it))?;
+        }
+        if let Some(pinned) = &self.pinned
+            && !connection.peer_certificate().is_ok_and(|it| it == **pinned)
+        {
+            return Err(MailError::new("other_certificate", ""));
         }
         if let Some(login) = &self.login {
             let mechanisms = [Mechanism::Plain, Mechanism::Login];
+            if connection
+                .server_info()
+                .get_auth_mechanism(&mechanisms)
+                .is_none()
+            {
+                return Err(MailError::new("login_method", ""));
+            }
             let accepted = connection.auth(&mechanisms, login).await;
             accepted.map_err(|it| MailError::new("login", it))?;
         }
         Ok(connection)
     }
+}
+
+/// Converts an error of connecting, which has `cause` unless the relay's certificate was refused.
+fn connection_error(cause: &'static str, error: &lettre::transport::smtp::Error) -> MailError {
+    let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
+    let tls = causes.find_map(|cause| cause.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref());
+    match tls {
+        Some(rustls::Error::InvalidCertificate(why)) => MailError::new("certificate", why),
+        _ => MailError::new(cause, error),
+    }
+}
+
+fn read_certificate(path: &Path) -> Result<CertificateDer<'static>, MailError> {
+    let text = read_text(path, CERTIFICATE_BYTES_MAX).unwrap_or_default();
+    CertificateDer::from_pem_slice(text.as_bytes())
+        .map_err(|_| MailError::new("certificate_file", path.display()))
 }
 
 fn read_login(path: &Path) -> Result<Credentials, MailError> {

@@ -20,9 +20,7 @@ use super::{Node, stopping};
 impl Node {
     /// Starts exporting catalogs as a bundle.
     pub(crate) async fn export(&self, request: ExportRequest) -> Result<Export, Failure> {
-        let permit = Arc::clone(&self.exports)
-            .try_acquire_owned()
-            .map_err(|_| ErrorCode::NodeBusy)?;
+        let permit = self.begin_export()?;
         self.read(move |catalogs| catalogs.export(&request, permit))
             .await
     }

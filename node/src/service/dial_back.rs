@@ -27,7 +27,7 @@ const PEER_SIDE_FAILURES: [DialFailure; 8] = [
 /// Asks a few peers to dial this node, and returns the result for each address.
 ///
 /// An address is reported as untested if every attempt failed because of a problem at the peer.
-pub(super) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
+pub(crate) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, NetworkStopped> {
     let mut peers = net.peers().await?;
     peers.retain(|peer| matches!(peer.link, Link::Connected { .. }));
     // Prefer peers that we dialled directly: they are the most likely to be able to dial out.

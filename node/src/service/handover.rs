@@ -37,10 +37,13 @@ pub(super) struct Handover {
 impl Handler for HandoverRequest {
     async fn handle(self, node: &Node) -> ApiResult<HandoverData> {
         let mut state = node.handover.lock().await;
-        if state.is_none() && node.net.is_caught_up() {
+        if state.is_none() && node.is_caught_up() {
             node.sign_automatic_heads().await?;
         }
-        let Some(head) = node.own_head() else {
+        let Some(head) = node
+            .own_head()
+            .filter(|_| !node.store_view.membership().is_alone())
+        else {
             return Ok(node.respond(HandoverData::default()));
         };
         let handover = match &mut *state {

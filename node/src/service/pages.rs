@@ -5,11 +5,26 @@ use std::io::Read;
 use std::sync::Arc;
 
 use kreisnetz_api::FetchData;
+use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::Web;
-use kreisnetz_query::{PublicView, PublicViews, QueryView};
+use kreisnetz_query::{Offer, PublicView, PublicViews, QueryView};
+use kreisnetz_replica::files::AssetFiles;
 
 use super::Node;
+use crate::assets::Assets;
+
+const NOTICES: &[&str] = &[
+    kreisnetz_search::THESAURUS_NOTICE,
+    kreisnetz_authoring::starter::NOTICE,
+];
+
+impl Offer for Assets {
+    /// Other files are not offered, because that would reveal which ones the staff have downloaded.
+    fn includes(&self, asset: &AssetFiles, is_own: bool) -> bool {
+        (is_own || self.offers_files && asset.is_free) && self.is_stored(&asset.id())
+    }
+}
 
 impl Node {
     pub(crate) async fn page(
@@ -58,21 +73,7 @@ impl Node {
     ) -> Result<kreisnetz_web::Response, Failure> {
         let web = self.web_config();
         self.read_in_public(views, move |view| {
-            let (origin, base_path) = web.public_site().unwrap_or_default();
-            let settings = kreisnetz_web::Settings {
-                language: web.lang.parse().ok(),
-                editing: false,
-                has_mail: false,
-                feedback: String::new(),
-                notices: kreisnetz_search::THESAURUS_NOTICE,
-                base_path: base_path.to_owned(),
-                public: Some(kreisnetz_web::PublicSettings {
-                    origin: origin.to_owned(),
-                    operator: view.operator().unwrap_or_default(),
-                    legal_notice: web.legal_notice.clone(),
-                    privacy_statement: web.privacy_statement.clone(),
-                }),
-            };
+            let settings = public_settings(&web, view, None);
             if let Some(((reference, path), file)) = text {
                 let file = text_file(reference, path, file);
                 return kreisnetz_web::respond_with_text(view, &settings, &request, &file);
@@ -135,8 +136,34 @@ impl Node {
             feedback: feedback.cloned().unwrap_or_default(),
             base_path: base_path.trim_end_matches('/').to_owned(),
             public: None,
-            notices: kreisnetz_search::THESAURUS_NOTICE,
+            notices: NOTICES,
         }
+    }
+}
+
+/// Returns the settings for the public page, or for a site that is `exported` at that time.
+pub(super) fn public_settings(
+    web: &Web,
+    view: &PublicView,
+    exported: Option<Moment>,
+) -> kreisnetz_web::Settings {
+    let (origin, base_path) = web
+        .public_site()
+        .filter(|_| exported.is_none())
+        .unwrap_or_default();
+    kreisnetz_web::Settings {
+        language: web.lang.parse().ok(),
+        notices: NOTICES,
+        base_path: base_path.to_owned(),
+        public: Some(kreisnetz_web::PublicSettings {
+            origin: origin.to_owned(),
+            operator: view.operator(),
+            exported,
+            download_url: web.download_url.clone(),
+            legal_notice: web.legal_notice.clone(),
+            privacy_statement: web.privacy_statement.clone(),
+        }),
+        ..kreisnetz_web::Settings::default()
     }
 }
 

@@ -8,6 +8,7 @@ use kreisnetz_api::health::Component;
 use kreisnetz_api::{PeerItem, Publisher};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::{ChangedSettings, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::NamedAsset;
@@ -37,12 +38,18 @@ impl RunningNode for NodeState {
             mail: self.mail_problem.borrow().clone(),
             picture_error: self.assets.picture_error.borrow().clone(),
             files: self.assets.status(),
+            stale_addresses: self.stale_addresses.borrow().clone(),
             space: self.disk_space.level(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,
                 to_restart: read.needs_restart,
             }),
         })
+    }
+
+    fn own_contact(&self) -> Option<Contact> {
+        let node = self.this_node.as_ref()?.borrow();
+        Contact::of(&node.peer_id, node.addresses.iter().map(String::as_str)).ok()
     }
 
     fn peers(&self) -> Result<Vec<PeerItem>, Failure> {

@@ -284,10 +284,9 @@ impl Node {
                 let is_over = is_exhausted
                     || idle >= STALL_TIMEOUT
                     || may_be_alone && self.net.status().await.map_err(stopping)?.connected == 0;
-                if is_over
-                    && !tally.missing.is_empty()
-                    && !ranks(&self.store_view.derived()).is_empty()
-                {
+                let has_some =
+                    !tally.missing.is_empty() && !ranks(&self.store_view.derived()).is_empty();
+                if is_over && (has_some || membership.is_alone()) {
                     return Ok(tally);
                 }
                 if is_over {

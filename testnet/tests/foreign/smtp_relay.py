@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """An SMTP relay that requires STARTTLS and a login, and refuses mailboxes that begin with "gone".
 
-Usage: smtp_relay.py FOLDER PORT
+Usage: smtp_relay.py FOLDER PORT [ntlm]
 
 Writes its certificate authority to FOLDER/ca.pem, prints "ready", and appends each message to
-FOLDER/mail.jsonl, as parsed by the email package. Exits when stdin is closed.
+FOLDER/mail.jsonl, as parsed by the email package. Exits when stdin is closed. A FOLDER/relay.pem
+that exists is used as the key and certificate. With `ntlm`, no other login is offered.
 """
 
 import datetime
@@ -61,6 +62,11 @@ class Handler:
         return "250 OK"
 
 
+class NtlmHandler(Handler):
+    async def auth_NTLM(self, server, args):
+        return AuthResult(success=False)
+
+
 def authenticate(server, session, envelope, mechanism, data):
     return AuthResult(success=(data.login, data.password) == (b"node", b"se:cret"), handled=False)
 
@@ -70,6 +76,8 @@ if not (folder / "relay.pem").exists():
 context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
 context.load_cert_chain(folder / "relay.pem")
 options = dict(tls_context=context, require_starttls=True, auth_required=True, authenticator=authenticate)
-Controller(Handler(), hostname="127.0.0.1", port=port, server_hostname="localhost", ready_timeout=400, **options).start()
+is_ntlm = sys.argv[3:] == ["ntlm"]
+options["auth_exclude_mechanism"] = ["PLAIN", "LOGIN"] if is_ntlm else []
+Controller(NtlmHandler() if is_ntlm else Handler(), hostname="127.0.0.1", port=port, server_hostname="localhost", ready_timeout=400, **options).start()
 print("ready", flush=True)
 sys.stdin.read()

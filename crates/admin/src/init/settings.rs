@@ -4,12 +4,12 @@ use std::io::ErrorKind;
 use std::os::unix::fs::PermissionsExt;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::config::CONFIG_BYTES_MAX;
+use kreisnetz_home::{Home, PLAIN_MODE, io_failure, read_text, replace};
 use toml_edit::{Array, DocumentMut, Item, Value, table};
 
 use super::plan::Plan;
 use crate::init::InitRequest;
-use kreisnetz_home::config::CONFIG_BYTES_MAX;
-use kreisnetz_home::{Home, PLAIN_MODE, io_failure, read_text, replace};
 
 const HEADER: &str = "# Settings of this node; every other key has its default.\n";
 
@@ -31,10 +31,7 @@ pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<
         set("proxy", "url", request.proxy.as_str().into());
     }
     if let Some(founder) = &request.found {
-        for (key, list) in [
-            ("external", &founder.addresses),
-            ("listen", &founder.listen),
-        ] {
+        for (key, list) in [("external", &founder.external), ("listen", &founder.listen)] {
             if !list.is_empty() {
                 set("network", key, Array::from_iter(list).into());
             }

@@ -17,7 +17,7 @@ counts-yes = ja
 counts-unknown = noch nicht: Identität hier nicht bekannt
 counts-mismatch = nein: die Identität hat einen anderen AGS
 
-pending-none = Kein Kreis wartet auf Aufnahme.
+pending-none = Kein Kreis wartet auf Aufnahme. Eine Einladung erhalten Sie mit: kreisnetz einladen
 pending-unnamed = eine Identität, die hier noch nicht bekannt ist
 pending-state = Zustand
 pending-lacks = Es fehlt

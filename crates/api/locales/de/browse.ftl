@@ -164,3 +164,4 @@ help-topic-all =
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 man-topic-all = ALLE BEFEHLE
+first-step = Beginnen Sie mit Ihrem Softwareverzeichnis: kreisnetz veröffentlichen software.xlsx --starter

@@ -39,7 +39,8 @@ charter-take-go-on = Diese Satzung ist Ihre erste, oder es fehlen Unterschriften
 warning-charter_no_node = Hier ist kein Knoten dieses Netzes eingerichtet. Die Datei wurde daher nicht mit der geltenden Satzung verglichen, und ausscheidende Mitglieder werden nicht genannt
 warning-bundle_charter = Die Datei enthielt eine neue Fassung der Satzung: kreisnetz satzung
 warning-charter_two_trustees = Zwei Kreise als Treuhänder müssen sich stets einig sein; fällt einer aus, ist keine Entscheidung mehr möglich. Empfohlen sind drei
-hint-already_initialised-address = die Adresse ändern: kreisnetz config set network.external /ip4/ADRESSE/tcp/4480
+hint-already_initialised-address = die Adresse ändern: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    eine interne IP-Adresse muss außerdem in network.private_ranges stehen
 warning-charter_no_address = Für den neuen Treuhänder { $where } ist keine Adresse bekannt; beitretende Knoten können ihn nicht anwählen. Nimmt er Verbindungen an, erstellen Sie den Vorschlag neu mit --address { $where }=ADRESSE
 status-charter = Satzung
 status-charter-version = Fassung { $version }, Treuhänder: { $trustees }

@@ -32,7 +32,8 @@ note-old = Hinweis: Stand der Daten: { $as_of }; aktualisieren mit: kreisnetz ab
 
 error-not_found-invitation = Für eine Einladung ist keine Adresse eines Mitglieds bekannt
 hint-not_found-invitation =
-    die öffentliche Adresse dieses Knotens angeben: kreisnetz config set network.external /ip4/ADRESSE/tcp/4480
+    die öffentliche Adresse dieses Knotens angeben: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    eine interne IP-Adresse muss außerdem in network.private_ranges stehen
     danach den Knoten neu starten; er veröffentlicht die Adresse nach wenigen Sekunden
     ohne Verbindung eine Datei weitergeben: kreisnetz export bundle -o DATEI
 error-usage-invitation = Die Einladung ist unvollständig oder beschädigt
@@ -94,8 +95,9 @@ help-command-connect =
 
     Prüft und speichert die Satzung und alle Kataloge. Sie brauchen dafür weder
     Identität noch Schlüssel oder Server. HTTPS_PROXY wird beachtet. Statt einer
-    Einladung können Sie die https://-Adresse der öffentlichen Seite eines
-    Mitglieds oder eine Bündeldatei angeben. --dry-run prüft nur die Satzung.
+    Einladung können Sie die Adresse der öffentlichen Seite eines Mitglieds,
+    auch einer exportierten, oder eine Bündeldatei angeben. --dry-run prüft nur
+    die Satzung.
 
     Sind Sie schon verbunden, ergänzt eine neue Einladung die Adressen.
     „abgleichen“ aktualisiert die Daten; zum Veröffentlichen dient „init“.
@@ -113,3 +115,7 @@ help-command-sync =
 
 help-examples-sync =
     kreisnetz abgleichen
+warning-from_site = Kein Knoten hat geantwortet; die Kataloge stammen von der Website { $where } und haben den Stand ihres letzten Exports.
+error-hash_mismatch-site = Die Kataloge unter { $url } sind beschädigt oder wurden nach dem Signieren verändert; nichts wurde gespeichert
+hint-hash_mismatch-site = den Betreiber der Website benachrichtigen oder ein Mitglied um eine Einladung bitten
+hint-no_holder-site = später wiederholen, oder die Dateien auf der Website { $url } suchen

@@ -336,7 +336,11 @@ edit-refused-login =
     Für die IT: Der Webserver muss genau einen Header Remote-User mit dem Anmeldenamen senden.
 edit-refused-role =
     Sie sind angemeldet, dürfen aber keine Einträge bearbeiten. Bitte wenden Sie sich an die IT.
-    Für die IT: Der Name oder eine Gruppe muss in web.editors oder web.approvers stehen.
+    Für die IT: Der Webserver hat den Namen { $name } und { $count ->
+        [0] keine Gruppe
+        [one] die Gruppe { $groups }
+       *[other] die Gruppen { $groups }
+    } übermittelt. Der Name oder eine Gruppe muss in web.editors oder web.approvers stehen. Erscheinen mehrere Gruppen als eine, setzen Sie web.group_separator.
 edit-refused-link =
     Dieser Link wurde bereits verwendet oder ist abgelaufen. Gespeicherte Vorschläge bleiben erhalten.
     Einen neuen Link erhalten Sie mit: kreisnetz web --edit

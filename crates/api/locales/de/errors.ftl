@@ -265,3 +265,5 @@ error-import_invalid-no_drafts = { $file } enthält keine Datei mit der Endung .
 hint-import_invalid-no_drafts = um einen Ordner mit publiccode.yml-Dateien zu spiegeln, ergänzen Sie --source QUELLE
 error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur für die letzte Veröffentlichung
 warning-recover_files = Die Wiederherstellung ist abgeschlossen, aber die Dateien wurden nicht aus der Sicherung übernommen: { $where }
+error-config_invalid-file_system = { $home } liegt auf einem Dateisystem der Art { $name }, das sich nicht für den Datenordner eignet ({ $why })
+hint-config_invalid-file_system = ein lokales Linux-Dateisystem wie ext4 verwenden, das Rechte, Sperren und Sockets kennt; in WSL keinen Ordner unter /mnt/c

@@ -88,6 +88,7 @@ help-examples-peers =
     kreisnetz verbindungen
 
 help-examples-export =
+    kreisnetz exportieren site website
     kreisnetz exportieren bundle -o kataloge.bundle
     kreisnetz exportieren dcat -o katalog.ttl
 

@@ -112,3 +112,7 @@ check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ih
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-disputed = zwei Mitglieder beanspruchen den AGS von { $names }
 check-disputed-hint = die echte Identität am Telefon klären: kreisnetz zeige { $first }/
+check-address_stale = andere Mitglieder erreichen diesen Knoten nicht unter { $addresses }
+check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: kreisnetz doctor
+check-site_outdated = die zuletzt exportierte Website enthält Einträge, die inzwischen gelöscht, gesperrt oder zurückgerufen wurden: { $names }
+check-site_outdated-hint = erneut exportieren und hochladen: kreisnetz exportieren site ORDNER

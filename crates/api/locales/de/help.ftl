@@ -104,6 +104,7 @@ help-command-publish =
       --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
                            Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
                            (C17=TEXT), Blatt=NAME, Kopfzeile=3, Kodierung=cp850
+      --starter            das mitgelieferte Verzeichnis (27 Produkte) spiegeln
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            bestätigen, dass Ihre Einträge noch zutreffen
@@ -325,12 +326,13 @@ help-command-backup =
     Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.
 
 help-command-export =
-    kreisnetz export bundle -o DATEI: speichert signierte Kataloge in einer Datei
+    kreisnetz export: gibt Kataloge als Website oder als Datei aus
 
-    Für einen Kreis ohne Netz und für das Archiv. Jeder Katalog darin ist
-    signiert, die Datei selbst nicht. Sie wird beim Schreiben geprüft.
+      export site ORDNER   die öffentliche Seite samt signierten Katalogen, für
+                           jeden Webserver; ersetzt einen früheren Export
 
-      export bundle        alle Kataloge, in denen hier gesucht wird
+      export bundle        alle signierten Kataloge in einer Datei, für einen
+                           Kreis ohne Netz und für das Archiv
       --publisher KREIS    nur von diesem Kreis; mehrfach möglich
       -o DATEI             Zieldatei; überschreiben mit --yes
 
@@ -373,7 +375,7 @@ help-command-charter =
         --without-majority       obwohl Unterschriften fehlen
 
     Mehr als die Hälfte der Treuhänder unterzeichnet. Ein Kreis kann ein Netz allein
-    gründen und ist dann einziger Treuhänder. Anleitung: docs/founding.md
+    gründen und ist dann einziger Treuhänder. Anleitung: docs/de/handbuch.md
 
 help-command-paper =
     kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
@@ -507,7 +509,7 @@ help-topic-reachability =
     nennt, und nur veröffentlicht, wenn network.external sie außerdem nennt.
 
     Kreise, aus deren Netz nur HTTPS hinausführt, erreichen Ihren Knoten über Ihren
-    Webserver: network.https_listen, beschrieben in docs/running.md.
+    Webserver: network.https_listen, beschrieben in docs/de/handbuch.md.
 
 help-topic-recovery =
     Wiederherstellung

@@ -67,7 +67,7 @@ hint-config_invalid =
     kreisnetz config check
     kreisnetz config show --origin
 hint-config_invalid-no_socket = die Datei verschieben oder mit { $key } einen anderen Pfad wählen
-hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128
+hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128; aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
 hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-key_log = unset { $key }

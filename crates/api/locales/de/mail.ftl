@@ -39,6 +39,10 @@ check-mail =
         [timeout] der Mailserver oder sendmail antwortet nicht rechtzeitig
         [no_starttls] der Mailserver bietet keine Verschlüsselung (STARTTLS) an
         [tls] die verschlüsselte Verbindung zum Mailserver ist gescheitert ({ $detail })
+        [certificate] dieser Rechner erkennt das Zertifikat des Mailservers nicht an ({ $detail })
+        [other_certificate] der Mailserver zeigt ein anderes Zertifikat als das in mail.certificate
+        [certificate_file] die Datei { $detail } ist nicht lesbar oder enthält kein Zertifikat
+        [login_method] der Mailserver bietet keine Anmeldung mit Kennwort (PLAIN oder LOGIN) an, sondern nur NTLM, Kerberos oder gar keine
         [login] die Anmeldung am Mailserver ist gescheitert ({ $detail })
         [cleartext] ohne Verschlüsselung sendet der Knoten kein Kennwort an den Mailserver
         [password_file] die Datei { $detail } ist nicht lesbar oder beginnt nicht mit Name:Kennwort
@@ -56,7 +60,11 @@ check-mail-hint =
         [unreachable] mail.relay und die Firewall prüfen; einen Test sendet: kreisnetz doctor
         [timeout] den Betreiber des Mailservers fragen; zu sendmail: kreisnetz hilfe mail
         [no_starttls] einen Port mit STARTTLS eintragen, oder in einem vertrauenswürdigen Netz: kreisnetz config set mail.tls false
-        [tls] in mail.relay den Namen aus dem Zertifikat eintragen; eine eigene Zertifizierungsstelle nach /usr/local/share/ca-certificates legen und sudo update-ca-certificates aufrufen
+        [tls] den Port in mail.relay prüfen: 465 nutzt TLS von Anfang an, alle anderen STARTTLS
+        [certificate] ein selbst signiertes oder internes Zertifikat als PEM-Datei speichern und festlegen: kreisnetz config set mail.certificate DATEI; sonst in mail.relay den Namen aus dem Zertifikat eintragen
+        [other_certificate] den Betreiber des Mailservers fragen, ob es erneuert wurde, dann die Datei ersetzen
+        [certificate_file] das Zertifikat im PEM-Format speichern und die Datei für den Benutzer des Knotens lesbar machen
+        [login_method] vom Betreiber des Mailservers die Standardauthentifizierung über TLS erlauben lassen, oder diesen Rechner nach seiner Adresse zulassen und mail.password_file leeren
         [login] Name und Kennwort in der Datei aus mail.password_file berichtigen, dann: sudo systemctl reload kreisnetz
         [cleartext] kreisnetz config set mail.tls true
         [password_file] eine Zeile Name:Kennwort hineinschreiben und die Datei für den Benutzer des Knotens lesbar machen

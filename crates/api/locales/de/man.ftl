@@ -19,4 +19,4 @@ man-files-list =
     /etc/kreisnetz/config.toml    Einstellungen des Rechners, mit Erläuterungen
     /var/lib/kreisnetz            Datenordner
     /var/backups/kreisnetz        tägliche Sicherungen
-    /usr/share/doc/kreisnetz      Anleitungen; Einstieg: docs/operating.md
+    /usr/share/doc/kreisnetz      Anleitungen; Einstieg: docs/de/handbuch.md

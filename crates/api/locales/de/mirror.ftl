@@ -1,6 +1,6 @@
 ## Mirrored entries
 
-mirror-mark = gespiegelt aus { $source }, nicht vom Hersteller signiert
+mirror-mark = Angaben aus { $source }, nicht vom Hersteller bestätigt
 mirror-column = Herkunft
 compare-mirrored_from = Gespiegelt aus
 warning-mirrored = Dieser Eintrag ist aus { $where } gespiegelt. Der Hersteller hat ihn nicht signiert.

@@ -195,7 +195,7 @@ status-fine =
     }
 status-explained = Erläuterung: { $commands }
 
-peers-none = Noch ist kein anderer Knoten bekannt.
+peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: kreisnetz einladen
 peer-connected = verbunden
 peer-dialling = wird verbunden
 peer-backoff = später erneut
@@ -284,7 +284,7 @@ head-linked = lückenlos
 head-gap = Lücke
 head-oldest = ältester hier
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
-adoptions-next-none = Weiter: kreisnetz suche WORT
+adoptions-next-none = Weiter: kreisnetz veröffentlichen software.xlsx · kreisnetz suche WORT
 adoptions-count =
     { $count ->
         [one] 1 Nachnutzung
@@ -439,3 +439,4 @@ no = nein
 edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: kreisnetz veröffentlichen { $path }
 edit-again = Erneut bearbeiten? [J/n]
 publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen software.xlsx. Einen Eintrag schreiben: kreisnetz neu ART
+publish-next-alone = Weiter: kreisnetz web · kreisnetz exportieren site ORDNER · kreisnetz einladen

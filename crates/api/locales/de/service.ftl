@@ -5,7 +5,7 @@ service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträ
 warning-renew_credential = Der Knoten erhält seinen Signierschlüssel als Credential von systemd. Erneuern Sie es jetzt: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
 error-key_missing-credential = Der Signierschlüssel ist ein Credential von systemd, das dieser Prozess nicht erhalten hat
 hint-key_missing-renew = das Credential erneuern: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
-hint-key_missing-credential = die Unit kreisnetz benötigt LoadCredentialEncrypted=; siehe maintenance.md, „The signing key as a credential“
+hint-key_missing-credential = die Unit kreisnetz benötigt LoadCredentialEncrypted=; siehe docs/de/handbuch.md, „Den Signaturschlüssel verschlüsseln“
 
 check-backup_old =
     { $day ->

@@ -43,7 +43,7 @@ error-usage-table_map = „{ $value }“ passt nicht zur Tabelle
 hint-usage-table_map =
     eine Spalte: C=FELD oder "ÜBERSCHRIFT=FELD", mit Name, Hersteller, Webseite, Quelltext, Kurzbeschreibung, Langbeschreibung, "Öffentliche Bemerkung", Aufgabe, Status, Dienstleister, Betriebsmodell, Beschaffung, Vertragsende, Eigenentwicklung, Veröffentlichen, Vertraulich oder - für keines
     ein Betrag: C=jährlich, einmalig oder monatlich, bei Bedarf gefolgt von ,Tsd und ,netto
-    eine Zeile: 17=ja oder 17=nein; eine Zelle: C17=TEXT; die Datei: Blatt=NAME, Kopfzeile=3, Kodierung=cp850
+    eine Zeile: 17=ja oder 17=nein; eine Zelle: C17=TEXT; die Datei: Blatt=NAME, Kopfzeile=3, Kodierung=cp850, vorschlagen=Aufgabe
 problem-table_cost_heading = Unklar ist, ob dies Euro brutto sind und ob sie einmalig oder jährlich anfallen; bitte legen Sie das fest
 problem-table_hidden_column = Die Spalte ist ausgeblendet und wird nur gelesen, wenn Sie das festlegen
 problem-table_group = Über dieser Überschrift steht „{ $actual }“; bitte legen Sie fest, was die Spalte enthält
@@ -111,3 +111,4 @@ edit-table-correct = Korrigieren
 problem-table_colours = Farben, etwa in Zeile { $actual }, werden nicht ausgewertet. Stehen sie für einen Status oder für Vertrauliches, berichtigen Sie die Zeilen oder lassen Sie sie weg
 problem-table_other_headings = Weggelassen: Zeile { $actual } hat andere Überschriften. Lesen Sie diese Zeilen gesondert ein, mit jener Zeile als Kopfzeile
 problem-table_continued = „{ $actual }“ wird nicht übernommen, weil die nächste Zeile einen Betrag ohne Namen enthält; tragen Sie die Summe ein
+problem-table_no_task = Keine Spalte wird als Aufgabe gelesen, daher stehen die Produkte auf keiner Aufgabenseite. Vorschläge in dieser Vorschau erhalten Sie mit: --map vorschlagen=Aufgabe

@@ -84,3 +84,4 @@ notice-contract-alternatives = Für die Aufgabe sind außerdem im Einsatz: { $li
 notice-contract-others = Um dieselbe Zeit laufen auch anderswo Verträge darüber aus: { $list }.
 task-offered = Zur Aufgabe eingetragen: { $names }.
 web-nothing-else = Darüber hinaus gibt es keinen Treffer zu „{ $value }“
+task-mirrors = In Verzeichnissen genannt, ungeprüft

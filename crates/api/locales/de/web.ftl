@@ -151,7 +151,7 @@ web-key-data = Eckdaten
 web-licence-permissive = frei nutzbar und veränderbar
 web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
 web-licence-public-domain = frei, ohne Bedingungen
-web-licence-open-data = frei nutzbar, meist mit Quellenangabe
+web-licence-open-data = frei nutzbar; die Lizenz kann eine Quellenangabe verlangen
 web-licence-not-open = Bedingungen beim Herausgeber erfragen
 web-licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
 licence-unstated = Lizenz nicht angegeben
@@ -372,7 +372,7 @@ web-info-text-about =
     Jeder Kreis führt seinen eigenen Katalog und signiert ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, meldet das selbst.
     Die Signatur belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
     # Wie die Kosten berechnet werden
-    Die Kosten für fünf Jahre umfassen die einmaligen und das Fünffache der jährlichen Kosten, brutto und ohne eigenes Personal. Nur Preise je Einwohner sind auf unseren Kreis umgerechnet. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
+    Jeder Kreis nennt, was er einmalig und jährlich zahlt, brutto und ohne eigenes Personal. Ab drei Kreisen zeigen wir zusätzlich den mittleren Wert (Median).
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Ihre Suche verlässt unser Haus nicht.
     # Fragen und Anregungen
@@ -418,10 +418,6 @@ web-public-privacy = Datenschutz
 web-public-feed = Neue Einträge
 web-public-files = Sie erhalten die Dateien so, wie sie veröffentlicht wurden, ohne Virenprüfung.
 web-public-files-elsewhere = So erhalten Sie die Dateien
-web-public-connect = Daten nutzen
-web-public-connect-text = Mit dem freien Programm kreisnetz laden Sie alle Kataloge auf Ihren Rechner, prüfen die Signaturen und rufen Dateien ab. Ein Konto brauchen Sie dafür nicht.
-web-public-connect-none = Zurzeit gibt es keine Einladung, weil kein Mitglied eine Adresse veröffentlicht hat.
-web-public-connect-join = Kreise und Gemeinden, die selbst veröffentlichen möchten, fahren danach fort mit:
 web-public-invitation = Einladung als Text
 web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
 web-public-text-about =
@@ -431,11 +427,11 @@ web-public-text-about =
     # Woher die Angaben kommen
     Jedes Mitglied führt seinen eigenen Katalog, signiert ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Signatur belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
     # Wie die Kosten berechnet werden
-    Die Kosten für fünf Jahre umfassen die einmaligen und das Fünffache der jährlichen Kosten, brutto und ohne eigenes Personal. Jeder Kreis zählt einmal. Ab drei Angaben zeigen wir den mittleren Wert (Median) und nennen Ausreißer gesondert.
+    Jeder Kreis nennt, was er einmalig und jährlich zahlt, brutto und ohne eigenes Personal. Ab drei Kreisen zeigen wir zusätzlich den mittleren Wert (Median).
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Für unseren Webserver gilt unsere Datenschutzerklärung.
     # Fragen und Hinweise
-    Unsere Anschrift finden Sie im Impressum.
+    Bitte schreiben Sie uns.
 web-public-text-easy =
     Diese Seite heißt kreisnetz.
     Viele Land-Kreise haben gute Ideen.
@@ -461,3 +457,38 @@ web-public-text-accessibility =
     # Barrieren melden
     Bitte teilen Sie uns mit, was Sie nicht nutzen können. Unsere Anschrift finden Sie im Impressum. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schlichtungsstelle des Landes wenden.
 web-by-topic = Nach Handlungsfeld
+web-public-lead = Hier zeigen Kreise, welche Software sie einsetzen, was sie kostet und was andere nachnutzen können. Herausgeber dieser Seite: { $value }.
+web-public-files-at = Dateien bei { $value } abrufen
+web-archive-only = nur im ZIP-Archiv
+web-index = A bis Z
+web-index-title = Alles von A bis Z
+web-index-lead = Alle Lösungen, Produkte und Aufgaben. Mit Strg+F durchsuchen Sie die Liste.
+web-exported = Auszug vom { $value }. Spätere Änderungen und Rückrufe sind nicht enthalten.
+web-first-step = Bisher hat kein Kreis seine Software eingetragen. Beginnen Sie mit unserem Softwareverzeichnis; eine vorhandene Tabelle genügt.
+web-first-step-link = Softwareverzeichnis einlesen
+web-alone = Bisher nimmt kein anderer Kreis teil. Von der IT erhalten Sie eine Einladung, die Sie an einen Nachbarkreis weitergeben können.
+web-join = Mitmachen
+web-join-title = So macht Ihr Kreis mit
+web-join-short = Mitglieder erfahren von neuen Versionen und Rückrufen und können alle anderen Kreise fragen.
+web-join-text =
+    Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
+    # Was Ihr Kreis davon hat
+    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können. Den Entwurf einer Beschlussvorlage erhalten Sie dazu.
+    Software, Konzepte und Vertragsmuster anderer Kreise können Sie nachnutzen. Ihre eigenen Ergebnisse bleiben verfügbar, auch wenn eine Förderung endet.
+    Aus Ihrer Softwareliste wird ein Verzeichnis, das Sie rechtzeitig an auslaufende Verträge erinnert.
+    # Was es kostet
+    Das Programm ist freie Software. Lizenzkosten und Mitgliedsbeiträge fallen nicht an.
+    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben und bestätigt sie einmal im Jahr; für den Anfang genügt eine vorhandene Tabelle.
+    # Was Sie entscheiden
+    Sie bestimmen, was Ihr Kreis veröffentlicht. Alles Veröffentlichte ist öffentlich, auch Preise. Personenbezogene Daten gehören nicht hinein.
+    Teilnehmende Kreise bestätigen, dass die Anfrage aus Ihrem Haus stammt. Sie können jederzeit wieder austreten.
+web-join-contact = An wen Sie sich wenden
+web-join-it = Für Ihre IT
+web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
+web-join-ask = Das Installationspaket und das Handbuch erhalten Sie auf Anfrage von uns.
+web-join-download = Programm herunterladen
+web-join-connect = Dieser Befehl lädt alle Kataloge und prüft ihre Signaturen. Danach ruft das Programm auch die Dateien aller Mitglieder ab.
+web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
+web-join-bundle = Alle signierten Kataloge als Datei
+web-health-address_stale = Andere Kreise erreichen uns unter unserer Adresse nicht.
+web-health-site_outdated = Unsere exportierte Website zeigt noch Einträge, die gelöscht oder zurückgerufen wurden.

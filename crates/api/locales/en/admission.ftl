@@ -17,7 +17,7 @@ counts-yes = yes
 counts-unknown = not yet: identity not known here
 counts-mismatch = no: the identity has another key
 
-pending-none = No county is waiting for admission.
+pending-none = No county is waiting for admission. To invite one: kreisnetz invite
 pending-unnamed = an identity that is not known here yet
 pending-state = State
 pending-lacks = Missing

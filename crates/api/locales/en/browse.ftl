@@ -155,3 +155,4 @@ help-topic-all =
     More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 man-topic-all = ALL COMMANDS
+first-step = Begin with your own software list: kreisnetz publish software.xlsx --starter

@@ -39,7 +39,8 @@ charter-take-go-on = The trustees of this node's charter have not approved this 
 warning-charter_no_node = there is no node of this network here, so the file was not compared with the charter in force, and members that would lapse are not listed
 warning-bundle_charter = the bundle brought a new version of the charter: kreisnetz charter show
 warning-charter_two_trustees = two counties as trustees must always agree, and are stuck when one falls silent. Three are advised
-hint-already_initialised-address = to change the address: kreisnetz config set network.external /ip4/ADDRESS/tcp/4480
+hint-already_initialised-address = to change the address: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    an internal IP address must also be in network.private_ranges
 warning-charter_no_address = no address is known for the new trustee { $where }, so joining nodes cannot dial it. If it accepts connections, propose again with --address { $where }=ADDRESS
 status-charter = Charter
 status-charter-version = version { $version }, trustees: { $trustees }

@@ -32,7 +32,8 @@ note-old = note: data as of { $as_of }; to refresh it: kreisnetz sync
 
 error-not_found-invitation = no address of a member is known, so there is nothing to invite to
 hint-not_found-invitation =
-    name the public address of this node: kreisnetz config set network.external /ip4/ADDRESS/tcp/4480
+    name the public address of this node: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    an internal IP address must also be in network.private_ranges
     then restart the node; it publishes the address within seconds
     without a connection, pass on a file: kreisnetz export bundle -o FILE
 error-usage-invitation = the invitation is incomplete or damaged
@@ -93,8 +94,8 @@ help-command-connect =
 
     Verifies the charter and every catalog, stores them, and exits. You need no
     identity, key or server. HTTPS_PROXY is respected. Instead of an invitation
-    you can give the https:// address of a member's public page, or a bundle
-    file. --dry-run verifies only the charter.
+    you can give the address of a member's public page or exported site, or a
+    bundle file. --dry-run verifies only the charter.
 
     If you are already connected, a new invitation adds its addresses.
     "sync" refreshes the data, and "init" lets you publish.
@@ -112,3 +113,7 @@ help-command-sync =
 
 help-examples-sync =
     kreisnetz sync
+warning-from_site = No node answered, so the catalogs come from the site { $where }. They are as old as its last export.
+error-hash_mismatch-site = the catalogs at { $url } are damaged or were changed after they were signed; nothing was stored
+hint-hash_mismatch-site = tell the operator of the site, or ask a member for an invitation
+hint-no_holder-site = try again later, or look for the files on the site { $url }

@@ -336,7 +336,11 @@ edit-refused-login =
     For IT: the web server must send exactly one Remote-User header with the login name.
 edit-refused-role =
     You are signed in but may not edit entries. Please contact IT.
-    For IT: the name or a group must be listed in web.editors or web.approvers.
+    For IT: the web server passed the name { $name } and { $count ->
+        [0] no group
+        [one] the group { $groups }
+       *[other] the groups { $groups }
+    }. The name or a group must be listed in web.editors or web.approvers. If several groups appear as one, set web.group_separator.
 edit-refused-link =
     This link has already been used or has expired. Saved proposals are kept.
     To get a new link, run: kreisnetz web --edit

@@ -248,3 +248,5 @@ error-import_invalid-no_drafts = { $file } contains no .toml file
 hint-import_invalid-no_drafts = to mirror a folder of publiccode.yml files, add --source NAME
 error-not_found-undo = there is nothing to undo; only the last publication can be undone
 warning-recover_files = the recovery is complete, but the files were not taken from the backup: { $where }
+error-config_invalid-file_system = { $home } is on a { $name } file system, which is unsuitable for the data folder ({ $why })
+hint-config_invalid-file_system = use a local Linux file system such as ext4, which has permissions, locks and sockets; in WSL, not a folder below /mnt/c

@@ -88,6 +88,7 @@ help-examples-peers =
     kreisnetz peers
 
 help-examples-export =
+    kreisnetz export site website
     kreisnetz export bundle -o catalogs.bundle
     kreisnetz export dcat -o catalog.ttl
 

@@ -112,3 +112,7 @@ check-files_lost = the node runs, but these files were removed or replaced: { $f
 check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
 check-disputed = two members claim the AGS of { $names }
 check-disputed-hint = establish the genuine identity by telephone: kreisnetz show { $first }/
+check-address_stale = other members cannot reach this node at { $addresses }
+check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: kreisnetz doctor
+check-site_outdated = the last exported site holds entries that have since been erased, blocked or recalled: { $names }
+check-site_outdated-hint = export it again and upload it: kreisnetz export site FOLDER

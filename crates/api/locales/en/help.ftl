@@ -101,6 +101,7 @@ help-command-publish =
       --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
                            amount (D=yearly,thousands,net), a row (17=no), a cell
                            (C17=TEXT), sheet=NAME, headings=3 or encoding=cp850
+      --starter            also mirror the built-in directory of 27 products
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm that your unchanged entries are still accurate
@@ -321,6 +322,9 @@ help-command-backup =
 help-command-export =
     kreisnetz export: export catalogs
 
+      export site FOLDER   the public page as plain files for any web server, with
+                           the signed catalogs; replaces an earlier export
+
       export bundle -o FILE   all searchable catalogs, for offline transfer or
                            archiving. Each catalog is signed, and verified while
                            the file is written
@@ -365,7 +369,7 @@ help-command-charter =
         --without-majority        apply it even if signatures are missing
 
     A majority of the trustees must sign. To found a network, with you as its
-    only trustee, see docs/founding.md.
+    only trustee, see docs/manual.md.
 
 help-command-paper =
     kreisnetz paper REF… -o FILE: write a decision paper for the council
@@ -495,7 +499,7 @@ help-topic-reachability =
     published only if they are also in network.external.
 
     Counties that allow only outbound HTTPS can reach your node through your web
-    server. See network.https_listen in docs/running.md.
+    server. See network.https_listen in docs/manual.md.
 
 help-topic-recovery =
     Recovery

@@ -67,7 +67,7 @@ hint-config_invalid =
     kreisnetz config check
     kreisnetz config show --origin
 hint-config_invalid-no_socket = move the file away, or name another path with { $key }
-hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128
+hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128; from a wpad.dat or .pac file, take the host and port after PROXY
 hint-config_invalid-proxy_password = write the name and the password that the proxy wants into the file
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-key_log = unset { $key }

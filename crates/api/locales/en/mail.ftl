@@ -39,6 +39,10 @@ check-mail =
         [timeout] the mail server or sendmail does not respond in time
         [no_starttls] the mail server does not offer encryption (STARTTLS)
         [tls] the encrypted connection to the mail server failed ({ $detail })
+        [certificate] this machine does not accept the certificate of the mail server ({ $detail })
+        [other_certificate] the mail server shows another certificate than the one in mail.certificate
+        [certificate_file] the file { $detail } is unreadable or contains no certificate
+        [login_method] the mail server offers no login with a password (PLAIN or LOGIN), but only NTLM, Kerberos or none
         [login] the login at the mail server failed ({ $detail })
         [cleartext] the node sends no password to the mail server without encryption
         [password_file] the file { $detail } is unreadable or does not begin with name:password
@@ -56,7 +60,11 @@ check-mail-hint =
         [unreachable] check mail.relay and the firewall; to send a test: kreisnetz doctor
         [timeout] ask the operator of the mail server; about sendmail: kreisnetz help mail
         [no_starttls] use a port with STARTTLS, or in a trusted network: kreisnetz config set mail.tls false
-        [tls] use the name from the certificate in mail.relay; copy your own certificate authority to /usr/local/share/ca-certificates and run sudo update-ca-certificates
+        [tls] check the port in mail.relay: 465 uses TLS from the start, all others use STARTTLS
+        [certificate] if it is self-signed or internal, save it as a PEM file and pin it: kreisnetz config set mail.certificate FILE; otherwise use the name from the certificate in mail.relay
+        [other_certificate] ask the operator of the mail server whether it was renewed, then replace the file
+        [certificate_file] save the certificate in PEM format, and make the file readable for the node's user
+        [login_method] have the operator of the mail server allow basic authentication over TLS, or admit this machine by its address and empty mail.password_file
         [login] correct the name and password in the file named by mail.password_file, then: sudo systemctl reload kreisnetz
         [cleartext] kreisnetz config set mail.tls true
         [password_file] write one line name:password into it, and make it readable for the node's user

@@ -19,4 +19,4 @@ man-files-list =
     /etc/kreisnetz/config.toml    system-wide settings, with descriptions
     /var/lib/kreisnetz            data folder
     /var/backups/kreisnetz        daily backups
-    /usr/share/doc/kreisnetz      manuals; start with docs/operating.md
+    /usr/share/doc/kreisnetz      manuals; start with docs/manual.md

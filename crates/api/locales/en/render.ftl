@@ -205,7 +205,7 @@ status-fine =
     }
 status-explained = Explanation: { $commands }
 
-peers-none = No other node is known yet.
+peers-none = No other node is known yet. To invite a county: kreisnetz invite
 peer-connected = connected
 peer-dialling = dialling
 peer-backoff = retried later
@@ -294,7 +294,7 @@ head-linked = linked
 head-gap = gap
 head-oldest = oldest held
 adoptions-none = This county has adopted nothing yet.
-adoptions-next-none = Next: kreisnetz search WORD
+adoptions-next-none = Next: kreisnetz publish software.xlsx · kreisnetz search WORD
 adoptions-count =
     { $count ->
         [one] 1 adoption
@@ -449,3 +449,4 @@ no = no
 edit-kept = Your text is kept. To publish it later: kreisnetz publish { $path }
 edit-again = Edit it again? [Y/n]
 publish-what = Name what to publish, such as: kreisnetz publish software.xlsx. To write an entry: kreisnetz new KIND
+publish-next-alone = Next: kreisnetz web · kreisnetz export site FOLDER · kreisnetz invite

@@ -5,7 +5,7 @@ service-status = { $state }: { $county }, connected nodes: { $peers }, entries: 
 warning-renew_credential = the node gets its signing key as a credential from systemd. Renew that now: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
 error-key_missing-credential = the signing key is a credential of systemd, and this process was not given it
 hint-key_missing-renew = renew the credential: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
-hint-key_missing-credential = the unit kreisnetz needs LoadCredentialEncrypted=; see maintenance.md, "The signing key as a credential"
+hint-key_missing-credential = the unit kreisnetz needs LoadCredentialEncrypted=; see docs/manual.md, "Encrypting the signing key"
 
 check-backup_old =
     { $day ->

@@ -43,7 +43,7 @@ error-usage-table_map = "{ $value }" does not fit the table
 hint-usage-table_map =
     a column: C=FIELD or "HEADING=FIELD", with name, vendor, url, repository, summary, description, note, tasks, stage, provider, operating-model, procurement, contract-until, own, public, confidential, or - for none
     an amount: C=yearly, once or monthly, optionally followed by ,thousands and ,net
-    a row: 17=yes or 17=no; a cell: C17=TEXT; the file: sheet=NAME, headings=3, encoding=cp850
+    a row: 17=yes or 17=no; a cell: C17=TEXT; the file: sheet=NAME, headings=3, encoding=cp850, suggest=tasks
 problem-table_cost_heading = it is open whether these are gross euros, and whether they are paid once or every year; please decide
 problem-table_hidden_column = the column is hidden, and is read only if you say so
 problem-table_group = "{ $actual }" stands above this heading; please decide what the column is
@@ -111,3 +111,4 @@ edit-table-correct = Correct
 problem-table_colours = colours are not read, as in row { $actual }; if they stand for a status or for confidential rows, correct or leave out those rows
 problem-table_other_headings = left out: row { $actual } has other headings; import these rows on their own, with that row as the headings
 problem-table_continued = "{ $actual }" is left out, because the next row adds an amount without a name; enter the total
+problem-table_no_task = no column is read as the task, so the products appear on no task's page. To see suggestions in this preview: --map suggest=tasks

@@ -80,3 +80,4 @@ notice-contract-alternatives = Also in use for the task: { $list }.
 notice-contract-others = These contracts for it end within a year of ours: { $list }.
 task-offered = Listed for the task: { $names }.
 web-nothing-else = Beyond that, there is no hit for “{ $value }”
+task-mirrors = Named in directories, unverified

@@ -376,7 +376,7 @@ web-info-text-about =
     Each county keeps its own catalog and signs it electronically. The counties exchange their catalogs; there is no central operator. A county that uses a solution, or has stopped using it, says so itself.
     A signature proves who made a statement. Whether it is true is best learned from a county that uses the solution.
     # How costs are worked out
-    The five-year total is the one-off costs plus five times the yearly costs, gross and without our own staff. Prices per inhabitant are converted for our county.
+    Each county states what it pays once and each year, gross and without staff costs. From three counties on, we also show the median.
     # What is stored about you
     kreisnetz does not store what you search for or read, and sets no cookies. Your search does not leave our premises.
     # Questions and suggestions
@@ -422,10 +422,6 @@ web-public-privacy = Privacy
 web-public-feed = New entries
 web-public-files = The files arrive as they were published; they are not scanned for viruses.
 web-public-files-elsewhere = How to get the files
-web-public-connect = Use the data
-web-public-connect-text = The free program kreisnetz copies all catalogs to your computer, verifies their signatures and fetches files. You need no account.
-web-public-connect-none = There is no invitation at the moment, because no member has published an address.
-web-public-connect-join = Counties and municipalities that want to publish then continue with:
 web-public-invitation = Invitation as text
 web-public-data = Every search is also available as a table, as JSON and as a feed:
 web-public-text-about =
@@ -435,7 +431,7 @@ web-public-text-about =
     # Where the data come from
     Each member keeps its own catalog, signs it electronically and is responsible for its content. We show the catalogs unchanged. A signature proves who made a statement, not that it is true.
     # How costs are worked out
-    The five-year total is the one-off costs plus five times the yearly costs, gross and without staff costs.
+    Each county states what it pays once and each year, gross and without staff costs. From three counties on, we also show the median.
     # What is stored about you
     kreisnetz does not store what you search for or read, and sets no cookies. Our privacy statement applies to our web server.
     # Questions and comments
@@ -465,3 +461,38 @@ web-public-text-accessibility =
     # Reporting barriers
     Please tell us what you cannot use. Our address is in the legal notice. If the answer does not satisfy you, you can turn to the arbitration body of the Land.
 web-by-topic = By topic
+web-public-lead = Here counties show which software they use, what it costs and what others can reuse. This page is run by: { $value }.
+web-public-files-at = Get the files from { $value }
+web-archive-only = only in the ZIP archive
+web-index = A to Z
+web-index-title = Everything from A to Z
+web-index-lead = All solutions, products and tasks. To search this list, press Ctrl+F.
+web-exported = This copy was made on { $value }. Later changes and recalls are not included.
+web-first-step = No county has entered its software yet. Begin with our own list; an existing spreadsheet will do.
+web-first-step-link = Import the software list
+web-alone = No other county takes part yet. Ask IT for an invitation that you can send to a neighbouring county.
+web-join = Take part
+web-join-title = Your county can take part
+web-join-short = Members hear of new versions and recalls, and can ask all other counties.
+web-join-text =
+    Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
+    # What your county gains
+    Before a purchase, you see what comparable counties use, what they pay and whom you can ask. The draft of a council paper is one click away.
+    You can reuse the software, concepts and model contracts of others. Your own results remain available when a funding period ends.
+    Your own software list becomes a register that reminds you before contracts end.
+    # What it costs
+    The program is free software. There are no licence or membership fees.
+    Your IT needs a small Linux machine. One office keeps your entries up to date and confirms them once a year; an existing spreadsheet is enough to begin.
+    # What you decide
+    You decide what your county publishes. Whatever it publishes is public, including prices. Personal data does not belong in it.
+    Members that already take part confirm that your request comes from your county. You can leave at any time.
+web-join-contact = Whom to write to
+web-join-it = For your IT
+web-join-program = The program runs on Linux; everybody else needs only a browser.
+web-join-ask = Write to us for the package and the manual.
+web-join-download = Download the program
+web-join-connect = This command copies all catalogs and verifies their signatures. Afterwards the program can also fetch the files of all members.
+web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
+web-join-bundle = All signed catalogs in one file
+web-health-address_stale = Other counties cannot reach us at our address.
+web-health-site_outdated = Our exported website still shows entries that were erased or recalled.

@@ -23,6 +23,18 @@ pub struct ExportData {
     pub skipped: Vec<SkippedPublisher>,
 }
 
+/// Result of exporting the public page as plain files.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct SiteData {
+    pub folder: String,
+    pub files: u64,
+    pub bytes: u64,
+}
+
+impl Document for SiteData {
+    const SCHEMA: &'static str = "kreisnetz.site/1";
+}
+
 /// Result of exporting catalogs to a third-party format.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DerivedData {

@@ -31,19 +31,22 @@ pub enum Price {
     /// The figures of one or two counties, the lower first.
     Figures(Vec<Figure>),
     /// The median of three or more counties.
-    Median {
-        cents: u64,
-        counties: u64,
-        /// How many of the figures are estimates.
-        estimates: u64,
-    },
+    Median(Median),
+}
+
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct Median {
+    pub cents: u64,
+    pub counties: u64,
+    /// How many of the figures are estimates.
+    pub estimates: u64,
 }
 
 impl Price {
     /// Returns the median in cents, if there is one.
     pub const fn median(&self) -> Option<u64> {
         match self {
-            Self::Median { cents, .. } => Some(*cents),
+            Self::Median(median) => Some(median.cents),
             Self::Figures(_) => None,
         }
     }

@@ -22,10 +22,7 @@ pub enum FactValue {
     Time(Moment),
 
     /// A term of a vocabulary of the entry format, such as `mobility` of `topic`.
-    Term {
-        vocabulary: String,
-        term: String,
-    },
+    Term(VocabularyTerm),
     /// The name of an entry kind.
     Kind(String),
     /// The id of a task.
@@ -34,9 +31,17 @@ pub enum FactValue {
     Costs(Costs),
     Adoptions(AdoptionCounts),
 
-    List(Vec<Self>),
+    /// Values of these same types.
+    // Client generators fail on a recursive schema.
+    List(#[schemars(with = "Vec<Value>")] Vec<Self>),
     /// A field of the entry, as in its `body`.
     Json(Value),
+}
+
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct VocabularyTerm {
+    pub vocabulary: String,
+    pub term: String,
 }
 
 impl FactValue {

@@ -9,7 +9,8 @@ use crate::Publisher;
 /// Progress of copying the local catalog and its files to other members.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct HandoverData {
-    /// Sequence number of the local catalog; 0 before the first publication.
+    /// Sequence number of the local catalog; 0 before the first publication, and while the network has
+    /// no other member.
     pub seq: u64,
     /// Whether the local publisher is a member of the network.
     pub is_member: bool,

@@ -29,6 +29,8 @@ pub struct OverviewData {
     /// Pending decisions and the messages of the last 90 days, most urgent first. Messages that
     /// were already read are included.
     pub news: Vec<InboxItem>,
+    /// Whether this node has a publisher, and no member has said yet what it uses.
+    pub needs_inventory: bool,
 }
 
 impl Document for OverviewData {

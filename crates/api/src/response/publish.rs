@@ -36,6 +36,8 @@ pub struct PublishData {
     pub lapsing: Vec<Publisher>,
     /// Publishers known to have received the new catalog version.
     pub held_by: Vec<Publisher>,
+    /// Whether the network has no other member that could receive it.
+    pub is_alone: bool,
     /// The contact in the publisher's profile, if a changed entry has none of its own and will be
     /// shown with it. Omitted unless this is a dry run.
     #[serde(default, skip_serializing_if = "Option::is_none")]

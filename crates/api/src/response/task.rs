@@ -46,6 +46,8 @@ pub struct TaskGroup {
 pub enum TaskGroupKind {
     Reusable,
     Services,
+    /// Software that a directory lists.
+    Mirrors,
     Reports,
     Offers,
     Plans,
@@ -79,10 +81,12 @@ pub struct TaskCount {
 impl TaskData {
     /// Returns the solutions and services that are offered for the task, but not in `used`.
     pub fn offered(&self) -> impl Iterator<Item = &Entry> {
-        let groups = self
-            .groups
-            .iter()
-            .filter(|it| matches!(it.what, TaskGroupKind::Reusable | TaskGroupKind::Services));
+        let groups = self.groups.iter().filter(|it| {
+            matches!(
+                it.what,
+                TaskGroupKind::Reusable | TaskGroupKind::Services | TaskGroupKind::Mirrors
+            )
+        });
         groups.flat_map(|group| &group.items).map(|hit| &hit.entry)
     }
 }

@@ -12,7 +12,7 @@ use hyper::body::{Bytes, Frame, Incoming};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
-    ImportData, ImportRequest, Moment, Source,
+    ImportData, ImportRequest, Moment, SiteRequest, Source,
 };
 use kreisnetz_node::http::control::PLAN_HEADER;
 use kreisnetz_replica::bundle::Export;
@@ -49,6 +49,14 @@ impl Client {
             source: Source::Node,
             as_of: Moment::now(),
         })
+    }
+
+    /// Opens a reader for the tar archive of an exported site.
+    pub async fn site(&self) -> Result<ChunkReader, Failure> {
+        let body = self.send(http_request(&SiteRequest {})?).await?.into_body();
+        // The node logs the cause.
+        let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
+        Ok(ChunkReader::new(receive(body, truncated)))
     }
 
     /// Uploads a bundle, counting the uploaded bytes in `sent`.

@@ -1,15 +1,13 @@
 //! `connect`: creates a reader's home from an invitation, a public page or a bundle, and fills it.
 
 use std::path::Path;
-use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
 
-use kreisnetz_admin::connect::{Network, NewHome, Origin, is_invitation};
+use kreisnetz_admin::connect::{Network, NewHome, Origin, base_url, is_invitation};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, ImportRequest, Source,
-    SyncData, SyncProgressRequest,
+    ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, Source, SyncData,
+    SyncProgressRequest,
 };
 use kreisnetz_api::{ApplyCharter, CharterOperation};
 use kreisnetz_catalog::Chain;
@@ -18,14 +16,14 @@ use kreisnetz_home::config::load;
 
 use super::charter;
 use super::{import, sync};
+use crate::bundle_file::{Download, is_url};
 use crate::connect::{Node, embedded, node_or_embedded};
 use crate::embedded::uninterrupted;
+use crate::interrupt;
 use crate::invocation::{Invocation, block_on};
-use crate::progress::{Progress, Unit};
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
-use crate::{bundle_file, interrupt};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "connect", alias = "verbinden")]
@@ -45,8 +43,8 @@ enum Input<'a> {
 
 impl<'a> Input<'a> {
     fn of(text: &'a str) -> Result<Self, Failure> {
-        if text.starts_with("https://") {
-            Ok(Self::Page(text))
+        if is_url(text) {
+            Ok(Self::Page(base_url(text)))
         } else if Path::new(text).exists() {
             Ok(Self::Bundle(Path::new(text)))
         } else if is_invitation(text) {
@@ -73,9 +71,20 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let home = Home::new(loaded.home());
     home.require_owner()?;
     interrupt::set_home_new(!home.is_initialised());
+    if let Input::Page(url) = input {
+        // Only checks the URL.
+        loaded.set("network.site", url, false, true)?;
+    }
+    let mut site = None;
     let network = match input {
         Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
-        Input::Page(url) => Network::from_page(loaded, url).await?,
+        Input::Page(url) => match Network::from_page(loaded, url).await {
+            Ok(network) => network,
+            Err(failure) => Network::from_bundle(
+                site.insert(sync::site_instead(loaded, url, failure).await?)
+                    .path(),
+            )?,
+        },
         Input::Bundle(path) => Network::from_bundle(path)?,
     };
     let is_new = !home.is_initialised();
@@ -96,11 +105,18 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     if !data.dry_run {
         let new_home = is_new.then(|| uninterrupted(|| NewHome::create(&home, &network.charter)));
         let new_home = new_home.transpose()?;
-        let (totals, report) = fill(session, &network, input).await?;
+        let source = site
+            .as_ref()
+            .map(Download::path)
+            .map_or(input, Input::Bundle);
+        let (totals, report) = fill(session, &network, source).await?;
         (data.catalogs, data.entries) = (totals.data.catalogs, totals.data.entries);
         (imported, warnings) = (report, totals.warnings);
         uninterrupted(|| {
             network.save(loaded)?;
+            if let Input::Page(url) = input {
+                loaded.set("network.site", url, false, false)?;
+            }
             if let Some(new_home) = new_home {
                 new_home.keep();
             }
@@ -113,6 +129,9 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         imported.filter(|it| !it.data.refused.is_empty() || it.data.end != BundleIntegrity::Whole);
     let mut response = ApiResponse::new(data, session.output.now, Source::Node);
     response.warnings = warnings;
+    if let (Some(_), Input::Page(url)) = (site, input) {
+        response = response.warn("from_site", Some(url.to_owned()));
+    }
     session.print(&response, |response, screen| {
         let flaws = flawed.as_ref().map(|it| import::render(it, screen));
         flaws.unwrap_or_default() + &render(&response.data, has_digest, screen)
@@ -160,7 +179,7 @@ async fn fill(
 ) -> Result<(ApiResponse<SyncData>, Option<ApiResponse<ImportData>>), Failure> {
     let node = start(session, network).await?;
     let filled = if let Input::Bundle(path) = input {
-        let imported = import_bundle(session, &node, path).await?;
+        let imported = import::send(session, &node, path).await?;
         let counts = imported.data.catalogs;
         if counts.stored + counts.held == 0 {
             let failure = Failure::new(ErrorCode::HashMismatch).detail("connect_bundle");
@@ -189,19 +208,6 @@ async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure
         }
     }
     Ok(node)
-}
-
-async fn import_bundle(
-    session: &mut Session<'_>,
-    node: &Node,
-    path: &Path,
-) -> Result<ApiResponse<ImportData>, Failure> {
-    let (file, bytes) = bundle_file::open(path)?;
-    let (request, sent) = (ImportRequest { check: false }, Arc::new(AtomicU64::new(0)));
-    let importing = node.import(&request, file, Arc::clone(&sent));
-    Progress::start("import", Unit::Bytes, Some(bytes))
-        .track(importing, &sent, session.timeout(), &mut session.output)
-        .await
 }
 
 fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {

@@ -30,7 +30,14 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
         dry_run: session.global.dry_run,
     };
     let node = connect_synced(session).await?;
-    let mut fetched = fetch(session, &node, &request).await?;
+    let site = &session.loaded.config.network.site;
+    let mut fetched =
+        fetch(session, &node, &request)
+            .await
+            .map_err(|failure| match failure.code() {
+                ErrorCode::NoHolder if !site.is_empty() => failure.hint("site").with("url", site),
+                _ => failure,
+            })?;
     if fetched.manifest.is_none() {
         return Err(Failure::new(ErrorCode::NotFound)
             .detail("no_files")

@@ -1,6 +1,7 @@
 //! `export`: writes catalogs, or data derived from them, for other programs.
 
 pub(super) mod bundle;
+mod site;
 
 use std::path::PathBuf;
 
@@ -24,6 +25,10 @@ pub(super) struct ExportArgs {
 
 #[derive(Debug, clap::Subcommand)]
 enum ExportAction {
+    Site {
+        #[arg(value_name = "FOLDER")]
+        folder: PathBuf,
+    },
     Bundle {
         #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
         publisher: Vec<String>,
@@ -57,6 +62,7 @@ struct DcatArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u8, Failure> {
     match args.action {
+        ExportAction::Site { folder } => site::run(session, folder).await,
         ExportAction::Bundle { publisher, file } => {
             let request = ExportRequest {
                 publisher,

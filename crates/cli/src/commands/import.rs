@@ -10,16 +10,10 @@ use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     ApiResponse, BundleIntegrity, ImportData, ImportRequest, RejectedCatalog, terminal,
 };
-use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
-use kreisnetz_home::Scratch;
-use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_node::download;
-use kreisnetz_replica::outbound;
-use tempfile::NamedTempFile;
 
-use crate::bundle_file;
+use crate::bundle_file::{self, Download, is_url};
 use crate::client::map_lost_response;
-use crate::connect::node_or_embedded;
+use crate::connect::{Node, node_or_embedded};
 use crate::progress::{Progress, Unit};
 use crate::render::layout::{hanging, marked_line, message_line, next_hint};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -33,9 +27,11 @@ pub(super) struct ImportArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u8, Failure> {
-    let fetched = download_if_url(session.loaded, &args.file).await?;
-    let _scratch = fetched.as_ref().map(|file| Scratch::mark(file.path()));
-    let path = fetched.as_ref().map_or(&*args.file, NamedTempFile::path);
+    let fetched = match args.file.to_str().filter(|text| is_url(text)) {
+        Some(url) => Some(Download::start(session.loaded, url).await?),
+        None => None,
+    };
+    let path = fetched.as_ref().map_or(&*args.file, Download::path);
     let (file, bytes) = match fetched {
         Some(_) => bundle_file::open(path)?,
         None => session.as_user(path, || bundle_file::open(path))?,
@@ -62,32 +58,18 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
     Ok(exit_code(&response.data))
 }
 
-/// Downloads `source` if it is an HTTPS URL. Returns `None` for a local path.
-async fn download_if_url(
-    loaded: &LoadedConfig,
-    source: &Path,
-) -> Result<Option<NamedTempFile>, Failure> {
-    let url = source.to_str().filter(|text| text.starts_with("https://"));
-    let Some(url) = url else {
-        return Ok(None);
-    };
-    let to_failure = |cause: &dyn std::fmt::Display| {
-        Failure::new(ErrorCode::ImportInvalid)
-            .detail("download")
-            .with("url", url)
-            .with("why", cause)
-    };
-    let file = NamedTempFile::new().map_err(|error| to_failure(&error))?;
-    let _scratch = Scratch::mark(file.path());
-    let target = file.reopen().map_err(|error| to_failure(&error))?;
-    let target = tokio::fs::File::from_std(target);
-    match download(outbound::proxy(loaded)?, url, BUNDLE_BYTES_MAX, target).await {
-        Ok(bytes) if bytes > BUNDLE_BYTES_MAX => {
-            Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX))
-        }
-        Ok(_) => Ok(Some(file)),
-        Err(error) => Err(to_failure(&error)),
-    }
+/// Sends the bundle at `path` to the node, and shows the progress.
+pub(super) async fn send(
+    session: &mut Session<'_>,
+    node: &Node,
+    path: &Path,
+) -> Result<ApiResponse<ImportData>, Failure> {
+    let (file, bytes) = bundle_file::open(path)?;
+    let (request, sent) = (ImportRequest { check: false }, Arc::new(AtomicU64::new(0)));
+    let importing = node.import(&request, file, Arc::clone(&sent));
+    Progress::start("import", Unit::Bytes, Some(bytes))
+        .track(importing, &sent, session.timeout(), &mut session.output)
+        .await
 }
 
 /// Returns a nonzero exit code if any data was rejected.

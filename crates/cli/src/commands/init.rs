@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_admin::application;
-use kreisnetz_admin::founding::{self, Founder};
+use kreisnetz_admin::founding::Founder;
 use kreisnetz_admin::init::{self, InitRequest, RootKeys};
 use kreisnetz_api::Admission;
 use kreisnetz_api::PublisherRequest;
@@ -113,7 +113,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     }
     let mut response = ApiResponse::new(result.data, moment_of(clock.now()), Source::Node);
     if let Some(founder) = &request.found {
-        for ip in founding::private_ips(&founder.addresses) {
+        for ip in &founder.private_ips {
             response = response.warn("founder_private", Some(ip.to_string()));
         }
     } else if !request.dry_run && response.data.network.trustees > 0 {

@@ -98,7 +98,9 @@ impl Document for Topics {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: ListArgs) -> Result<u8, Failure> {
-    browse(session, args.query).await
+    let exit = browse(session, args.query).await?;
+    super::first_step::note(session).await;
+    Ok(exit)
 }
 
 /// Prints a list of entries. `query.words` selects the view and its filter.

@@ -16,7 +16,7 @@ use crate::client::Client;
 use crate::connect::Node;
 use crate::handover::{self, Handover};
 use crate::prompts::is_yes;
-use crate::render::layout::{hanging, marked_line, message_line, undo};
+use crate::render::layout::{hanging, marked_line, message_line, next_hint, undo};
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -37,6 +37,8 @@ pub(super) struct PublishArgs {
     map: Vec<String>,
     #[arg(long, value_name = "NAME", conflicts_with = "from", requires = "paths")]
     source: Option<String>,
+    #[arg(long, conflicts_with_all = ["from", "source"])]
+    starter: bool,
     #[arg(long, value_name = "N", value_parser = parse_number)]
     wait: Option<u64>,
     #[arg(long, value_name = "COUNTY")]
@@ -66,6 +68,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         .iter()
         .try_for_each(|choice| input.choose(choice))?;
     (input.request.from, input.request.confirm) = (args.from, args.confirm);
+    input.request.starter = args.starter;
     let response = sign(session, &node, &mut input, args.wait).await?;
     if !response.data.dry_run {
         input.save_bases(session, &node).await;
@@ -77,7 +80,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         .is_some_and(|it| it.rows.iter().all(|row| row.slug.is_none()));
     let note = match () {
         () if args.confirm => message_line(session.screen, "publish-confirms", &Args::default()),
-        () if args.paths.is_empty() && response.data.changes.is_empty() => {
+        () if args.paths.is_empty() && !args.starter && response.data.changes.is_empty() => {
             message_line(session.screen, "publish-what", &Args::default())
         }
         () => String::new(),
@@ -272,6 +275,11 @@ pub(super) fn render(
     }
     if data.dry_run {
         return out + &message_line(screen, "nothing-written", &Args::default());
+    }
+    if data.is_alone {
+        return out
+            + &undo(screen, data.undo.as_deref())
+            + &next_hint(screen, "publish-next-alone", &Args::default());
     }
     if data.held_by.is_empty() {
         out.push_str(&marked_line(

@@ -24,7 +24,6 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: RunArgs) -> Result<u8, 
         _ => Verbosity::VeryVerbose,
     };
     let loaded = invocation.load_with(load)?;
-    daemon::run(loaded, verbosity)
-        .map_err(|failure| invocation.home().add_permission_hint(failure))?;
+    daemon::run(loaded, verbosity).map_err(|failure| invocation.home().explain(failure))?;
     Ok(0)
 }

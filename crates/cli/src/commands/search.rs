@@ -3,10 +3,9 @@
 mod facets;
 pub(super) mod table;
 
-use kreisnetz_api::TaskData;
-use kreisnetz_present::wording::task;
 use std::path::PathBuf;
 
+use kreisnetz_api::TaskData;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::{
@@ -14,6 +13,7 @@ use kreisnetz_api::{
     terminal,
 };
 use kreisnetz_present::wording::costs;
+use kreisnetz_present::wording::task;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, labels, notices, solution};
 
@@ -126,6 +126,9 @@ pub(super) async fn run(
     let notes = pipe_notes(&response.data, &screen);
     if session.output.format == OutputFormat::Text && !notes.is_empty() {
         session.output.note(notes.trim_end());
+    }
+    if response.data.total == 0 {
+        super::first_step::note(session).await;
     }
     Ok(0)
 }

@@ -65,7 +65,10 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     if args.all {
         return all::run(&mut invocation, monitor, args.wait);
     }
-    let load = |sources: Sources| {
+    let load = |mut sources: Sources| {
+        if monitor.is_some() {
+            sources.location.prefer_machine(&sources.variables);
+        }
         load(sources.clone()).or_else(|failure| fallback_settings(sources).ok_or(failure))
     };
     let loaded = invocation

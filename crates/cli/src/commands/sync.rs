@@ -1,9 +1,13 @@
 //! `sync`: fetches newer catalogs once, and hands over the own one.
 
+use kreisnetz_api::SyncProgressRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{ApiResponse, ApiResult, SyncData};
+use kreisnetz_home::config::LoadedConfig;
 
+use super::import;
+use crate::bundle_file::Download;
 use crate::connect::{self, Node};
 use crate::handover;
 use crate::progress::{Progress, Unit};
@@ -20,8 +24,36 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
         return Err(Failure::new(ErrorCode::Usage).detail("sync_dry_run"));
     }
     let node = connect::node_or_embedded(session).await?;
-    let response = with_progress(session, &node).await?;
+    let site = &session.loaded.config.network.site;
+    let response = match with_progress(session, &node).await {
+        Err(failure) if failure.code() == ErrorCode::Timeout && !site.is_empty() => {
+            let bundle = site_instead(session.loaded, site, failure).await?;
+            let imported = import::send(session, &node, bundle.path()).await?;
+            if imported.data.is_failed() {
+                session.print(&imported, import::render)?;
+                return Ok(ErrorCode::HashMismatch.exit());
+            }
+            node.call(&SyncProgressRequest {})
+                .await?
+                .warn("from_site", Some(site.clone()))
+        }
+        result => result?,
+    };
     handover::print(session, node, response, render).await
+}
+
+/// Downloads the bundle of the site at `url`. Fails with `unreached` if the site has none.
+pub(super) async fn site_instead(
+    loaded: &LoadedConfig,
+    url: &str,
+    unreached: Failure,
+) -> Result<Download, Failure> {
+    Download::of_site(loaded, url)
+        .await
+        .map_err(|failure| match failure.code() {
+            ErrorCode::ImportInvalid => unreached,
+            _ => failure,
+        })
 }
 
 /// Syncs with peers and shows the progress.

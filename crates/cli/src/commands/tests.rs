@@ -14,7 +14,7 @@ mod writing;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     Admission, AdoptionCounts, ApiResponse, CompareRow, Document, Entry, FactValue, Freshness,
-    Moment, Publisher, PublisherKind, Source, UntrustedText,
+    Moment, Publisher, PublisherKind, Source, UntrustedText, VocabularyTerm,
 };
 use kreisnetz_api::{Figure, Price};
 use kreisnetz_entries::vocabulary::Vocabulary;
@@ -94,9 +94,11 @@ fn compare_row(key: &str, cells: impl IntoIterator<Item = Option<FactValue>>) ->
 }
 
 fn terms(vocabulary: &Vocabulary, terms: &[&str]) -> Option<FactValue> {
-    FactValue::list(terms.iter().map(|term| FactValue::Term {
-        vocabulary: vocabulary.name.to_owned(),
-        term: (*term).to_owned(),
+    FactValue::list(terms.iter().map(|term| {
+        FactValue::Term(VocabularyTerm {
+            vocabulary: vocabulary.name.to_owned(),
+            term: (*term).to_owned(),
+        })
     }))
 }
 

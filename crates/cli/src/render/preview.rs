@@ -77,7 +77,10 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     });
     for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
         text += &headline;
-        if has_values {
+        // The texts of a new mirror are public already, and would bury the county's own.
+        let is_new_mirror = change.op == Operation::Add
+            && change.fields.iter().any(|it| it.field == "mirror.source");
+        if has_values && !is_new_mirror {
             text += &(values(change, &[], screen) + &render_files(change, screen));
         }
     }

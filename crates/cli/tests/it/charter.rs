@@ -106,14 +106,17 @@ fn one_county_founds_admits_and_hands_over() {
     let mut town = Town::unfounded(2);
     town.nodes
         .extend([town.visitor("celle"), town.visitor("harburg")]);
-    follow(&Recipe::load("docs/founding.md", "Founding"), &mut town);
+    follow(
+        &Recipe::load("docs/manual.md", "Without the package"),
+        &mut town,
+    );
     assert_eq!(town.nodes[0].failing_checks(), [""; 0]);
     let charter = |node: &Node| node.status()["network"]["charter"].take();
     assert_eq!(charter(&town.nodes[0])["sole_trustee"]["slug"], "uelzen");
 
     // All of them are in Lower Saxony.
     for county in ["luechow-dannenberg", "celle", "harburg"] {
-        let admitting = Recipe::load("docs/founding.md", "Admitting the next county");
+        let admitting = Recipe::load("docs/manual.md", "Admitting the next county");
         follow(&admitting.replace("celle", county), &mut town);
     }
     start(&mut town.nodes[1..]);
@@ -129,7 +132,7 @@ fn one_county_founds_admits_and_hands_over() {
         "harburg"
     );
     run_recipe(
-        &Recipe::load("docs/founding.md", "Sharing the responsibility"),
+        &Recipe::load("docs/manual.md", "Sharing the responsibility"),
         &town.nodes,
     );
     for node in &town.nodes {
@@ -173,7 +176,7 @@ fn charter_update_can_block_a_compromised_member() {
     wait_for("the thief's connection", is_member_node);
 
     run_recipe(
-        &Recipe::load("docs/charter.md", "Blocking a hijacked county"),
+        &Recipe::load("docs/manual.md", "Blocking a hijacked county"),
         &town.nodes,
     );
     wait_for("the charter to spread", || version(coesfeld) == 2);
@@ -215,7 +218,7 @@ fn charter_update_can_block_a_compromised_member() {
 fn two_networks_merge() {
     let mut town = Town::unfounded(1);
     town.nodes.push(town.visitor("loerrach"));
-    let founding = || Recipe::load("docs/founding.md", "Founding");
+    let founding = || Recipe::load("docs/manual.md", "Without the package");
     follow(&founding(), &mut town);
     follow(&founding().replace("uelzen", "loerrach"), &mut town);
     let [uelzen, loerrach] = &town.nodes[..] else {
@@ -230,7 +233,7 @@ fn two_networks_merge() {
     assert_refused(uelzen, "charter take half.cbor", "signatures_missing");
 
     run_recipe(
-        &Recipe::load("docs/charter.md", "Merging two networks"),
+        &Recipe::load("docs/manual.md", "Merging two networks"),
         &town.nodes,
     );
     uelzen.wait_title("loerrach/raeume", "Räume");

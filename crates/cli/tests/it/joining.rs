@@ -1,4 +1,4 @@
-//! Joining from a machine that never runs a node, as docs/founding.md describes it.
+//! Joining from a machine that never runs a node, as docs/manual.md describes it.
 
 use std::fs;
 
@@ -52,7 +52,7 @@ fn new_county_can_join_with_four_commands() {
     );
 
     let (mut commands, mut digits) = (0, String::new());
-    let recipe = Recipe::load("docs/founding.md", "Joining later");
+    let recipe = Recipe::load("docs/manual.md", "Joining a network");
     recipe.replace("INVITATION", invitation).run(|_, words| {
         commands += 1;
         let (mut words, sheet) = (

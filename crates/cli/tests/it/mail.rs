@@ -19,11 +19,12 @@ struct Relay {
 }
 
 impl Relay {
-    fn start(folder: &Path, port: u16) -> Self {
+    fn start(folder: &Path, port: u16, options: &[&str]) -> Self {
         let script = "../../testnet/tests/foreign/smtp_relay.py";
         let mut child = Command::new(python())
             .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join(script))
             .args([folder.to_str().unwrap(), &port.to_string()])
+            .args(options)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
@@ -110,7 +111,7 @@ fn mail_survives_an_outage_and_restarts() {
         mail_check(&user.status()).contains("unreachable")
     });
     user.kill();
-    let _relay = Relay::start(&folder, port);
+    let _relay = Relay::start(&folder, port, &[]);
     user.spawn_with(&trust);
 
     let subject = "Uelzen warnt vor einer Lösung, die wir nutzen";
@@ -160,9 +161,51 @@ fn mail_survives_an_outage_and_restarts() {
     std::fs::write(town.nodes[1].home.join("wrong.txt"), "node:wrong").unwrap();
     let wrong = ("KREISNETZ_MAIL__PASSWORD_FILE", "wrong.txt");
     std::thread::scope(|scope| {
-        scope.spawn(|| assert!(doctor(&[]).contains("encrypted connection")));
+        scope.spawn(|| assert!(doctor(&[]).contains("does not accept the certificate")));
         scope.spawn(|| assert!(doctor(&[trust[0], wrong]).contains("login")));
         assert!(doctor(&trust).contains("accepted a test message"));
     });
     assert_eq!(received(&folder, "Testnachricht").len(), 2);
+}
+
+#[test]
+#[ignore = "needs Python and openssl"]
+fn self_signed_relay_can_be_pinned() {
+    let town = Town::founded(1);
+    let (folder, node) = (town.folder(), &town.nodes[0]);
+    for name in ["relay", "other"] {
+        let script = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=mail.intern -keyout $0.key -out $0.crt && cat $0.key $0.crt >$0.pem";
+        let made = Command::new("sh")
+            .args(["-c", script, name])
+            .current_dir(folder)
+            .output();
+        assert!(made.unwrap().status.success());
+    }
+    let (plain, ntlm) = (free_port(), free_port());
+    let _relays = [
+        Relay::start(folder, plain, &[]),
+        Relay::start(folder, ntlm, &["ntlm"]),
+    ];
+    std::fs::write(node.home.join("mail.txt"), "node:se:cret\n").unwrap();
+    set(node, "mail.password_file", "mail.txt");
+    set(node, "mail.to", STAFF);
+    for (port, certificate, expected) in [
+        (plain, "", "does not accept the certificate"),
+        (plain, "other.crt", "another certificate"),
+        (plain, "relay.key", "contains no certificate"),
+        (ntlm, "relay.crt", "only NTLM"),
+        (plain, "relay.crt", "accepted a test message"),
+    ] {
+        set(node, "mail.relay", &format!("localhost:{port}"));
+        if !certificate.is_empty() {
+            set(
+                node,
+                "mail.certificate",
+                folder.join(certificate).to_str().unwrap(),
+            );
+        }
+        let message = mail_check(&node.run(&["doctor", "--json"]).json()["data"]);
+        assert!(message.contains(expected), "{message}");
+    }
+    assert_eq!(received(folder, "Testnachricht").len(), 1);
 }

@@ -68,6 +68,7 @@ mod sessions;
 mod settings;
 mod sheets;
 mod signing;
+mod site;
 mod status_coverage;
 mod succession;
 mod syncing;

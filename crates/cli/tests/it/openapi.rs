@@ -55,3 +55,26 @@ fn api_passes_fuzzing_with_schemathesis() {
     );
     assert!(!node.log().contains("panicked"), "{}", node.log());
 }
+
+#[test]
+#[ignore = "needs Python"]
+fn generated_python_client_works() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    node.publish_service("landraeume", "LandRäume");
+    node.publish_service("saal", "Saal");
+    let output = Command::new(python())
+        .arg(
+            Path::new(env!("CARGO_MANIFEST_DIR"))
+                .join("../../testnet/tests/foreign/generated_client.py"),
+        )
+        .arg(node.home.join("run/control.sock"))
+        .current_dir(town.folder())
+        .output()
+        .unwrap();
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+}

@@ -10,7 +10,7 @@ use crate::assets::write_asset;
 use crate::recipes::Recipe;
 use crate::town::{Node, Town, wait_for};
 
-const MANUAL: &str = "docs/recovery.md";
+const MANUAL: &str = "docs/manual.md";
 
 fn data(node: &Node, words: &[&str]) -> Value {
     node.run(&[words, &["--json"]].concat()).json()["data"].take()

@@ -157,6 +157,7 @@ impl<'a> NodeView<'a> {
 
     getters! {
         export_url: text;
+        page: text;
     }
 
     /// Returns the listed nodes. Those beyond the schema's limit are ignored, because each costs

@@ -26,6 +26,7 @@ pub(super) const NODE: Schema = Schema {
             "öffentliche Adresse der Exporte",
             "public URL of the exports",
         ),
+        Field::optional("page", Shape::Url, "öffentliche Seite", "public page").set_on_publish(),
         Field::required("nodes", Shape::list(&PEER, NODES_MAX), "Knoten", "nodes"),
     ],
     rules,
@@ -42,8 +43,8 @@ const PEER: Shape = Shape::Table(&[
     Field::optional(
         "addresses",
         Shape::list(&Shape::Address, ADDRESSES_MAX),
-        "Adressen in Ziffern oder die eines Webservers; ohne sie nur ausgehend",
-        "IP addresses or a web server; omit for outbound connections only",
+        "Adressen; ohne sie nur ausgehend",
+        "addresses; omit for outbound connections only",
     ),
     Field::optional(
         "proof",

@@ -12,6 +12,7 @@ const SECOND: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
 
 fn moved_node() -> LocalNode {
     LocalNode {
+        page: None,
         peer_id: "12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp".to_owned(),
         addresses: vec!["/ip4/84.200.69.80/tcp/443".to_owned()],
         proof: Some(Signature::from_bytes([7; 64])),

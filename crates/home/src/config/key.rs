@@ -142,11 +142,13 @@ pub(super) const PROXY: Format = Format::new("config_wrong_proxy", |text| {
     matches!(text, "env" | "none") || proxy_authority(text).is_some()
 });
 
-/// Parses a proxy URL. The scheme must be `http:` or absent.
+/// Parses a proxy URL. The scheme must be `http:` or absent. A URL with a path names a file for
+/// automatic configuration, such as `wpad.dat`, and is refused.
 pub fn proxy_authority(url: &str) -> Option<Authority> {
     let uri = url.parse::<Uri>().ok()?.into_parts();
     let is_http = uri.scheme.is_none_or(|scheme| scheme == Scheme::HTTP);
-    uri.authority.filter(|_| is_http)
+    let has_path = uri.path_and_query.is_some_and(|path| path != "/");
+    uri.authority.filter(|_| is_http && !has_path)
 }
 
 /// Any multiaddress, including DNS names.

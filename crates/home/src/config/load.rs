@@ -10,15 +10,13 @@ use kreisnetz_api::i18n::Language;
 use toml::{Table, Value};
 
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
-use super::location::{HomeLocation, find_home, first_folder};
+use super::location::{HomeLocation, SYSTEM_RUNTIME_DIR, find_home, first_folder};
 use super::settings::Config;
 use crate::system::clock::Clock;
 use crate::{Home, Instance, SYSTEM_HOME, is_absent};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
-/// Runtime directory of the system-wide node.
-const SYSTEM_RUNTIME_DIR: &str = "/run/kreisnetz";
 /// File name of the read-only socket for the node's Unix group.
 const GROUP_SOCKET: &str = "read.sock";
 

@@ -8,6 +8,9 @@ use uzers::os::unix::UserExt;
 
 use crate::{Home, Instance, SYSTEM_HOME};
 
+/// Runtime directory of the system-wide node.
+pub(super) const SYSTEM_RUNTIME_DIR: &str = "/run/kreisnetz";
+
 /// The home folder and how it was chosen.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct HomeLocation {
@@ -22,7 +25,7 @@ pub struct HomeLocation {
 /// 1. the path in `flag`
 /// 2. `$KREISNETZ_HOME`
 /// 3. `$STATE_DIRECTORY`
-/// 4. the per-user folder, if it contains a charter and the user is not root
+/// 4. the per-user folder, if it contains a charter and the user has no access to the machine's node
 /// 5. `/var/lib/kreisnetz`, if that folder or the folder `system` exists
 /// 6. the per-user folder
 ///
@@ -57,7 +60,7 @@ pub fn find_home(
             .then(|| PathBuf::from(SYSTEM_HOME))
     };
     let own = user_home(variables);
-    let is_own_in_use = !geteuid().is_root() && Home::new(&own).charter().exists();
+    let is_own_in_use = !has_machine_access() && Home::new(&own).charter().exists();
     let machine = || machine().filter(|_| !is_own_in_use);
     HomeLocation {
         home: state.or_else(machine).unwrap_or(own),
@@ -66,13 +69,25 @@ pub fn find_home(
 }
 
 impl HomeLocation {
-    /// Falls back to the per-user home folder if the system-wide one is not writable.
+    /// Ignores a copy in the per-user folder if the package is installed.
+    pub fn prefer_machine(&mut self, variables: &BTreeMap<String, String>) {
+        if !self.explicit && self.home == user_home(variables) && Path::new(SYSTEM_HOME).exists() {
+            self.home = SYSTEM_HOME.into();
+        }
+    }
+
+    /// Falls back to the per-user home folder if the user has no access to the machine's node.
     pub fn prefer_writable(&mut self, variables: &BTreeMap<String, String>) {
         let is_system = !self.explicit && self.home == Path::new(SYSTEM_HOME);
-        if is_system && !geteuid().is_root() && !Home::new(&self.home).is_own() {
+        if is_system && !has_machine_access() && !Home::new(&self.home).is_own() {
             self.home = user_home(variables);
         }
     }
+}
+
+/// Whether the user is root or in the group of the machine's node, which may enter its runtime folder.
+fn has_machine_access() -> bool {
+    geteuid().is_root() || std::fs::read_dir(SYSTEM_RUNTIME_DIR).is_ok()
 }
 
 /// Returns the per-user home folder in the XDG data directory.

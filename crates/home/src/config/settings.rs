@@ -36,7 +36,8 @@ settings! {
         /// Multiaddresses to listen on.
         listen: Vec<String> = ["/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"], List(LISTEN_ADDRESS), Restart;
         /// Public addresses of this node, if they differ from `listen`, for example because a
-        /// firewall forwards tcp/443. These addresses are published.
+        /// firewall forwards tcp/443. These addresses are published. A host name, as in
+        /// "/dns/kreisnetz.landkreis-x.de/tcp/4480", stays valid when the node moves.
         external: Vec<String> = [], List(ADDRESS), Restart;
         /// IP address and port to which the county's web server forwards `/kreisnetz/`, such as
         /// "127.0.0.1:4481". Empty to disable.
@@ -45,6 +46,9 @@ settings! {
         https_proxies: Vec<String> = [], List(RANGE), Restart;
         /// Multiaddresses to dial in addition to those in the charter.
         bootstrap: Vec<String> = [], List(PEER), Restart;
+        /// URL of an exported site whose catalogs `sync` reads if no node answers. `connect URL` sets
+        /// it. Empty to disable.
+        site: String = "", Text(SITE), Reload;
         /// Whether to accept inbound connections. A node is a full member even without them.
         inbound: bool = true, Bool, Restart;
         /// Non-public CIDR ranges that may be dialled, such as "10.0.0.0/8".
@@ -92,6 +96,9 @@ settings! {
         /// Users who may propose changes and approve proposals. An approved proposal is published.
         /// Same syntax as `editors`.
         approvers: Vec<String> = [], List(ANY), Reload;
+        /// What separates the groups in the header `Remote-Groups`: "|" for authentik, "," for
+        /// Keycloak, ";" for `mod_auth_mellon`. If empty, the header names one group.
+        group_separator: String = "", Text(ANY), Reload;
         /// If true, approvers cannot approve a proposal that they have edited themselves.
         four_eyes: bool = false, Bool, Reload;
         /// Host names under which the staff pages are served. Loopback names are always allowed,
@@ -105,10 +112,17 @@ settings! {
         frame_ancestors: Vec<String> = [], List(ORIGIN), Restart;
         /// URL of the public page, such as `https://www.kreis.example/katalog/`. The page shows the
         /// members' catalogs, but no data that is local to this node. Independent of `enabled`.
+        /// Other members link to it for your files. It may also be where you serve an exported site.
         /// Empty to disable.
         public: String = "", Text(SITE), Restart;
         /// IP address and port of the public page, or the absolute path of a Unix socket.
         public_listen: String = "127.0.0.1:8482", Text(IP_PORT_OR_SOCKET), Restart;
+        /// Offer the freely licensed files of all members on the public page and in an exported site.
+        /// The node fetches them in advance, within `assets.total`.
+        offer_files: bool = false, Bool, Restart;
+        /// URL at which visitors of the public page get the program. If empty, they are asked to
+        /// write to you.
+        download_url: String = "", Text(URL), Restart;
         /// URL of your legal notice (Impressum). Required for the public page.
         legal_notice: String = "", Text(URL), Restart;
         /// URL of your privacy statement. Required for the public page.
@@ -128,6 +142,9 @@ settings! {
         relay: String = "", Text(RELAY), Reload;
         /// Require STARTTLS, or TLS on port 465, with a certificate that this machine trusts.
         tls: bool = true, Bool, Reload;
+        /// PEM file with the relay's own certificate, relative to the home. If set, only this
+        /// certificate is accepted, whoever has signed it.
+        certificate: PathBuf = "", Text(ANY), Reload;
         /// File that contains `name:password` for the relay, relative to the home. Requires `tls`.
         password_file: PathBuf = "", Text(ANY), Reload;
         /// Sender address. If empty, `node.contact` is used.

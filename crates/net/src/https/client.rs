@@ -2,6 +2,7 @@
 
 use std::error::Error;
 use std::io;
+use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
@@ -112,7 +113,7 @@ pub(super) struct Requests {
 }
 
 impl Requests {
-    async fn handshake(
+    pub(super) async fn handshake(
         stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
     ) -> io::Result<Self> {
         let (sender, connection) = http1::Builder::new()
@@ -144,7 +145,9 @@ impl Web {
 
     /// Checks that a node is listening at `address`, and returns a byte stream to it.
     pub(super) async fn dial(self, address: WebAddress) -> io::Result<DuplexStream> {
-        self.refuse_intranet_name(&address).await?;
+        if self.rules.proxy().is_for(&address.name, address.port) {
+            self.resolve_checked(&address).await?;
+        }
         let (_, requests) = greet(&self, &address).await?;
         let (stream, carried) = duplex(PIPE_BYTES);
         let session = hex::encode(getrandom::u64().map_err(io::Error::other)?.to_be_bytes())
@@ -168,21 +171,30 @@ impl Web {
         Ok(stream)
     }
 
-    /// Fails if the host name resolves to a forbidden address, such as an intranet host.
+    /// Resolves a name for a connection through the proxy, and fails if it has a forbidden address.
     ///
-    /// Unresolvable names pass, because often only the proxy can resolve public names.
-    async fn refuse_intranet_name(&self, address: &WebAddress) -> io::Result<()> {
-        let WebAddress { name, port } = address;
-        if !self.rules.proxy().is_for(name, *port) {
-            return Ok(());
-        }
-        let lookup = tokio::net::lookup_host((name.as_str(), *port));
-        let Ok(Ok(mut sockets)) = timeout(PRECHECK_WITHIN, lookup).await else {
-            return Ok(());
+    /// An unresolvable name yields no address, because often only the proxy can resolve public names.
+    async fn resolve_checked(&self, address: &WebAddress) -> io::Result<Vec<SocketAddr>> {
+        let lookup = tokio::net::lookup_host((address.name.as_str(), address.port));
+        let Ok(Ok(sockets)) = timeout(PRECHECK_WITHIN, lookup).await else {
+            return Ok(Vec::new());
         };
         sockets
-            .try_for_each(|socket| self.rules.check_socket(socket))
+            .map(|socket| self.rules.check_socket(socket).map(|()| socket))
+            .collect::<Result<_, _>>()
             .map_err(|refusal| io::Error::new(io::ErrorKind::AddrNotAvailable, refusal))
+    }
+
+    /// Connects to a named node through the proxy. The proxy is given a checked IP, and may resolve
+    /// the name itself only if that is safe for a web address too.
+    pub(super) async fn tunnel_to_host(&self, address: &WebAddress) -> io::Result<TcpStream> {
+        let sockets = self.resolve_checked(address).await?;
+        let host = match sockets.iter().min_by_key(|socket| socket.is_ipv6()) {
+            Some(socket) => socket.ip().to_string(),
+            None if address.is_public() => address.name.clone(),
+            None => return Err(io::Error::other(HttpsError::Name(address.name.clone()))),
+        };
+        self.rules.proxy().tunnel(&host, address.port).await
     }
 
     /// Opens an HTTPS connection.
@@ -195,14 +207,7 @@ impl Web {
         &self,
         address: &WebAddress,
     ) -> io::Result<(Requests, String)> {
-        let WebAddress { name, port } = address;
-        let proxy = self.rules.proxy();
-        let stream = if proxy.is_for(name, *port) {
-            proxy.tunnel(name, *port).await?
-        } else {
-            self.connect_directly(address).await?
-        };
-        let _ = stream.set_nodelay(true);
+        let (name, stream) = (&address.name, self.open_socket(address).await?);
         let server = ServerName::try_from(name.clone()).map_err(io::Error::other)?;
         let config = self.tls.get_or_init(tls_config).clone();
         let tls = TlsConnector::from(config.map_err(io::Error::other)?)
@@ -215,9 +220,18 @@ impl Web {
         Ok((requests, issuer.unwrap_or_default()))
     }
 
+    pub(super) async fn open_socket(&self, address: &WebAddress) -> io::Result<TcpStream> {
+        let (WebAddress { name, port }, proxy) = (address, self.rules.proxy());
+        if !proxy.is_for(name, *port) {
+            return self.connect_directly(address).await;
+        }
+        let stream = proxy.tunnel(name, *port).await?;
+        stream.set_nodelay(true).map(|()| stream)
+    }
+
     /// Connects to `address` without a proxy, dialling only checked IP addresses. The name is
     /// resolved only once, so the address cannot change after the check.
-    async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
+    pub(super) async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
         let mut last = unknown();
@@ -227,7 +241,7 @@ impl Web {
                 continue;
             }
             match TcpStream::connect(socket).await {
-                Ok(stream) => return Ok(stream),
+                Ok(stream) => return stream.set_nodelay(true).map(|()| stream),
                 Err(error) => last = error,
             }
         }

@@ -4,20 +4,22 @@ use std::io;
 use std::time::Duration;
 
 use http_body_util::BodyExt;
+use hyper::http::uri::Scheme;
 use hyper::{Method, StatusCode, Uri};
 use kreisnetz_protocol::limits::TRANSFER_RATE_MIN;
 use tokio::io::{AsyncWrite, AsyncWriteExt};
 use tokio::time::{Instant, timeout, timeout_at};
 
-use super::client::{HttpsError, Web, request};
+use super::client::{HttpsError, Requests, Web, request};
 use crate::dial_rules::DialRules;
 use crate::proxy::Proxy;
 use crate::web_address::{PORT_HTTPS, WebAddress};
 
+const PORT_HTTP: u16 = 80;
 /// Idle timeout.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
 
-/// Downloads up to `limit` bytes from an `https:` URL, without following redirects.
+/// Downloads up to `limit` bytes from an `https:` or `http:` URL, without following redirects.
 ///
 /// Returns the number of bytes written, or `limit + 1` if the file is too large.
 ///
@@ -33,19 +35,20 @@ pub async fn download(
 ) -> io::Result<u64> {
     let wrong = || io::Error::new(io::ErrorKind::InvalidInput, "invalid file URL");
     let url: Uri = url.parse().map_err(|_| wrong())?;
+    let is_plain = url.scheme() == Some(&Scheme::HTTP);
     let address = WebAddress {
         name: url.host().ok_or_else(wrong)?.to_owned(),
-        port: url.port_u16().unwrap_or(PORT_HTTPS),
+        port: url
+            .port_u16()
+            .unwrap_or(if is_plain { PORT_HTTP } else { PORT_HTTPS }),
     };
     let path = url.path_and_query().map_or("/", |path| path.as_str());
-    // The user may name any host, including one on the intranet.
-    let everywhere: Vec<_> = ["0.0.0.0/0", "::/0"]
-        .iter()
-        .filter_map(|range| range.parse().ok())
-        .collect();
-    let web = Web::new(DialRules::new(&everywhere, &[]).with_proxy(proxy));
+    let web = Web::new(DialRules::unrestricted().with_proxy(proxy));
     let response = timeout(SILENCE_MAX, async {
-        let mut requests = web.connect(&address).await?;
+        let mut requests = match is_plain {
+            true => Requests::handshake(web.open_socket(&address).await?).await?,
+            false => web.connect(&address).await?,
+        };
         let request = request(Method::GET, &address, path, None);
         let response = requests.send_request(request).await;
         io::Result::Ok((response.map_err(io::Error::other)?, requests))

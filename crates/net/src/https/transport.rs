@@ -1,4 +1,4 @@
-//! The libp2p transport for web addresses and proxied sockets.
+//! The libp2p transport for host names, web addresses and proxied sockets.
 
 use std::collections::HashMap;
 use std::io;
@@ -12,7 +12,6 @@ use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEve
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId, Transport};
 use tokio::io::DuplexStream;
-use tokio::net::TcpStream;
 use tokio::sync::mpsc;
 use tokio_util::compat::{Compat, TokioAsyncReadCompatExt};
 use tokio_util::either::Either;
@@ -22,9 +21,10 @@ use super::forwarded::WebServers;
 use super::listener::{self, Arrival};
 use super::session::SessionStream;
 use crate::dial_rules::{Destination, DialRules};
+use crate::socket::{Socket, buffered};
 
-/// A byte stream tunnelled through a proxy or through HTTPS requests.
-pub(crate) type HttpStream = Compat<Either<TcpStream, Either<DuplexStream, SessionStream>>>;
+/// A socket, or a byte stream tunnelled through HTTPS requests.
+pub(crate) type HttpStream = Compat<Either<Socket, Either<DuplexStream, SessionStream>>>;
 
 /// A libp2p transport that connects through an HTTP proxy or through HTTPS requests.
 #[derive(Debug)]
@@ -118,13 +118,24 @@ impl Transport for HttpTransport {
                 Ok(async move {
                     let host = socket.ip().to_string();
                     let stream = proxy.tunnel(&host, socket.port()).await?;
-                    Ok(Either::Left(stream).compat())
+                    Ok(Either::Left(buffered(stream)).compat())
                 }
                 .boxed())
             }
             Ok(Destination::Web(server)) => {
                 let dial = self.web.clone().dial(server);
                 Ok(async move { Ok(Either::Right(Either::Left(dial.await?)).compat()) }.boxed())
+            }
+            Ok(Destination::Host(host)) => {
+                let web = self.web.clone();
+                Ok(async move {
+                    Ok(Either::Left(buffered(web.connect_directly(&host).await?)).compat())
+                }
+                .boxed())
+            }
+            Ok(Destination::ProxiedHost(host)) => {
+                let web = self.web.clone();
+                Ok(async move { Ok(Either::Left(buffered(web.tunnel_to_host(&host).await?)).compat()) }.boxed())
             }
             _ => Err(TransportError::MultiaddrNotSupported(address)),
         }

@@ -1,7 +1,7 @@
 //! The rows of a comparison, shared by terminal, page and sheet.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue};
+use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue, VocabularyTerm};
 use kreisnetz_entries::vocabulary::STATE;
 
 use super::{fields, labels, value};
@@ -67,7 +67,9 @@ impl<'a> Row<'a> {
 
     fn standalone_text(&self, language: Language) -> Option<String> {
         match (self.key, self.values.first()?.as_ref()?) {
-            ("state", FactValue::Term { term, .. }) => Some(labels::inline(&STATE, language, term)),
+            ("state", FactValue::Term(VocabularyTerm { term, .. })) => {
+                Some(labels::inline(&STATE, language, term))
+            }
             (_, FactValue::Json(json)) if json == "unknown" => None,
             ("kind" | "type" | "tasks" | "licence", _) | ("privacy" | "accessibility", _) => {
                 self.texts.first().cloned()
@@ -112,11 +114,11 @@ mod tests {
     #[test]
     fn highlights_cheapest_option_only_if_clearly_cheaper() {
         let median = |cents| {
-            Some(FactValue::Price(Price::Median {
+            Some(FactValue::Price(Price::Median(kreisnetz_api::Median {
                 cents,
                 counties: 3,
                 estimates: 0,
-            }))
+            })))
         };
         let figures = Some(FactValue::Price(Price::Figures(Vec::new())));
         for (other, best) in [(median(899), Some(1)), (median(900), None), (figures, None)] {

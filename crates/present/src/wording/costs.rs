@@ -1,7 +1,7 @@
 //! Formats prices, and the table of the figures that they come from.
 
 use kreisnetz_api::i18n::{Language, integer, utc_day};
-use kreisnetz_api::{Adopter, CostSummary, Costs, Figure, Price, ShowData, args};
+use kreisnetz_api::{Adopter, CostSummary, Costs, Figure, Median, Price, ShowData, args};
 
 use super::labels;
 use super::text::{join_nonempty, line};
@@ -28,11 +28,11 @@ pub fn price(language: Language, key: &str, price: &Price) -> String {
             );
             join_nonempty(named, ", ")
         }
-        Price::Median {
+        Price::Median(Median {
             cents,
             counties,
             estimates,
-        } => language.text(
+        }) => language.text(
             "cost-median",
             &args!["amount" => amount(*cents), "count" => *counties, "estimates" => *estimates],
         ),

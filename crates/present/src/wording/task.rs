@@ -14,6 +14,7 @@ pub fn group_heading(language: Language, group: TaskGroupKind) -> String {
     language.say(match group {
         TaskGroupKind::Reusable => "task-reusable",
         TaskGroupKind::Services => "task-services",
+        TaskGroupKind::Mirrors => "task-mirrors",
         TaskGroupKind::Reports => "task-reports",
         TaskGroupKind::Offers => "task-offers",
         TaskGroupKind::Plans => "task-plans",

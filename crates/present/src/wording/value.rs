@@ -1,7 +1,7 @@
 //! Formats typed values.
 
 use kreisnetz_api::i18n::{Language, args, day, decimal_from_str, integer, utc_day};
-use kreisnetz_api::{FactValue, terminal};
+use kreisnetz_api::{FactValue, VocabularyTerm, terminal};
 use kreisnetz_entries::vocabulary;
 
 use super::text::{join_nonempty, line};
@@ -18,10 +18,10 @@ pub(super) fn text(language: Language, value: &FactValue) -> String {
         FactValue::Day(date) => day(language, *date),
         FactValue::Time(at) => utc_day(language, *at),
 
-        FactValue::Term {
+        FactValue::Term(VocabularyTerm {
             vocabulary: name,
             term,
-        } => vocabulary::ALL
+        }) => vocabulary::ALL
             .iter()
             .find(|vocabulary| vocabulary.name == name)
             .map_or_else(

@@ -24,6 +24,7 @@ use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, refere
 /// A healthy node with two connected members.
 pub(super) fn running() -> RuntimeStatus {
     RuntimeStatus {
+        stale_addresses: Vec::new(),
         uptime_seconds: 3600,
         network: NetworkStatus {
             connected: 2,

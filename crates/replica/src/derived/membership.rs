@@ -68,6 +68,11 @@ impl MembershipView {
         self.own == NOBODY
     }
 
+    /// Whether this node's publisher is the only member of its network.
+    pub fn is_alone(&self) -> bool {
+        self.admission.members().eq([self.own])
+    }
+
     /// Whether `id` is a member, this node's own publisher, or one of its municipalities.
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
         *id == self.own

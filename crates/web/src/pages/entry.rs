@@ -89,6 +89,11 @@ impl Page<'_> {
         self.ui.has_county() && !self.ui.can_edit()
     }
 
+    fn json_href(&self) -> String {
+        self.ui
+            .path_below_base(&format!("/entries/{}.json", self.data.entry.reference))
+    }
+
     /// Returns a link to another page about this entry.
     fn about(&self, path: &str) -> String {
         self.ui

@@ -3,12 +3,13 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::size;
-use kreisnetz_api::{FetchData, File, ShowData};
+use kreisnetz_api::{Entry, FetchData, File, ShowData, UntrustedText};
 use kreisnetz_present::wording::text::line;
 
 use super::error;
 use crate::exchange::{Response, TextFile};
-use crate::links::{Link, encode_segments};
+use crate::file_names;
+use crate::links::{Link, encode_segments, external_host};
 use crate::pictures::{file_label, has_picture_extension};
 use crate::ui::Ui;
 
@@ -40,8 +41,12 @@ impl<'a> FileList<'a> {
                     encode_segments(path)
                 ))
             };
-            let link = Link::new(line(&file.path), href("files"));
-            let read = TextFile::is_offered(path, file.size_bytes).then(|| href("read"));
+            let link = match ui.is_static() && !file_names::is_harmless(path) {
+                true => Link::new(line(&file.path), String::new()),
+                false => Link::new(line(&file.path), href("files")),
+            };
+            let read = (TextFile::is_offered(path, file.size_bytes) && !ui.is_static())
+                .then(|| href("read"));
             (link.note(size(ui.language, file.size_bytes)), read)
         };
         Self {
@@ -62,9 +67,13 @@ impl<'a> FileList<'a> {
         let mut listed = data.files.clone();
         listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
         let listed = &listed[..listed.len().min(limit)];
+        // An exported site cannot take back the files of a recalled version.
+        if ui.is_static() && data.entry.recalled {
+            return Self::new(ui, reference, &[]);
+        }
         let mut list = Self::new(ui, reference, listed);
         if ui.is_public() && listed.is_empty() {
-            list.push("web-public-files-elsewhere", "/connect", String::new());
+            list.files.push((elsewhere(ui, &data.entry), None));
             return list;
         }
         for ((link, _), file) in list.files.iter_mut().zip(listed) {
@@ -82,7 +91,7 @@ impl<'a> FileList<'a> {
     }
 
     fn with_archive(mut self, reference: &str, count: u64, bytes: u64) -> Self {
-        if count > 1 {
+        if count > 1 || self.files.iter().any(|(link, _)| link.href.is_empty()) {
             let path = format!("/entries/{reference}/files.zip");
             self.push("web-download-archive", &path, size(self.ui.language, bytes));
         }
@@ -93,6 +102,26 @@ impl<'a> FileList<'a> {
         let link = Link::new(self.ui.say(key), self.ui.to(path));
         self.files.push((link.note(note), None));
     }
+}
+
+/// Returns a link to where the files are that this page does not offer.
+fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
+    let page = ui.source.page_of(&entry.publisher.id);
+    let there = page
+        .as_ref()
+        .map(UntrustedText::as_untrusted)
+        .and_then(|page| {
+            let href = format!(
+                "{}/entries/{}#files",
+                page.trim_end_matches('/'),
+                encode_segments(&entry.reference)
+            );
+            Some(
+                Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href)
+                    .note(external_host(page)?),
+            )
+        });
+    there.unwrap_or_else(|| Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join")))
 }
 
 pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {

@@ -1,31 +1,54 @@
-//! Documents that only the public page has: the invitation, feeds, and files for search engines.
+//! Documents that only the public page has: how to join, the index, feeds, and files for search
+//! engines.
+
+use std::collections::BTreeMap;
 
 use askama::Template;
+use kreisnetz_api::TasksRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Moment, SearchHit, SearchRequest};
+use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::text::{join_nonempty, line};
-
-use crate::exchange::Response;
-use crate::links::encode_segments;
-use crate::ui::Ui;
+use kreisnetz_present::wording::{labels, solution};
 use kreisnetz_query::source::PublicSource;
+
+use super::{search, task};
+use crate::exchange::Response;
+use crate::links::{Link, encode_segments, mailto};
+use crate::ui::Ui;
 
 const TEXT: &str = "text/plain; charset=utf-8";
 /// Maximum number of URLs in a sitemap or a sitemap index (sitemaps.org).
 const SITEMAP_URLS_MAX: usize = 50_000;
 const FEED_ENTRIES_MAX: u64 = 50;
+/// The search returns at most this many hits at a time, and in all.
+const INDEX_PAGE_HITS: u64 = 1_000;
+const INDEX_HITS_MAX: u64 = 10_000;
 
 #[derive(Template)]
-#[template(path = "public/connect.html")]
-struct Connect<'a> {
+#[template(path = "public/join.html")]
+struct Join<'a> {
     ui: &'a Ui<'a>,
     invitation: Option<String>,
+    /// One paragraph per line. Headings start with `# `.
+    body: String,
+    mailbox: Option<Link>,
+    download_url: &'a str,
+}
+
+#[derive(Template)]
+#[template(path = "public/index.html")]
+struct Index<'a> {
+    ui: &'a Ui<'a>,
+    letters: BTreeMap<char, Vec<Link>>,
+    omitted: u64,
 }
 
 #[derive(Template)]
 #[template(path = "public/feed.xml")]
 struct Feed<'a> {
     ui: &'a Ui<'a>,
+    id: String,
     title: String,
     updated: Moment,
     hits: Vec<SearchHit>,
@@ -45,20 +68,81 @@ struct OpenSearch<'a> {
     ui: &'a Ui<'a>,
 }
 
-pub(crate) fn connect(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
+pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
     let invitation = match source.invitation() {
         Err(failure) if failure.code() == ErrorCode::NotFound => None,
         invitation => Some(invitation?),
     };
-    Response::html(&Connect { ui, invitation })
+    Response::html(&Join {
+        ui,
+        invitation,
+        body: ui.say("web-join-text"),
+        mailbox: ui
+            .feedback()
+            .map(|address| Link::new(&address, mailto(&address))),
+        download_url: ui.public().map_or("", |public| &public.download_url),
+    })
+}
+
+/// Renders the index from A to Z, which an exported site has in place of the search.
+pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let mut request = SearchRequest {
+        limit: Some(INDEX_PAGE_HITS),
+        ..search::request(ui)
+    };
+    let (mut links, mut omitted) = (Vec::new(), 1);
+    while omitted > 0 && request.offset < INDEX_HITS_MAX {
+        let results = ui.source.search(&request)?.data;
+        links.extend(results.items.iter().map(|SearchHit { entry, .. }| {
+            let origin = match entry.is_product() || entry.mirror.is_some() {
+                true => solution::vendor(ui.language, entry),
+                false => line(&entry.publisher.name),
+            };
+            let summary = entry
+                .summary
+                .as_ref()
+                .map_or_else(|| labels::tasks(ui.language, entry), line);
+            Link::new(line(&entry.title), ui.entry_href(&entry.reference)).note(join_nonempty(
+                [labels::kind(ui.language, &entry.kind), origin, summary],
+                " · ",
+            ))
+        }));
+        request.offset += INDEX_PAGE_HITS;
+        omitted = results.total.saturating_sub(request.offset);
+    }
+    let tasks = ui.source.tasks(&TasksRequest::default())?.data.items;
+    links.extend(
+        tasks
+            .iter()
+            .map(|it| task::link(ui, it).note(ui.say("heading-task"))),
+    );
+    links.sort_by_cached_key(|link| slugify(&link.text));
+    let mut letters = BTreeMap::<_, Vec<_>>::new();
+    for link in links {
+        let first = slugify(&link.text)
+            .chars()
+            .next()
+            .filter(char::is_ascii_alphabetic);
+        letters
+            .entry(first.unwrap_or('0').to_ascii_uppercase())
+            .or_default()
+            .push(link);
+    }
+    Response::html(&Index {
+        ui,
+        letters,
+        omitted,
+    })
 }
 
 pub(crate) fn invitation(source: &dyn PublicSource) -> Result<Response, Failure> {
     Ok(Response::new(TEXT, source.invitation()? + "\n"))
 }
 
-/// Renders the newest hits of a search as an Atom feed.
-pub(crate) fn feed(ui: &Ui<'_>, search: SearchRequest) -> Result<Response, Failure> {
+/// Renders the newest hits of a search as an Atom feed, optionally only those for one task.
+pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure> {
+    let mut search = search::request(ui);
+    search.facet.extend(task.map(|id| format!("task={id}")));
     let request = SearchRequest {
         sort: Some("fresh".to_owned()),
         limit: Some(FEED_ENTRIES_MAX),
@@ -67,9 +151,23 @@ pub(crate) fn feed(ui: &Ui<'_>, search: SearchRequest) -> Result<Response, Failu
     };
     let hits = ui.source.search(&request)?.data.items;
     let newest = hits.iter().map(|hit| hit.entry.updated).max();
+    let id = match ui.public().and_then(|public| public.operator.as_ref()) {
+        // An exported site does not know its URL.
+        Some(operator) if ui.is_static() => {
+            format!("urn:kreisnetz:feed:{}:{}", operator.id, ui.path)
+        }
+        _ => format!("{}{}", ui.origin(), ui.same_at(&ui.path)),
+    };
+    let tasks = task.map(|id| labels::task(ui.language, id));
     let feed = Feed {
         ui,
-        title: join_nonempty([ui.say("web-public-feed"), request.q], ": "),
+        id,
+        title: join_nonempty(
+            [ui.say("web-public-feed"), request.q]
+                .into_iter()
+                .chain(tasks),
+            ": ",
+        ),
         updated: newest.unwrap_or(ui.now),
         hits,
     };

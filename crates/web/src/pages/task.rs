@@ -68,7 +68,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         (
             "web-action-compare",
             ui.href("/compare", first),
-            data.used.len() > 1,
+            data.used.len() > 1 && !ui.is_static(),
         ),
         (
             "web-paper",

@@ -1,10 +1,10 @@
 <?xml version="1.0" encoding="utf-8"?>
 <feed xmlns="http://www.w3.org/2005/Atom" xml:lang="{{ ui.language.tag() }}">
-  <id>{{ ui.origin() }}{{ ui.same_at("/entries.atom") }}</id>
+  <id>{{ id }}</id>
   <title>{{ title }} – kreisnetz</title>
   <updated>{{ updated }}</updated>
-  <link href="{{ ui.origin() }}{{ ui.same_at("/entries") }}"/>
-  <link rel="self" href="{{ ui.origin() }}{{ ui.same_at("/entries.atom") }}"/>
+  <link href="{{ ui.origin() }}{{ ui.same_at(ui.path.trim_end_matches(".atom")) }}"/>
+  <link rel="self" href="{{ ui.origin() }}{{ ui.same_at(ui.path) }}"/>
   {%- for hit in hits %}
   <entry xml:lang="{{ hit.entry.lang }}">
     <id>urn:kreisnetz:entry:{{ hit.entry.publisher.id }}:{{ hit.entry.reference }}</id>

@@ -2,11 +2,11 @@
 
 use kreisnetz_identity::Timestamp;
 use kreisnetz_testworld::entries::with_envelope;
+use kreisnetz_testworld::entries::{adoption, asset, kuubu, tree, with_field};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
 use serde_json::json;
 
 use super::site::{LANGUAGES, Site, local_links};
-use kreisnetz_testworld::entries::{adoption, asset, kuubu, tree, with_field};
-use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
 
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
@@ -60,12 +60,7 @@ fn home_page_shows_initial_sync_progress() {
 #[test]
 fn warns_of_stale_data() {
     let world = World::with_kuubu();
-    assert!(
-        Site::new(&world, 0)
-            .page("/", "de")
-            .all(".notice")
-            .is_empty()
-    );
+    assert!(Site::new(&world, 0).page("/", "de").all(".warn").is_empty());
     let site = Site::new(&world, 3);
     assert_page_contains(
         &site,

@@ -9,7 +9,7 @@ use kreisnetz_api::endpoint::kind::Stream;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
-    ImportRequest,
+    ImportRequest, SiteRequest,
 };
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
@@ -45,6 +45,21 @@ impl Serve<Stream> for ExportRequest {
             .headers_mut()
             .extend(plan.map(|plan| (PLAN_HEADER, plan)));
         Ok(reply)
+    }
+}
+
+impl Serve<Stream> for SiteRequest {
+    /// Streams the site as a tar archive. An error truncates the body.
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        call.parse::<Self>()?;
+        // Fail with a status code if there is nothing to export.
+        node.read(|catalogs| catalogs.export_plan(&ExportRequest::default()))
+            .await?;
+        Ok(download::stream(node.begin_export()?, move |client| {
+            node.write_site(client).inspect_err(|failure| {
+                tracing::error!(event = "site_failed", %failure, "failed to export the site");
+            })
+        }))
     }
 }
 

@@ -191,14 +191,20 @@ async fn reject(
     reason: Rejection,
     form: Submission,
 ) -> Reply {
+    let is_wrong_method = reason == Rejection::Method;
+    let cause = match &reason {
+        // Login names and groups stay out of the log.
+        Rejection::Role { .. } => "Role".to_owned(),
+        other => format!("{other:?}"),
+    };
     tracing::info!(
         event = "edit_refused",
-        ?reason,
+        reason = cause,
         "refused a request for the editing pages"
     );
     let page = node.rejection_page(page, reason, form).await;
     let mut reply = page.map_or_else(|failure| failed(&failure), pages::to_reply);
-    if reason == Rejection::Method {
+    if is_wrong_method {
         let allowed = HeaderValue::from_static("GET, HEAD, POST");
         reply.headers_mut().insert(header::ALLOW, allowed);
     }

@@ -68,8 +68,8 @@ pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: Cancell
     node.fetch_pictures();
     let web = node.web_config();
     let shared = Arc::new(Shared {
+        views: Arc::new(PublicViews::offering(node.assets.clone())),
         node,
-        views: Arc::default(),
         assets: pages::Pages::new(),
         workers: Arc::new(Semaphore::new(WORKERS)),
         unsent_bytes: Arc::new(Semaphore::new(UNSENT_BYTES_MAX)),
@@ -144,7 +144,7 @@ async fn page(State(shared): State<Arc<Shared>>, uri: Uri, headers: HeaderMap) -
     }
 }
 
-/// Serves a file from the county's own catalog. The file is never downloaded from a peer.
+/// Serves an offered file. The file is never downloaded from a peer.
 async fn file(
     State(shared): State<Arc<Shared>>,
     Path((county, slug, path)): Path<(String, String, String)>,
@@ -167,7 +167,7 @@ async fn file(
     }
 }
 
-/// Serves all files of one of the county's own entries as a zip archive.
+/// Serves all files of an offered entry as a zip archive.
 async fn archive(
     State(shared): State<Arc<Shared>>,
     Path((county, slug)): Path<(String, String)>,
@@ -185,7 +185,7 @@ async fn archive(
     }
 }
 
-/// Shows a text file from the county's own catalog as a web page.
+/// Shows an offered text file as a web page.
 async fn text(
     State(shared): State<Arc<Shared>>,
     Path((county, slug, path)): Path<(String, String, String)>,

@@ -168,6 +168,10 @@ fn negotiate_format(headers: &HeaderMap) -> Format {
 fn parse_cursor(query: Option<&str>) -> Result<String, Failure> {
     let mut after = String::new();
     for (name, value) in parameters(query) {
+        // CKAN asks for the first page by number, and then follows the links.
+        if (&*name, &*value) == ("page", "1") {
+            continue;
+        }
         if name != "after" {
             return Err(unknown_parameter(&name, "after"));
         }

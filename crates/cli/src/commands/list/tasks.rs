@@ -43,6 +43,9 @@ pub(crate) async fn show(
         entries.map(|it| it.reference.clone()),
     );
     session.print(&response, |response, screen| render(&response.data, screen))?;
+    if data.used.is_empty() {
+        crate::commands::first_step::note(session).await;
+    }
     Ok(0)
 }
 

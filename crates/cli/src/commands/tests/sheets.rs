@@ -4,10 +4,10 @@ use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, FactValue, SearchHit, Usage};
+use kreisnetz_api::{CompareData, FactValue, Median, SearchHit, Usage};
+use kreisnetz_present::sheet::{Sheet, comparison, hits, xlsx};
 
 use super::{compare_row, county, entry};
-use kreisnetz_present::sheet::{Sheet, comparison, hits, xlsx};
 
 fn kuubu() -> SearchHit {
     let mut entry = entry(
@@ -21,11 +21,11 @@ fn kuubu() -> SearchHit {
     entry.summary = Some("Für Dörfer, Größe 1-2".into());
     entry.version = Some("2.1.0".into());
     let mut usage = Usage::default();
-    usage.costs.year = Some(kreisnetz_api::Price::Median {
+    usage.costs.year = Some(kreisnetz_api::Price::Median(Median {
         cents: 510_050,
         counties: 3,
         estimates: 0,
-    });
+    }));
     SearchHit {
         marks: Vec::new(),
         entry,

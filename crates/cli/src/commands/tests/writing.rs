@@ -38,6 +38,7 @@ fn plan() -> ApiResponse<PublishData> {
         args,
     );
     wrap_response(PublishData {
+        is_alone: false,
         profile_contact: None,
         lapsing: Vec::new(),
         dry_run: true,

@@ -16,7 +16,8 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link
     let paper = (entry.is_offered() && !ui.is_public())
         .then(|| Link::new(ui.say("web-paper"), ui.href("/paper", [this])));
     let files = has_files.then(|| Link::new(ui.say("web-action-files"), "#files".to_owned()));
-    let is_comparable = entry.is_adoptable() && entry.freshness != Freshness::Withdrawn;
+    let is_comparable =
+        entry.is_adoptable() && entry.freshness != Freshness::Withdrawn && !ui.is_static();
     let compare = is_comparable.then(|| {
         let task = entry.tasks.first().map_or("", String::as_str);
         let href = ui.href("/entries", [this, ("kind", SOLUTIONS), ("task", task)]);

@@ -55,31 +55,52 @@ fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
     let name = single(headers, "remote-user")
         .map(str::trim)
         .filter(|user| {
-            // Proxies join repeated headers with commas, and Apache renders an unset variable as
-            // "(null)".
+            // Apache renders an unset variable as "(null)".
             (1..=USER_BYTES_MAX).contains(&user.len())
-                && !user.contains(',')
                 && *user != "(null)"
                 && !terminal::is_altered(user)
         });
     let name = name.ok_or(Rejection::Login)?;
-    let groups = single(headers, "remote-groups").unwrap_or_default();
-    let is_same = |one: &str, other: &str| one.trim().to_lowercase() == other.trim().to_lowercase();
+    let groups = groups(
+        single(headers, "remote-groups").unwrap_or_default(),
+        &web.group_separator,
+    );
+    let is_same = |one: &str, other: &str| one.to_lowercase() == other.to_lowercase();
     let has_role = |members: &[String]| {
         members.iter().any(|member| match member.strip_prefix('@') {
-            Some(group) => !group.is_empty() && groups.split(',').any(|it| is_same(it, group)),
+            Some(group) => groups
+                .iter()
+                .any(|it| is_same(it, group.trim_start_matches('/'))),
             None => member == "*" || is_same(member, name),
         })
     };
     let is_approver = has_role(&web.approvers);
     if !is_approver && !has_role(&web.editors) {
-        return Err(Rejection::Role);
+        return Err(Rejection::Role {
+            name: name.to_owned(),
+            groups,
+        });
     }
     Ok(User {
         name: name.to_owned(),
         is_approver,
         four_eyes: web.four_eyes,
     })
+}
+
+/// Splits the header `Remote-Groups`, and removes the slash with which Keycloak begins a path.
+///
+/// Spaces are kept, so that the group "Bauamt, Leitung" never counts as "Leitung".
+fn groups(header: &str, separator: &str) -> Vec<String> {
+    let parts = match separator {
+        "" => vec![header],
+        separator => header.split(separator).collect(),
+    };
+    let names = parts.into_iter().map(|it| it.trim_start_matches('/'));
+    names
+        .filter(|it| !it.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 #[cfg(test)]
@@ -90,26 +111,41 @@ mod tests {
 
     use super::*;
 
-    fn is_approver(web: &Web, lines: &str) -> Result<bool, Rejection> {
+    #[derive(Debug, PartialEq)]
+    enum Refused {
+        Login,
+        Role,
+    }
+
+    fn is_approver(web: &Web, lines: &str) -> Result<bool, Refused> {
         let mut headers = HeaderMap::new();
         for (name, value) in lines.lines().filter_map(|line| line.split_once(": ")) {
             let value = HeaderValue::from_bytes(value.as_bytes()).unwrap();
             headers.append(name.parse::<HeaderName>().unwrap(), value);
         }
-        identify(&headers, web).map(|user| user.is_approver)
+        identify(&headers, web)
+            .map(|user| user.is_approver)
+            .map_err(|why| match why {
+                Rejection::Login => Refused::Login,
+                _ => Refused::Role,
+            })
     }
 
     #[test]
     fn user_name_and_groups_determine_the_role() {
-        use Rejection::{Login, Role};
+        use Refused::{Login, Role};
         let mut web = Config::default().web;
         assert_eq!(is_approver(&web, "Remote-User: anna"), Err(Role));
-        web.editors = vec!["m.müller".into(), "@".into()];
+        web.editors = vec!["m.müller".into(), "Muster, Maria".into(), "@".into()];
         web.approvers = vec!["landrat".into(), "@Leitung".into()];
         for (lines, expected) in [
             ("Remote-User: M.Müller", Ok(false)),
             ("Remote-User: landrat", Ok(true)),
-            ("Remote-User: anna\nRemote-Groups: it, leitung", Ok(true)),
+            ("Remote-User: anna\nRemote-Groups: leitung", Ok(true)),
+            (
+                "Remote-User: anna\nRemote-Groups: Bauamt,Leitung",
+                Err(Role),
+            ),
             ("Remote-User: anna\nRemote-Groups: leitung-alt", Err(Role)),
             ("Remote-User: anna\nRemote-Groups: landrat", Err(Role)),
             ("Remote-User: anna\nRemote_Groups: leitung", Err(Role)),
@@ -123,11 +159,23 @@ mod tests {
             ("Remote-Groups: leitung", Err(Login)),
             ("Remote_User: landrat", Err(Login)),
             ("Remote-User: (null)", Err(Login)),
-            ("Remote-User: landrat, anna", Err(Login)),
+            ("Remote-User: landrat, anna", Err(Role)),
+            ("Remote-User: Muster, Maria", Ok(false)),
             ("Remote-User: landrat\nRemote-User: anna", Err(Login)),
             ("Remote-User: landrat\u{202e}", Err(Login)),
         ] {
             assert_eq!(is_approver(&web, lines), expected, "{lines}");
+        }
+        for (separator, groups, expected) in [
+            ("|", "IT|Leitung", Ok(true)),
+            ("|", "IT|Bauamt, Leitung", Err(Role)),
+            (",", "/IT,/Leitung", Ok(true)),
+            (",", "/Bauamt, Leitung,/Bauamt/Leitung", Err(Role)),
+            (";", "IT;Leitung", Ok(true)),
+        ] {
+            web.group_separator = separator.into();
+            let lines = format!("Remote-User: anna\nRemote-Groups: {groups}");
+            assert_eq!(is_approver(&web, &lines), expected, "{groups}");
         }
         web.editors = vec!["*".into()];
         assert_eq!(is_approver(&web, "Remote-User: anna"), Ok(false));

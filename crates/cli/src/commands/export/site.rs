@@ -1,0 +1,200 @@
+//! `export site`: writes the public page as plain files. The CLI unpacks them, so the node needs no
+//! access to the folder.
+
+use std::collections::BTreeSet;
+
+use std::fs::{self, DirBuilder, File, Permissions, TryLockError};
+use std::io::{self, ErrorKind, Read, Write};
+use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
+use std::path::{Component, Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::{ApiResponse, SITE_RECORD, SiteData, Source};
+use kreisnetz_home::{Home, PLAIN_MODE, io_failure, replace};
+use kreisnetz_replica::bundle::chunks::into_failure;
+
+use crate::connect::node_or_embedded;
+use crate::render::layout::{marked_line, message_line};
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+
+/// The folder inside the site in which an export is unpacked. Only its owner can enter it.
+const STAGING: &str = ".unfinished";
+const LIST: &str = ".exported";
+/// The web server must be able to read the site, whatever the umask is.
+const FOLDER_MODE: u32 = 0o755;
+
+pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8, Failure> {
+    session.global.reject_dry_run("export site")?;
+    let home = Home::new(session.home());
+    let node = node_or_embedded(session).await?;
+    let (archive, owner) = (node.site().await?, home.clone());
+    let writing = move || owner.as_user(&folder, || write(archive, &folder));
+    let (data, record) = tokio::task::spawn_blocking(writing)
+        .await
+        .map_err(Failure::internal)??;
+    replace(&home.site_record(), PLAIN_MODE, &record)?;
+    node.stop()?;
+    let mut response = ApiResponse::new(data, session.output.now, Source::Node);
+    let web = &session.config().web;
+    if web.legal_notice.is_empty() || web.privacy_statement.is_empty() {
+        response = response.warn("site_legal", None);
+    }
+    session.print(&response, render)?;
+    Ok(0)
+}
+
+/// Replaces the earlier export in `folder`, once the new one is complete. Also returns its record.
+fn write(archive: impl Read, folder: &Path) -> Result<(SiteData, Vec<u8>), Failure> {
+    let failed = |error: io::Error| match error.kind() {
+        _ if error.get_ref().is_some_and(|it| it.is::<Failure>()) => {
+            into_failure(error, "exporting the site")
+        }
+        ErrorKind::PermissionDenied => io_failure(folder, &error).hint("site"),
+        _ => io_failure(folder, &error),
+    };
+    create_folders(folder).map_err(failed)?;
+    let mut list = FileList::lock(folder).map_err(failed)?;
+    let staging = folder.join(STAGING);
+    let written = remove(&staging).and_then(|()| {
+        let site = unpack(archive, &staging)?;
+        install(&site.paths, &staging, folder, &mut list)?;
+        let data = SiteData {
+            folder: folder.display().to_string(),
+            files: site.paths.len() as u64,
+            bytes: site.bytes,
+        };
+        Ok((data, site.record))
+    });
+    remove(&staging).and(written).map_err(failed)
+}
+
+/// The list of the files that exports have written into a folder. Its lock keeps other exports out.
+struct FileList(File);
+
+impl FileList {
+    fn lock(folder: &Path) -> io::Result<Self> {
+        let file = File::options()
+            .read(true)
+            .append(true)
+            .create(true)
+            .open(folder.join(LIST))?;
+        match file.try_lock() {
+            Err(TryLockError::WouldBlock) => {
+                Err(io::Error::other(Failure::new(ErrorCode::NodeBusy)))
+            }
+            locked => Ok(locked.map(|()| Self(file))?),
+        }
+    }
+
+    fn read(&mut self) -> io::Result<BTreeSet<PathBuf>> {
+        let text = io::read_to_string(&self.0)?;
+        let is_inside = |path: &PathBuf| {
+            path.components()
+                .all(|it| matches!(it, Component::Normal(_)))
+        };
+        Ok(text.lines().map(PathBuf::from).filter(is_inside).collect())
+    }
+
+    fn append(&mut self, paths: &BTreeSet<PathBuf>) -> io::Result<()> {
+        let lines = String::from_iter(paths.iter().map(|path| format!("{}\n", path.display())));
+        self.0.write_all(lines.as_bytes())?;
+        self.0.sync_all()
+    }
+}
+
+#[derive(Default)]
+struct Unpacked {
+    paths: BTreeSet<PathBuf>,
+    bytes: u64,
+    record: Vec<u8>,
+}
+
+fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
+    DirBuilder::new().mode(0o700).create(staging)?;
+    let mut site = Unpacked::default();
+    for member in tar::Archive::new(archive).entries()? {
+        let mut member = member?;
+        let path = member.path()?.into_owned();
+        if path == Path::new(SITE_RECORD) {
+            return member.read_to_end(&mut site.record).map(|_| site);
+        }
+        member.unpack_in(staging)?;
+        site.bytes += member.size();
+        site.paths.insert(path);
+    }
+    Err(io::Error::other(
+        Failure::new(ErrorCode::StoreDamaged).detail("export"),
+    ))
+}
+
+/// Moves `paths` from `staging` to `folder`, and deletes the other files of earlier exports.
+fn install(
+    paths: &BTreeSet<PathBuf>,
+    staging: &Path,
+    folder: &Path,
+    list: &mut FileList,
+) -> io::Result<()> {
+    let earlier = list.read()?;
+    let mut added = paths.difference(&earlier).map(|path| folder.join(path));
+    if let Some(foreign) = added.find(|path| path.symlink_metadata().is_ok()) {
+        return Err(io::Error::other(
+            Failure::new(ErrorCode::Exists)
+                .hint("site")
+                .with("path", foreign.display()),
+        ));
+    }
+    // After an interruption, the next export must know both the old and the new files.
+    list.append(paths)?;
+    for path in paths {
+        let target = folder.join(path);
+        create_folders(target.parent().unwrap_or(folder))?;
+        fs::rename(staging.join(path), target)?;
+    }
+    for gone in earlier.difference(paths) {
+        ignore_absent(fs::remove_file(folder.join(gone)))?;
+        // The name of an empty folder could still be that of an erased entry.
+        for parent in gone.ancestors().skip(1) {
+            if fs::remove_dir(folder.join(parent)).is_err() {
+                break;
+            }
+        }
+    }
+    list.0.set_len(0)?;
+    list.append(paths)
+}
+
+fn create_folders(path: &Path) -> io::Result<()> {
+    let missing = path
+        .ancestors()
+        .take_while(|it| !it.as_os_str().is_empty() && !it.exists());
+    for folder in Vec::from_iter(missing).into_iter().rev() {
+        fs::create_dir(folder)?;
+        fs::set_permissions(folder, Permissions::from_mode(FOLDER_MODE))?;
+    }
+    Ok(())
+}
+
+fn remove(folder: &Path) -> io::Result<()> {
+    ignore_absent(fs::remove_dir_all(folder))
+}
+
+fn ignore_absent(result: io::Result<()>) -> io::Result<()> {
+    match result {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
+}
+
+fn render(response: &ApiResponse<SiteData>, screen: &Screen) -> String {
+    let SiteData {
+        folder,
+        files,
+        bytes,
+    } = &response.data;
+    let values =
+        args!["folder" => folder, "files" => *files, "size" => size(screen.language, *bytes)];
+    marked_line(screen, Mark::Success, "site-done", &values)
+        + &message_line(screen, "site-next", &values)
+}

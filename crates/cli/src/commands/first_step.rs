@@ -1,0 +1,20 @@
+//! The hint below an empty list.
+
+use kreisnetz_api::OverviewRequest;
+
+use crate::connect::open;
+use crate::session::Session;
+
+/// Tells a user at a terminal how to begin, while no county has said what it uses.
+pub(super) async fn note(session: &mut Session<'_>) {
+    if session.output.is_terminal
+        && !session.global.json
+        && let Ok(backend) = open(session).await
+        && let Ok(overview) = backend.call(&OverviewRequest::default()).await
+        && overview.data.needs_inventory
+    {
+        session
+            .output
+            .note(&session.screen.language.say("first-step"));
+    }
+}

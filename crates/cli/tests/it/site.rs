@@ -1,0 +1,344 @@
+//! One county starts alone, and its exported site outlives its node.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::net::TcpStream;
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use crate::assets::{DRAFT, wait_known, write_asset};
+use crate::host::list_files;
+use crate::prerequisites::python;
+use crate::town::{Node, Running, Town, free_port, wait_for};
+
+const INVENTORY: &str =
+    "Produkt;Hersteller;Zweck;Kosten pro Jahr\nTEVIS 3.php;Kommunix;Terminvergabe;4200\n";
+
+/// Founds a network of one without an address, and publishes an inventory and the starter content.
+fn lone_county(town: &Town) -> Node {
+    let node = town.visitor("uelzen");
+    let found =
+        "init --found --county uelzen --contact digital@uelzen.example --proxy none -y --sheet";
+    node.run(&Vec::from_iter(
+        found.split(' ').chain([node.sheet().as_str()]),
+    ))
+    .ok();
+    node.listen();
+    let table = town.folder().join("software.csv");
+    fs::write(&table, INVENTORY).unwrap();
+    let published = node
+        .run(&[
+            "publish",
+            table.to_str().unwrap(),
+            "--starter",
+            "-y",
+            "--map=suggest=tasks",
+        ])
+        .ok();
+    let said = published.stdout + &published.stderr;
+    assert!(
+        !said.contains("other node") && said.lines().count() < 80,
+        "{said}"
+    );
+    node
+}
+
+fn export(node: &Node, site: &Path) -> BTreeMap<PathBuf, String> {
+    node.run(&["export", "site", site.to_str().unwrap()]).ok();
+    let read = |path: PathBuf| {
+        let text = String::from_utf8_lossy(&fs::read(site.join(&path)).unwrap()).into_owned();
+        (path, text)
+    };
+    list_files(site).into_iter().map(read).collect()
+}
+
+/// Asserts that every page is dated, and that each of its links names a file of the site.
+fn assert_self_contained(site: &Path, files: &BTreeMap<PathBuf, String>) {
+    for (path, page) in files.iter().filter(|it| it.0.ends_with("index.html")) {
+        assert!(
+            page.contains("Auszug vom") && !page.contains("<form"),
+            "{path:?}"
+        );
+        let targets = ["href=\"", "src=\""].map(|marker| page.split(marker).skip(1));
+        for rest in targets.into_iter().flatten() {
+            let link = rest.split(['"', '#']).next().unwrap();
+            if !link.is_empty() && !link.starts_with("https://") && !link.starts_with("mailto:") {
+                let target = site.join(path).with_file_name(link).canonicalize();
+                assert!(
+                    target.is_ok_and(|it| it.is_file() && it.starts_with(site)),
+                    "{path:?}: {link}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn lone_county_gets_a_register_starter_content_and_a_site() {
+    let mut town = Town::unfounded(0);
+    let node = lone_county(&town);
+    let again = node
+        .run(&["publish", "--starter", "-y", "--json"])
+        .ok()
+        .json();
+    assert_eq!(again["data"]["changes"], serde_json::json!([]));
+    let awido = node.run(&["show", "awido"]).ok().stdout;
+    assert!(
+        awido.contains("Landkreis Gifhorn") && awido.contains("mampfes"),
+        "{awido}"
+    );
+
+    let site = town.folder().canonicalize().unwrap().join("www/katalog");
+    let files = export(&node, &site);
+    assert_self_contained(&site, &files);
+    let page = |path: &str| &files[Path::new(path)];
+    assert!(page("tasks/terminvergabe/index.html").contains("4.200"));
+    assert!(page("tasks/abfallkalender/index.html").contains("Müllmax"));
+    assert!(!site.join("paper").exists());
+    assert!(
+        page("entries/index.html").contains("TEVIS")
+            && page("entries/index.html").contains("Piveau")
+    );
+    assert!(page("join/index.html").contains("mailto:digital@uelzen.example"));
+    assert!(page("tasks/gis.atom").contains("Masterportal"));
+    for (path, text) in &files {
+        assert!(
+            !text.contains(node.home.to_str().unwrap()) && !text.contains("127.0.0.1"),
+            "{path:?}"
+        );
+        assert!(!path.to_str().unwrap().contains(".php"), "{path:?}");
+        assert_eq!(
+            site.join(path).metadata().unwrap().permissions().mode() & 0o777,
+            0o644
+        );
+    }
+
+    // Being alone is no fault, also after a month.
+    town.nodes.push(node);
+    town.advance_days(40);
+    town.nodes[0].start();
+    wait_for("the renewed catalog", || {
+        town.nodes[0].run(&["status"]).code == 0
+    });
+    town.nodes[0].run(&["sync"]).ok();
+}
+
+#[test]
+fn export_removes_what_is_gone_and_status_asks_for_it() {
+    let town = Town::started(1);
+    let (node, site) = (&town.nodes[0], town.folder().join("site"));
+    write_asset(node, 4, 100);
+    node.publish_service("bus", "Rufbus von Frau Muster");
+    node.publish();
+    fs::create_dir_all(site.join("entries")).unwrap();
+    fs::write(site.join("index.html"), "foreign").unwrap();
+    node.run(&["export", "site", site.to_str().unwrap(), "--json"])
+        .fails(5, "exists");
+    fs::rename(site.join("index.html"), site.join("entries/foreign.html")).unwrap();
+    let running = fs::File::open(site.join(".exported")).unwrap();
+    running.lock().unwrap();
+    assert_ne!(
+        node.run(&["export", "site", site.to_str().unwrap()]).code,
+        0
+    );
+    running.unlock().unwrap();
+    let mentions = |files: &BTreeMap<_, String>, text| files.values().any(|it| it.contains(text));
+    assert!(mentions(&export(node, &site), "Frau Muster"));
+    let is_outdated = || node.failing_checks().contains(&"site_outdated".to_owned());
+    assert!(!is_outdated());
+
+    node.withdraw("bus", "personal-data");
+    assert!(is_outdated());
+    let files = export(node, &site);
+    assert!(!mentions(&files, "Frau Muster") && !is_outdated());
+    assert!(!site.join("entries/uelzen/bus").exists() && !mentions(&files, "uelzen/bus/"));
+    assert!(files.contains_key(Path::new("entries/uelzen/kuubu/files.zip")));
+
+    node.run(&["recall", "kuubu", "--reason", "Lücke", "--yes"])
+        .ok();
+    assert!(is_outdated());
+    let files = export(node, &site);
+    assert!(mentions(&files, "Lücke") && !is_outdated());
+    assert!(!files.contains_key(Path::new("entries/uelzen/kuubu/files.zip")));
+    assert_eq!(files[Path::new("entries/foreign.html")], "foreign");
+}
+
+#[test]
+fn site_offers_the_free_files_of_a_county_that_is_off() {
+    let mut town = Town::founded(3);
+    let set = |node: &Node, key, value| node.run(&["config", "set", key, value]).ok();
+    town.nodes
+        .iter()
+        .for_each(|node| drop(set(node, "assets.steward", "false")));
+    set(&town.nodes[1], "web.offer_files", "true");
+    town.nodes[0].variables.extend(
+        [
+            ("PUBLIC", "https://uelzen.example/katalog/"),
+            ("PUBLIC_LISTEN", &format!("127.0.0.1:{}", free_port())),
+            ("LEGAL_NOTICE", "https://uelzen.example/impressum"),
+            ("PRIVACY_STATEMENT", "https://uelzen.example/datenschutz"),
+        ]
+        .map(|(name, value)| (format!("KREISNETZ_WEB__{name}"), value.to_owned())),
+    );
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let site = town.folder().canonicalize().unwrap().join("site");
+    let [uelzen, offering, other] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    write_asset(uelzen, 4, 100);
+    for name in ["seite.html", "bild.svg", "a.php.txt"] {
+        fs::write(
+            uelzen.home.join("drafts/kuubu/daten").join(name),
+            "<script>",
+        )
+        .unwrap();
+    }
+    uelzen.write_draft(
+        "eigen",
+        &DRAFT
+            .replace("CC0-1.0", "proprietär")
+            .replace("title = \"kuubu", "title = \"Eigen"),
+    );
+    fs::create_dir_all(uelzen.home.join("drafts/eigen/daten")).unwrap();
+    fs::write(uelzen.home.join("drafts/eigen/daten/vertrag.txt"), "unfrei").unwrap();
+    uelzen.publish();
+    wait_known(&[offering, other]);
+    // What the staff have downloaded must not show.
+    let downloads = site.with_file_name("downloads");
+    for (node, reference) in [(&*offering, "uelzen/eigen"), (&*other, "uelzen/kuubu")] {
+        node.run(&[
+            "download",
+            reference,
+            "--to",
+            downloads.join(node.slug).to_str().unwrap(),
+        ])
+        .ok();
+    }
+    let one = Path::new("entries/uelzen/kuubu/files/daten/eins.txt");
+    wait_for("the files in advance", || {
+        export(offering, &site).contains_key(one)
+    });
+    uelzen.stop();
+
+    let files = export(offering, &site);
+    assert_self_contained(&site, &files);
+    assert_eq!(files[one], "1");
+    let scripts = files.iter().filter(|it| it.1.contains("<script>"));
+    let extensions = scripts.map(|it| it.0.to_str().unwrap().split_once('.').unwrap().1);
+    assert_eq!(Vec::from_iter(extensions), ["txt", "zip"]);
+    assert!(!files.values().any(|it| it.contains("unfrei")));
+
+    let files = export(other, &site);
+    assert!(!files.contains_key(one));
+    let page = &files[Path::new("entries/uelzen/kuubu/index.html")];
+    assert!(
+        page.contains("https://uelzen.example/katalog/entries/uelzen/kuubu#files"),
+        "{page}"
+    );
+}
+
+fn serve(mut command: Command, port: u16) -> Running {
+    let server = Running(
+        command
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap(),
+    );
+    wait_for("the web server", || {
+        TcpStream::connect(("127.0.0.1", port)).is_ok()
+    });
+    server
+}
+
+#[test]
+#[ignore = "needs Python, nginx and wget"]
+fn any_web_server_serves_a_site_that_others_can_connect_to() {
+    let town = Town::unfounded(0);
+    let (node, root) = (lone_county(&town), town.folder().join("www"));
+    let site = root.join("a/katalog");
+    export(&node, &site);
+    let ports = [free_port(), free_port()];
+    let mut simple = Command::new(python());
+    simple
+        .args([
+            "-m",
+            "http.server",
+            "--bind",
+            "127.0.0.1",
+            &ports[0].to_string(),
+        ])
+        .current_dir(&root);
+    let buffers = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
+        .map(|name| format!("{name}_temp_path {name};"));
+    let config = format!(
+        "daemon off; master_process off; pid nginx.pid; events {{}} http {{ access_log off; {} \
+         server {{ listen 127.0.0.1:{}; root www; }} }}",
+        buffers.concat(),
+        ports[1],
+    );
+    fs::write(town.folder().join("nginx.conf"), config).unwrap();
+    let mut nginx = Command::new("nginx");
+    nginx
+        .args(["-e", "stderr", "-c", "nginx.conf", "-p"])
+        .arg(town.folder());
+    let _servers = [serve(simple, ports[0]), serve(nginx, ports[1])];
+    let urls = ports.map(|port| format!("http://127.0.0.1:{port}/a/katalog/"));
+    for url in &urls {
+        let mut wget = Command::new("wget");
+        wget.args([
+            "--recursive",
+            "--level=inf",
+            "--no-parent",
+            "--no-proxy",
+            "--no-verbose",
+            "-e",
+            "robots=off",
+            url,
+        ]);
+        let crawled = wget.current_dir(town.folder()).output().unwrap();
+        let log = String::from_utf8_lossy(&crawled.stderr);
+        assert!(
+            crawled.status.success() && log.contains("catalogs.bundle"),
+            "{log}"
+        );
+    }
+
+    let (reader, bundle) = (town.visitor("reader"), site.join("catalogs.bundle"));
+    let intact = fs::read(&bundle).unwrap();
+    for position in [40, intact.len() / 2, intact.len() - 1] {
+        let mut changed = intact.clone();
+        changed[position] ^= 1;
+        fs::write(&bundle, changed).unwrap();
+        reader
+            .run(&["connect", &urls[0], "--json"])
+            .fails(20, "hash_mismatch");
+        assert!(!reader.home.exists());
+    }
+    fs::write(&bundle, intact).unwrap();
+    let connected = reader
+        .run(&["connect", &format!("{}index.html", urls[1])])
+        .ok();
+    assert!(
+        connected.stdout.contains("Check digits"),
+        "{}",
+        connected.stdout
+    );
+    assert_eq!(reader.search("tevis").len(), 1);
+
+    node.publish_service("bus", "Rufbus");
+    export(&node, &site);
+    let synced = reader.run(&["sync", "--json"]).ok().json();
+    assert_eq!(
+        (&synced["data"]["updated"], &synced["warnings"][0]["slug"]),
+        (&1.into(), &"from_site".into())
+    );
+    assert_eq!(reader.title("uelzen/bus").unwrap(), "Rufbus");
+
+    let other = Town::founded(1);
+    other.nodes[0].publish_service("bus", "Fremder Rufbus");
+    export(&other.nodes[0], &site);
+    assert_ne!(reader.run(&["sync"]).code, 0);
+}

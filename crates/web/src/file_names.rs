@@ -1,0 +1,105 @@
+//! The names of the files in an exported site.
+//!
+//! A web host decides by a file's name whether to run it, so foreign text never reaches a name
+//! unchanged unless it is plain.
+
+use kreisnetz_entries::text::slugify;
+use kreisnetz_identity::Digest;
+use percent_encoding::percent_decode_str;
+
+/// Extensions of the attachments that neither a web host nor a browser runs.
+const HARMLESS: [&str; 25] = [
+    "csv", "docx", "gif", "gz", "jpeg", "jpg", "json", "md", "mp3", "mp4", "odp", "ods", "odt",
+    "pdf", "png", "pptx", "tar", "tgz", "toml", "txt", "webp", "xlsx", "yaml", "yml", "zip",
+];
+
+/// Maximum length of the readable part of a file name.
+const NAME_BYTES_MAX: usize = 64;
+
+/// Whether an attachment may be a file of its own. The others are only in their entry's archive.
+pub(crate) fn is_harmless(path: &str) -> bool {
+    let extension = path.rsplit_once('.').unwrap_or_default().1;
+    HARMLESS.iter().any(|it| extension.eq_ignore_ascii_case(it))
+}
+
+/// Returns the link from the page at the URL path `from` to the file for the URL path `to`.
+pub(crate) fn relative_link(from: &str, to: &str) -> String {
+    "../".repeat(file_of(from).matches('/').count()) + &file_of(to)
+}
+
+/// Returns the relative path of the file for a URL path. Only its last part contains a dot.
+pub(crate) fn file_of(path: &str) -> String {
+    let mut folders = segments(path);
+    // The name of a product and the version in a reference may contain a dot.
+    let is_file = |last: &mut String| {
+        let is_ours = [".atom", ".bundle", ".css", ".svg", ".woff2"]
+            .iter()
+            .any(|it| last.ends_with(it));
+        (is_ours || is_harmless(last)) && !path.starts_with("/product/")
+    };
+    let name = match folders
+        .pop_if(is_file)
+        .as_ref()
+        .and_then(|it| it.rsplit_once('.'))
+    {
+        Some((stem, extension)) => format!("{}.{extension}", plain_name(stem)),
+        // `connect` asks for this path.
+        None if path == "/invitation" => return "invitation".to_owned(),
+        None => "index.html".to_owned(),
+    };
+    Vec::from_iter(folders.iter().map(|it| plain_name(it)).chain([name])).join("/")
+}
+
+/// Returns `text` if it is a plain name, and otherwise a similar name that no other text has.
+fn plain_name(text: &str) -> String {
+    let is_plain = text
+        .bytes()
+        .all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it));
+    if is_plain && (1..=NAME_BYTES_MAX).contains(&text.len()) {
+        return text.to_owned();
+    }
+    let (slug, digest) = (slugify(text), Digest::of(text.as_bytes()).to_string());
+    format!("{slug:.NAME_BYTES_MAX$}~{digest:.16}")
+}
+
+pub(crate) fn segments(path: &str) -> Vec<String> {
+    let segments = path.split('/').filter(|it| !it.is_empty());
+    segments
+        .map(|it| percent_decode_str(it).decode_utf8_lossy().into_owned())
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::links::encode_segments;
+
+    #[test]
+    fn links_are_relative_and_name_a_file() {
+        assert_eq!(relative_link("/", "/tasks"), "tasks/index.html");
+        assert_eq!(
+            relative_link("/entries/uelzen/kuubu", "/"),
+            "../../../index.html"
+        );
+        assert_eq!(
+            relative_link("/tasks/gis.atom", "/entries/uelzen/kuubu/files/a.pdf"),
+            "../entries/uelzen/kuubu/files/a.pdf"
+        );
+    }
+
+    proptest! {
+        #[test]
+        fn foreign_names_give_distinct_files_that_no_host_runs(
+            names in prop::array::uniform2("(\\.\\.|\\.htaccess|\\.php|\\.html|\\.svg|\\.pdf|[a%~ä ]){1,4}"),
+        ) {
+            for pattern in ["/product/x/NAME", "/entries/a/b/files/NAME/NAME.pdf"] {
+                let [one, other] = names.each_ref().map(|it| file_of(&encode_segments(&pattern.replace("NAME", it))));
+                prop_assert_eq!(one == other, names[0] == names[1]);
+                let (stem, extension) = one.split_once('.').unwrap();
+                prop_assert!(extension == "pdf" || extension == "html" && stem.ends_with("/index"), "{one}");
+            }
+        }
+    }
+}

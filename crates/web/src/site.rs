@@ -1,0 +1,109 @@
+//! The public page as plain files: the start page, every entry, and everything that they link to.
+//!
+//! All links are relative and name a file, so the site works below any path, and from a disk.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::OverviewRequest;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_query::source::PublicSource;
+
+use crate::assets;
+use crate::exchange::{Request, Settings};
+use crate::file_names::{file_of, relative_link, segments};
+use crate::routes::public_response;
+use crate::ui::Ui;
+
+/// Where a site has the signed catalogs.
+pub const BUNDLE_PATH: &str = "/catalogs.bundle";
+
+/// The content of one file of a site. The caller has to read all but `Bytes`.
+#[derive(Debug)]
+pub enum Content {
+    Bytes(Vec<u8>),
+    Bundle,
+    File {
+        reference: String,
+        path: String,
+    },
+    /// All files of an entry as a zip archive.
+    Archive {
+        reference: String,
+    },
+    Picture {
+        publisher: String,
+        slug: String,
+        name: String,
+    },
+}
+
+/// Calls `add` once for each file of the site, with its relative path. May block.
+///
+/// `settings.public` must have a day of export.
+pub fn export(
+    source: &dyn PublicSource,
+    settings: &Settings,
+    mut add: impl FnMut(&str, Content) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let mut waiting = vec!["/".to_owned()];
+    waiting.extend(assets::paths());
+    for member in source.overview(&OverviewRequest::default())?.data.members {
+        let references = source.references(&member.id)?;
+        waiting.extend(references.iter().map(|it| format!("/entries/{it}")));
+    }
+    let mut written = BTreeSet::new();
+    while let Some(path) = waiting.pop() {
+        let file = file_of(&path);
+        if !written.insert(file.clone()) {
+            continue;
+        }
+        let content = match stored(&path) {
+            Some(content) => content,
+            None => {
+                let ui = Ui::new(
+                    source,
+                    settings,
+                    &Request {
+                        path,
+                        ..Request::default()
+                    },
+                )?;
+                let page = public_response(&ui, source)?;
+                // A page builds some links that it does not show.
+                let shown = BTreeSet::from_iter(page.body.split(|byte| b"\"#".contains(byte)));
+                let linked = ui.linked.take().into_iter().filter(|to| {
+                    !written.contains(&file_of(to))
+                        && shown.contains(relative_link(&ui.path, to).as_bytes())
+                });
+                waiting.extend(linked);
+                Content::Bytes(page.body)
+            }
+        };
+        add(&file, content)?;
+    }
+    Ok(())
+}
+
+/// Returns the content at `path`, unless it is a page that has to be rendered.
+fn stored(path: &str) -> Option<Content> {
+    let segments = segments(path);
+    match segments.as_slice() {
+        _ if path == BUNDLE_PATH => Some(Content::Bundle),
+        [folder, publisher, slug, name] if folder == "pictures" => Some(Content::Picture {
+            publisher: publisher.clone(),
+            slug: slug.clone(),
+            name: name.clone(),
+        }),
+        [folder, county, slug, files, rest @ ..] if folder == "entries" => {
+            let reference = format!("{county}/{slug}");
+            match rest {
+                [] => (files == "files.zip").then_some(Content::Archive { reference }),
+                _ => Some(Content::File {
+                    reference,
+                    path: rest.join("/"),
+                }),
+            }
+        }
+        _ => Some(Content::Bytes(assets::asset(path)?.bytes.to_vec())),
+    }
+}
