@@ -5,6 +5,7 @@
 mod cast;
 mod characteristics;
 mod checks;
+mod founding;
 mod future;
 mod newcomer;
 mod pages;
@@ -18,17 +19,16 @@ use crate::step::{self, Story};
 use crate::terminal::Terminal;
 use crate::{cli, counties, interrupt, logs, up};
 
-use cast::READER;
+use cast::AUTHOR;
 
-const COUNTIES: usize = 8;
 const SEED: u64 = 42;
 /// Maximum number of terminal rows that the demo may print, not counting the tour.
 const ROWS_MAX: usize = 100;
 const OPENING: [&str; 2] = [
     "With kreisnetz, German counties find and reuse each other's digital solutions, without a central\n\
-     operator. This demo runs real nodes on your machine. Its prices, adoptions and files are invented.",
+     operator. The nodes, counties and products here are real. Uses, prices and files are invented.",
     "Mit kreisnetz finden Landkreise die digitalen Lösungen anderer Kreise und nutzen sie nach, ohne eine\n\
-     Zentrale. Die Demo startet echte Knoten auf Ihrem Rechner. Preise und Nutzungen sind erfunden.",
+     Zentrale. Knoten, Kreise und Produkte sind hier echt. Nutzung, Preise und Dateien sind erfunden.",
 ];
 
 /// Starts the network and runs the demo. Leaves the network running unless `options.exit` is set or
@@ -39,8 +39,7 @@ const OPENING: [&str; 2] = [
 /// Fails if a step fails, after saving the logs.
 pub(crate) fn run(terminal: Terminal, options: &cli::Demo) -> Result<(), Failure> {
     terminal.line(terminal.text(OPENING[0], OPENING[1]));
-    let mut founders = counties::first(COUNTIES);
-    founders.retain(|county| county.slug != READER);
+    let founders = Vec::from_iter(counties::find(AUTHOR));
     let (network, _) = up::start(terminal, Folder::locate(), &founders, SEED)?;
     let mut story = Story::new(terminal, network);
     let result = tell(&mut story, options);
@@ -56,6 +55,20 @@ pub(crate) fn run(terminal: Terminal, options: &cli::Demo) -> Result<(), Failure
 }
 
 fn tell(story: &mut Story, options: &cli::Demo) -> Result<(), Failure> {
+    story.step(
+        [
+            "1. Uelzen starts alone, with the spreadsheet of the software that it uses.",
+            "1. Uelzen fängt allein an, mit der Tabelle seiner eingesetzten Software.",
+        ],
+        founding::start_alone,
+    )?;
+    story.step(
+        [
+            "2. Six counties join. Uelzen compares their check digits by phone and vouches for them.",
+            "2. Sechs Kreise treten bei. Uelzen gleicht die Prüfziffern am Telefon ab und bürgt für sie.",
+        ],
+        founding::admit_others,
+    )?;
     newcomer::run(story)?;
     future::run(story)?;
     let story_rows = step::rows(story.text(OPENING[0], OPENING[1])) + story.rows();

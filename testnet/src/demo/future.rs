@@ -22,8 +22,8 @@ const LATECOMER: &str = "heidekreis";
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "5. Uelzen switches its node off. Three years pass. Then Heidekreis looks for the first time.",
-            "5. Uelzen schaltet seinen Knoten ab. Drei Jahre vergehen. Dann sucht der Heidekreis zum ersten Mal.",
+            "6. Uelzen switches its node off. Three years pass. Then Heidekreis looks for the first time.",
+            "6. Uelzen schaltet seinen Knoten ab. Drei Jahre vergehen. Dann sucht der Heidekreis zum ersten Mal.",
         ],
         visit,
     )

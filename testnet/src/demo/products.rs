@@ -1,5 +1,4 @@
-//! Three counties import their inventories, and a fourth sees who uses a product, from whom and at
-//! what price.
+//! A county sees who uses a product, from whom and at what price.
 
 use super::cast::READER;
 use super::checks::pluck_strings;
@@ -8,23 +7,17 @@ use crate::failure::Failure;
 use crate::step::{StepError, Story};
 use crate::wait::STALL_MAX;
 
-/// Directory of the tables and drafts, relative to the content directory.
-const FOLDER: &str = "inventories";
-const COUNTIES: [&str; 3] = ["uelzen", "coesfeld", "bernkastel-wittlich"];
-/// A product that all three importing counties use.
+/// The county that offers to run the product for others.
+const OPERATOR: &str = "coesfeld";
+/// A product that all three spreadsheets name.
 const PRODUCT: &str = "nextcloud";
 
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
-    for county in COUNTIES {
-        let table = content::folder().join(format!("{FOLDER}/{county}.csv"));
-        let node = story.node(county)?;
-        node.json_retrying(&["publish", &table.to_string_lossy(), "--yes"], STALL_MAX)?;
-        let drafts = story.member(county)?.home.join(crate::node::DRAFTS);
-        for draft in content::load_drafts(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
-            draft.copy_to(&drafts).map_err(Failure::from)?;
-        }
-        node.publish(STALL_MAX)?;
+    let drafts = story.member(OPERATOR)?.home.join(crate::node::DRAFTS);
+    for draft in content::load_drafts(&format!("inventories/{OPERATOR}")).map_err(Failure::from)? {
+        draft.copy_to(&drafts).map_err(Failure::from)?;
     }
+    story.node(OPERATOR)?.publish(STALL_MAX)?;
 
     story.show(
         READER,
@@ -36,7 +29,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             "--yes",
         ],
     )?;
-    let users = COUNTIES.len() + 1;
+    let users = 4;
     story
         .node(READER)?
         .poll_until(&["show", PRODUCT], STALL_MAX, |shown| {
@@ -57,7 +50,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
                 Err(format!("{found:?} instead of {expected:?}"))
             }
         })?;
-    story.show(READER, &["search", "E-Akte"])?;
+
     story.show(READER, &["show", PRODUCT])?;
     Ok(story.text(
         format!("Nextcloud is one solution with {users} users, their prices, an operator and papers to copy."),

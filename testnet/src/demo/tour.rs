@@ -16,43 +16,43 @@ const NEXT_VERSION: &str = "2.2.0";
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "6. The tour begins, back in the present. Uelzen publishes a new version; its users get a message.",
-            "6. Rundgang, wieder im Heute: Uelzen veröffentlicht eine neue Version. Wer die alte nutzt, erfährt es.",
+            "7. The tour begins, back in the present. Uelzen publishes a new version; its users get a message.",
+            "7. Rundgang, wieder im Heute: Uelzen veröffentlicht eine neue Version. Wer die alte nutzt, erfährt es.",
         ],
         publish_update,
     )?;
     story.step(
         [
-            "7. Lüchow-Dannenberg fetches 200 MB. Uelzen is off, one holder lies, one hangs, its own node dies.",
-            "7. 200 MB unterwegs: Uelzen ist aus, ein Knoten fälscht Daten, einer hängt, der Empfänger stürzt ab.",
+            "8. Lüchow-Dannenberg fetches 200 MB. Uelzen is off, one holder lies, one hangs, its own node dies.",
+            "8. 200 MB unterwegs: Uelzen ist aus, ein Knoten fälscht Daten, einer hängt, der Empfänger stürzt ab.",
         ],
         transfer::run,
     )?;
     story.step(
         [
-            "8. The ten characteristics of the Smarte.Land.Regionen programme, one command each.",
-            "8. Die zehn Merkmale des Modellvorhabens Smarte.Land.Regionen, mit je einem Befehl.",
+            "9. The ten characteristics of the Smarte.Land.Regionen programme, one command each.",
+            "9. Die zehn Merkmale des Modellvorhabens Smarte.Land.Regionen, mit je einem Befehl.",
         ],
         characteristics::show,
     )?;
     story.step(
         [
-            "9. Three counties list the products that they buy. Uses and costs are invented.",
-            "9. Drei Kreise tragen ihre gekauften Produkte ein. Nutzung und Kosten sind erfunden.",
+            "10. Four counties use the same product, and one offers to run it. Uses and costs are invented.",
+            "10. Vier Kreise nutzen dasselbe Produkt, einer bietet den Betrieb an. Nutzung und Kosten erfunden.",
         ],
         products::show,
     )?;
     story.step(
         [
-            "10. Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs that version.",
-            "10. Uelzen ruft die alte Version von kuubu zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
+            "11. Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs that version.",
+            "11. Uelzen ruft die alte Version von kuubu zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
         ],
         recall,
     )?;
     story.step(
         [
-            "11. In the end, every node holds the same data.",
-            "11. Am Ende haben alle Knoten denselben Stand.",
+            "12. In the end, every node holds the same data.",
+            "12. Am Ende haben alle Knoten denselben Stand.",
         ],
         converge,
     )
