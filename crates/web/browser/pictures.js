@@ -11,8 +11,10 @@ const COUNTY = 'coesfeld'
 const VIEWPORT = { width: 1100, height: 815 }
 const PICTURES = [
   ['search', 'de', '/entries?q=Ehrenamtliche'],
-  ['entry', 'de', '/entries/uelzen/kuubu'],
-  ['entry', 'en', '/entries/uelzen/kuubu']
+  ['task', 'de', '/tasks/e-akte'],
+  ['task', 'en', '/tasks/e-akte'],
+  ['register', 'de', '/ours'],
+  ['register', 'en', '/ours']
 ]
 
 const executablePath = process.env.CHROMIUM ??
