@@ -10,7 +10,7 @@ def founder(name):
     return f"/srv/unpacked/usr/bin/kreisnetz --home /srv/{name}/home --yes"
 
 def invitation():
-    return sh(f"{founder('celle')} invite | grep -o 'kreisnetz:/[^ ]*'").split()[0]
+    return sh(f"{founder('celle')} invite 2>/dev/null")
 
 def prepare():
     sh(f"""

@@ -111,7 +111,7 @@ def mail(text):
     """There is no relay here. The process tests in crates/cli deliver mail."""
     with settings_put_back():
         text.run(until="reload")
-        assert "mail.kreis.example" in sh(text.commands.pop(), exits=(1, 3))
+        assert "the mail server is unreachable" in sh(text.commands.pop(), exits=(1, 3))
 
 @section("Monitoring")
 def monitoring(text):
@@ -142,7 +142,7 @@ def moving(text):
     sh("dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb")
     text.run()
     publishes()
-    assert "foreign_head" not in sh("kreisnetz status --format nagios", exits=(0, 1))
+    assert "foreign_heads=0" in sh("kreisnetz status --format nagios", exits=(0, 1))
 
 @section("Upgrade")
 def upgrade(text):
@@ -167,7 +167,7 @@ def several_counties(text):
 @section("Everyday work")
 def everyday(text):
     text.commands.remove("sudo kreisnetz new asset")  # It would wait in the editor.
-    sh("sed '/^files = /,/^]/d' kuubu.toml >termine.toml; kreisnetz publish termine.toml --yes")
+    sh("sed '/^files = /,/^]/d' /srv/celle/kuubu.toml >termine.toml; kreisnetz publish termine.toml --yes")
     text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="kuubu")
     sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
 
@@ -184,6 +184,9 @@ def tasks(text):
 
 @section("Questions")
 def questions(text):
+    # The sections before have used up the ten announcements that a node accepts in a row. A human is slower.
+    sh(f"systemctl restart {' '.join(FOUNDERS)} kreisnetz")
+    sh("ln -s /bin/true /usr/bin/vi")  # An administrator who leaves the text as it is.
     text.run(until="request", TITLE="Kalender", TASK="terminvergabe")
     expect("Kalender", f"{founder('celle')} show uelzen/kalender")
     text.commands.clear()  # An answer would wait in the editor.
@@ -280,6 +283,8 @@ def foreign_head(text):
     restart()
     expect("Heads signed elsewhere", "kreisnetz status")
     assert "Acknowledged" in text.run()
+    # The snapshot does not know what the file was last based on, so `publish` advises this.
+    sh("kreisnetz edit kuubu >kuubu.toml")
     publishes()
 
 @section("For trustees")

@@ -13,7 +13,7 @@ ANSWERS = {
     r"Role mailbox:": "it@kreis.example",
     r"if they cannot\):": "",
     r"none: no proxy\):": "",
-    r"\[[yY]/[nN]\]": "y",
+    r"\[[yY]/[nN][^]]*\]": "y",
     r"[Nn]ew password:": "geheim",
 }
 SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*to hide the key\."
