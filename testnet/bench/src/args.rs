@@ -40,7 +40,7 @@ pub(crate) enum Command {
 #[derive(Args, Debug)]
 pub(crate) struct Sync {
     /// Comma-separated entry counts to benchmark.
-    #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 40_000, 100_000])]
+    #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 42_000, 100_000])]
     pub(crate) entries: Vec<usize>,
     /// Number of catalogs to spread the entries over. Defaults to as few as possible, with up to
     /// 2,500 entries each.

@@ -60,7 +60,7 @@ pub(crate) fn change(catalog: usize, number: usize, version: u64) -> Option<Chan
     let slug = entries::slug(number).parse().ok()?;
     Some(Change::Put {
         slug,
-        kind: "asset".into(),
+        kind: entries::kind(number).into(),
         entry: entries::entry(catalog, number, version),
     })
 }

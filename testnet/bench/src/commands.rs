@@ -13,8 +13,9 @@ use serde::Serialize;
 
 use crate::args::Common;
 use crate::catalogs::Sizes;
+use crate::memory::{self, Watch};
 use crate::node::Node;
-use crate::{beside, home};
+use crate::{beside, entries, home};
 use kreisnetz_testkit::process::free_port;
 
 /// AGS of the county whose node is queried.
@@ -26,12 +27,9 @@ pub(crate) struct Commands {
     /// Number of catalogs in addition to the node's own.
     #[arg(long, default_value_t = 400)]
     catalogs: usize,
-    /// Number of entries in the largest catalog.
-    #[arg(long, default_value_t = 4_500)]
-    largest: usize,
-    /// Number of entries in each of the other catalogs.
-    #[arg(long, default_value_t = 50)]
-    others: usize,
+    /// Total number of entries.
+    #[arg(long, default_value_t = 42_000)]
+    entries: usize,
     /// Number of times to run each command.
     #[arg(long, default_value_t = 100)]
     times: usize,
@@ -54,14 +52,13 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
         "one catalog and one time at least"
     );
     let folder = given.common.folder()?;
-    let others = given.catalogs - 1;
+    // The first catalog is the node's own, which stays empty.
+    let others = Sizes::of(given.entries, Some(given.catalogs))?;
     let sizes = Sizes::given(
-        [1, given.largest]
-            .into_iter()
-            .chain(std::iter::repeat_n(given.others, others))
+        [1].into_iter()
+            .chain(others.iter().map(|(_, size)| size))
             .collect(),
     );
-    let entries = given.largest + others * given.others;
     let home = home::make(folder.path(), COUNTY)?;
     let (publishers, _) = beside::filled(folder.path(), &sizes, &[COUNTY], 0)?;
     let founders = [home::own(&home)?].into_iter().chain(publishers);
@@ -77,44 +74,26 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     node.call(&["config", "set", "web.enabled", "true"])?;
     let begun = Instant::now();
     node.start()?;
-    // Wait for the node first. Otherwise `search` would open the store directly and lock the node
-    // out.
-    node.poll_until(&["status"], |data| {
-        matches!(data["state"].as_str(), Some("ready" | "degraded"))
-    })?;
-    node.poll_until(&["search", "baustein"], |data| {
-        data["total"].as_u64() == Some(entries as u64)
-    })?;
+    node.wait_indexed(&sizes)?;
     let indexed = begun.elapsed();
 
-    let found = node.call(&["search", "baustein", "--limit", "2"])?;
-    let reference = |place: usize| {
-        found["items"][place]["ref"]
-            .as_str()
-            .context("two hits")
-            .map(str::to_owned)
-    };
-    let title = found["items"][0]["title"].as_str().context("a title")?;
-    let word = title
+    let [narrow, wide] = entries::extreme_tasks();
+    let used = &node.call(&["show", narrow.id()])?["used"];
+    let reference = |place: usize| used[place]["entry"]["ref"].as_str().context("two products");
+    let (one, other) = (reference(0)?, reference(1)?);
+    let name = entries::title_words(1, 1, 0);
+    let word = name
         .split(' ')
         .max_by_key(|word| word.len())
-        .context("a title")?
-        .to_owned();
-    let (one, other) = (reference(0)?, reference(1)?);
+        .context("a name")?;
     let commands: [&[&str]; 5] = [
-        &["search", "baustein"],
-        &["search", &word],
-        &[
-            "search",
-            "baustein",
-            "--kind",
-            "asset",
-            "--licence",
-            "CC-BY-4.0",
-        ],
-        &["show", &one],
-        &["compare", &one, &other],
+        &["search", wide.term.de],
+        &["search", word],
+        &["show", wide.id()],
+        &["show", one],
+        &["compare", one, other],
     ];
+    let watch = Watch::begin(&[node.id()?]);
     let mut times: Vec<Vec<Duration>> = commands.iter().map(|_| Vec::new()).collect();
     for _ in 0..given.times {
         for (arguments, times) in commands.iter().zip(&mut times) {
@@ -135,34 +114,41 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
         .zip(times)
         .map(|(arguments, times)| row(arguments, times))
         .collect();
-    let (county, _) = one.split_once('/').context("a reference")?;
     for path in [
         "/",
+        "/tasks",
+        &format!("/tasks/{}", narrow.id()),
+        &format!("/tasks/{}", wide.id()),
+        &format!("/{one}"),
         "/entries",
-        "/entries?q=baustein",
-        "/entries?q=baustein&kind=asset&topic=administration&sort=similar",
+        &format!("/entries?q={}", wide.id()),
         &format!("/entries?q={word}"),
-        &format!("/entries/{one}"),
         &format!("/compare?ref={one}&ref={other}"),
-        &format!("/paper?ref={one}&ref={other}"),
-        &format!("/publishers/{county}"),
+        "/publishers/heidekreis",
         "/new",
         "/status",
         "/map",
-        "/map?show=topic",
     ] {
         let times = (0..given.times).map(|_| load_page(&web, path));
         rows.push(row(&["GET", path], times.collect::<Result<_, _>>()?));
     }
+    let mib = |bytes: u64| bytes >> 20;
+    let peak_mib = mib(watch.end()?.into_values().max().unwrap_or_default());
+    let last_mib = mib(memory::resident(node.id()?)?);
     if given.common.json {
-        println!("{}", serde_json::to_string_pretty(&rows)?);
+        println!(
+            "{:#}",
+            serde_json::json!({"rows": rows, "peak_mib": peak_mib, "last_mib": last_mib})
+        );
         return Ok(());
     }
     println!(
-        "{} catalogs, {entries} entries, in the index {:.1} s after the start of the node",
+        "{} catalogs, {} entries, in the index {:.1} s after the start of the node",
         given.catalogs,
+        given.entries,
         indexed.as_secs_f64()
     );
+    println!("memory while serving: at most {peak_mib} MiB, {last_mib} MiB at the end");
     for Row {
         command,
         p50_ms,

@@ -1,5 +1,5 @@
 //! Measures the time from an invitation to the first search result, beside `git clone` of the same
-//! entries as files followed by loading them into SQLite FTS5. Both fetch over loopback.
+//! entries as files followed by loading them into SQLite FTS5 on trigrams. Both fetch over loopback.
 
 use std::fs;
 use std::path::Path;
@@ -31,7 +31,7 @@ pub(crate) struct Connect {
     #[arg(long, default_value_t = 400)]
     catalogs: usize,
     /// Total number of entries.
-    #[arg(long, default_value_t = 40_000)]
+    #[arg(long, default_value_t = 42_000)]
     entries: usize,
     /// Number of runs per implementation. The implementations alternate.
     #[arg(long, default_value_t = 3)]
@@ -68,14 +68,16 @@ pub(crate) fn run(given: &Connect) -> anyhow::Result<()> {
     let others = others.iter().map(|(_, size)| size);
     let sizes = Sizes::given([1].into_iter().chain(others).collect());
     let git = GitServer::start(folder, &sizes)?;
-    let (_node, invitation) = serve(folder, &sizes, given.entries)?;
-    let query = entries::title_words(1, 0, 0);
+    let (_node, invitation) = serve(folder, &sizes)?;
+    let query = entries::title_words(1, 1, 0);
     let mut rows = Vec::new();
     for run in 0..given.runs {
         let reader = Node::at(folder.join(format!("reader-{run}")));
         let (connect_seconds, connect_mib) = timed(reader.command(&["connect", &invitation]))?;
         let (search_seconds, _) = timed(reader.command(&["search", &query]))?;
-        let total = reader.call(&["search", "baustein"])?["total"].as_u64();
+        let found = reader.call(&["search", &query])?;
+        ensure!(found["items"][0]["kind"] == "product", "found {found}");
+        let total = reader.call(&["status"])?["replica"]["entries"].as_u64();
         ensure!(
             total == Some(given.entries as u64),
             "found {total:?} entries"
@@ -114,7 +116,7 @@ pub(crate) fn run(given: &Connect) -> anyhow::Result<()> {
 }
 
 /// Starts a node that stores all catalogs. Returns the node and an invitation for connecting to it.
-fn serve(folder: &Path, sizes: &Sizes, entries: usize) -> anyhow::Result<(Node, String)> {
+fn serve(folder: &Path, sizes: &Sizes) -> anyhow::Result<(Node, String)> {
     let home = home::make(folder, COUNTY)?;
     let (publishers, _) = beside::filled(folder, sizes, &[COUNTY], 0)?;
     let charter = home::charter([home::own(&home)?].into_iter().chain(publishers))?;
@@ -123,13 +125,7 @@ fn serve(folder: &Path, sizes: &Sizes, entries: usize) -> anyhow::Result<(Node, 
     let address = format!("/ip4/127.0.0.1/tcp/{}", node.port);
     node.call(&["config", "set", "network.listen", &address])?;
     node.start()?;
-    // Otherwise `search` would open the store directly and lock the node out.
-    node.poll_until(&["status"], |data| {
-        matches!(data["state"].as_str(), Some("ready" | "degraded"))
-    })?;
-    node.poll_until(&["search", "baustein"], |data| {
-        data["total"].as_u64() == Some(entries as u64)
-    })?;
+    node.wait_indexed(sizes)?;
     // Invitations carry no peer IDs, so any valid one will do.
     let peer = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
     let contact = Contact::parse(&format!("{address}/p2p/{peer}"))?;
@@ -219,7 +215,7 @@ fn timed(mut command: Command) -> anyhow::Result<(f64, f64)> {
 fn load_and_search(clone: &Path, query: &str) -> anyhow::Result<()> {
     let mut connection = Connection::open(clone.with_extension("db"))?;
     connection.execute_batch(
-        "CREATE VIRTUAL TABLE e USING fts5(path UNINDEXED, title, summary, description);",
+        "CREATE VIRTUAL TABLE e USING fts5(path UNINDEXED, title, summary, description, tokenize='trigram');",
     )?;
     let transaction = connection.transaction()?;
     let mut insert = transaction.prepare("INSERT INTO e VALUES (?1, ?2, ?3, ?4)")?;
@@ -234,7 +230,7 @@ fn load_and_search(clone: &Path, query: &str) -> anyhow::Result<()> {
             let text = |field: &str| entry[field]["de"].as_str();
             insert.execute((
                 path.to_str(),
-                text("title"),
+                text("title").or(entry["body"]["product"]["name"].as_str()),
                 text("summary"),
                 text("description"),
             ))?;

@@ -1,14 +1,24 @@
-//! Generates the entries for the benchmarks: valid assets of 1,200 bytes each, filled with random
-//! words.
+//! Generates the entries for the benchmarks: what the counties of a whole country use and offer.
+//!
+//! Of every 105 entries of a catalog, 100 are uses of a product, one for each of 100 tasks, and five
+//! are assets. The first tasks have two products and the last about 90, which makes about 2,000.
+//! Within a task, the first product has the most users. Names and texts are random words.
 
+use kreisnetz_entries::task::{self, Task};
 use serde::Serialize;
 
-/// Encoded size of each entry.
-pub(crate) const ENTRY_BYTES: usize = 1_200;
+/// Every entry with a multiple of this number is an asset.
+const ASSET_EVERY: usize = 21;
+const TASKS: usize = 100;
+/// Each task has this many times the products of the task before it.
+const PRODUCTS_GROWTH: f64 = 1.046;
+const VENDORS: u64 = 500;
+const PROVIDERS: u64 = 40;
 /// Number of distinct words in the generated texts. It is chosen to be realistic, because
 /// vocabulary size affects the cost of indexing.
 const VOCABULARY: u64 = 20_000;
 const SENTENCE_WORDS: u64 = 12;
+const DAY: &str = "2026-01-15";
 
 /// A localized text that only has a German version.
 #[derive(Serialize)]
@@ -16,27 +26,41 @@ struct German {
     de: String,
 }
 
-/// A benchmark entry, with its fields in canonical CBOR order: by name length, then alphabetically.
+/// An entry. Here and below, fields are in canonical CBOR order: by length, then alphabetically.
 #[derive(Serialize)]
-struct Asset {
+struct Entry {
     v: u64,
     body: Body,
     kind: &'static str,
     slug: String,
     tasks: [&'static str; 1],
-    title: German,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    title: Option<German>,
     issued: &'static str,
     summary: German,
     modified: &'static str,
-    description: German,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    description: Option<German>,
 }
 
 #[derive(Serialize)]
-struct Body {
-    r#type: &'static str,
-    licence: &'static str,
-    privacy: &'static str,
-    maintenance: Maintenance,
+#[serde(untagged)]
+enum Body {
+    Asset {
+        r#type: &'static str,
+        licence: &'static str,
+        privacy: &'static str,
+        maintenance: Maintenance,
+    },
+    Adoption {
+        costs: Costs,
+        stage: &'static str,
+        product: Product,
+        provider: String,
+        procurement: &'static str,
+        confirmed_on: &'static str,
+        contract_until: String,
+    },
 }
 
 #[derive(Serialize)]
@@ -44,65 +68,113 @@ struct Maintenance {
     r#type: &'static str,
 }
 
+#[derive(Serialize)]
+struct Costs {
+    /// In cents.
+    yearly: u64,
+}
+
+#[derive(Serialize)]
+struct Product {
+    name: String,
+    vendor: String,
+}
+
+pub(crate) const fn kind(number: usize) -> &'static str {
+    match number % ASSET_EVERY {
+        0 => "asset",
+        _ => "adoption",
+    }
+}
+
 pub(crate) fn slug(number: usize) -> String {
-    format!("baustein-{number:07}")
+    format!("{}-{number:07}", kind(number))
 }
 
-/// Returns an encoded entry. Each `version` has a different text of the same length.
+/// Returns an encoded entry. Each `version` has a different text.
 pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
-    let seed = seed(catalog, number, version);
-    let short = kreisnetz_canonical::encode(&asset(number, seed, 200));
-    let entry = kreisnetz_canonical::encode(&asset(number, seed, 200 + ENTRY_BYTES - short.len()));
-    debug_assert_eq!(entry.len(), ENTRY_BYTES);
-    entry
-}
-
-/// Returns a search query that matches only this version of an entry.
-pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
-    let title = asset(number, seed(catalog, number, version), 200).title.de;
-    title.split(' ').take(3).collect::<Vec<_>>().join(" ")
+    kreisnetz_canonical::encode(&generate(catalog, number, version))
 }
 
 /// Returns an entry as a JSON file.
 pub(crate) fn json(catalog: usize, number: usize) -> serde_json::Result<Vec<u8>> {
-    let seed = seed(catalog, number, 0);
-    let short = kreisnetz_canonical::encode(&asset(number, seed, 200));
-    serde_json::to_vec(&asset(number, seed, 200 + ENTRY_BYTES - short.len()))
+    serde_json::to_vec(&generate(catalog, number, 0))
 }
 
-const fn seed(catalog: usize, number: usize, version: u64) -> u64 {
-    (catalog as u64) << 40 | (number as u64) << 16 | version
+/// Returns a search query that matches only this version of an asset, or this product.
+pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
+    let entry = generate(catalog, number, version);
+    let title = match entry.body {
+        Body::Adoption { product, .. } => product.name,
+        Body::Asset { .. } => entry.title.map(|it| it.de).unwrap_or_default(),
+    };
+    title.split(' ').take(3).collect::<Vec<_>>().join(" ")
 }
 
-fn asset(number: usize, seed: u64, description_bytes: usize) -> Asset {
-    let mut words = Translations(seed);
-    Asset {
-        v: 1,
-        body: Body {
+/// Returns the task with the fewest products, and the one with the most.
+pub(crate) fn extreme_tasks() -> [&'static Task; 2] {
+    [&task::all()[0], &task::all()[TASKS - 1]]
+}
+
+fn generate(catalog: usize, number: usize, version: u64) -> Entry {
+    let mut random = Random((catalog as u64) << 40 | (number as u64) << 16 | version);
+    let (body, task, title, description) = if kind(number) == "asset" {
+        let body = Body::Asset {
             r#type: "guide",
             licence: "CC-BY-4.0",
             privacy: "none",
             maintenance: Maintenance { r#type: "internal" },
-        },
-        kind: "asset",
+        };
+        let task = (catalog + number) % TASKS;
+        (body, task, Some(random.text(40)), Some(random.text(800)))
+    } else {
+        let index = number - number / ASSET_EVERY - 1;
+        (adoption(index, &mut random), index % TASKS, None, None)
+    };
+    Entry {
+        v: 1,
+        body,
+        kind: kind(number),
         slug: slug(number),
-        title: German { de: words.text(40) },
-        issued: "2026-01-15",
-        tasks: ["finanzwesen"],
+        tasks: [task::all()[task].id()],
+        title: title.map(|de| German { de }),
+        issued: DAY,
         summary: German {
-            de: words.text(100),
+            de: random.text(100),
         },
-        modified: "2026-01-15",
-        description: German {
-            de: words.text(description_bytes),
+        modified: DAY,
+        description: description.map(|de| German { de }),
+    }
+}
+
+/// Returns a county's use with the given index.
+#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
+fn adoption(index: usize, random: &mut Random) -> Body {
+    let products = PRODUCTS_GROWTH.powi((index % TASKS) as i32) + 1.0;
+    let share = (random.next() % 1_000) as f64 / 1_000.0;
+    let rank = (share.powi(3) * products) as u64;
+    let mut product = Random((index as u64) << 32 | rank | 1 << 63);
+    let name = product.text(18);
+    Body::Adoption {
+        costs: Costs {
+            yearly: (10 + product.next() % 500) * (5_000 + random.next() % 10_000),
         },
+        stage: "operation",
+        product: Product {
+            name,
+            vendor: Random(product.next() % VENDORS).text(16),
+        },
+        provider: Random(random.next() % PROVIDERS).text(24),
+        procurement: "tender",
+        confirmed_on: DAY,
+        contract_until: format!("{}-12-31", 2027 + random.next() % 5),
     }
 }
 
 /// A seeded generator of random words (SplitMix64, Steele et al. 2014).
-struct Translations(u64);
+struct Random(u64);
 
-impl Translations {
+impl Random {
     fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -137,7 +209,7 @@ impl Translations {
 
 /// Appends a pseudorandom word of three to ten letters, derived from `number`.
 fn push_word(text: &mut String, number: u64) {
-    let mut letters = Translations(number).next();
+    let mut letters = Random(number).next();
     for _ in 0..3 + letters % 8 {
         letters /= 26;
         text.push(char::from(
@@ -149,23 +221,33 @@ fn push_word(text: &mut String, number: u64) {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use std::collections::BTreeMap;
+
     use kreisnetz_entries::entry::{Conformance, Entry};
 
     use super::*;
 
     #[test]
-    fn entries_are_valid_and_have_fixed_size() {
-        for number in 0..200 {
-            let bytes = entry(3, number, 0);
-            assert_eq!(bytes.len(), ENTRY_BYTES);
-            let entry = Entry::parse(&bytes).unwrap();
-            assert_eq!(
-                entry.conformance(),
-                Conformance::Conforming,
-                "entry {number}"
-            );
+    fn entries_are_valid() {
+        for number in 0..250 {
+            let entry = Entry::parse(&entry(3, number, 0)).unwrap();
+            assert_eq!(entry.conformance(), Conformance::Conforming, "{number}");
         }
-        assert_ne!(entry(0, 1, 0), entry(0, 1, 1));
-        assert_ne!(entry(0, 1, 0), entry(1, 1, 0));
+        assert_ne!(entry(0, 0, 0), entry(0, 0, 1));
+    }
+
+    #[test]
+    fn a_country_has_few_common_products_and_many_rare_ones() {
+        let mut users = BTreeMap::<String, usize>::new();
+        for catalog in 0..400 {
+            for number in (0..105).filter(|it| kind(*it) == "adoption") {
+                *users.entry(title_words(catalog, number, 0)).or_default() += 1;
+            }
+        }
+        let mut users = Vec::from_iter(users.into_values());
+        users.sort_unstable();
+        assert_eq!(users.iter().sum::<usize>(), 40_000);
+        assert!((1_800..2_200).contains(&users.len()), "{}", users.len());
+        assert!(users[users.len() / 2] < 10 && users[users.len() - 1] > 300);
     }
 }

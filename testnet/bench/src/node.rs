@@ -9,6 +9,8 @@ use kreisnetz_testkit::process::{Running, free_port, log_to};
 use serde_json::Value;
 
 use crate::beside::PROGRAM;
+use crate::catalogs::Sizes;
+use crate::entries;
 
 /// Timeout for `poll_until`.
 const PATIENCE: Duration = Duration::from_secs(300);
@@ -61,6 +63,19 @@ impl Node {
     /// Runs a CLI command and returns the `data` field of its JSON output.
     pub(crate) fn call(&self, arguments: &[&str]) -> anyhow::Result<Value> {
         answer(self.command(arguments))
+    }
+
+    /// Waits until the running node has indexed the catalogs of the other counties.
+    pub(crate) fn wait_indexed(&self, sizes: &Sizes) -> anyhow::Result<()> {
+        // Otherwise `search` would open the store directly and lock the node out.
+        self.poll_until(&["status"], |data| {
+            matches!(data["state"].as_str(), Some("ready" | "degraded"))
+        })?;
+        let numbers = sizes.iter().skip(1).flat_map(|(_, size)| 0..size);
+        let assets = numbers.filter(|it| entries::kind(*it) == "asset").count();
+        self.poll_until(&["search", "--kind", "asset"], |data| {
+            data["total"] == assets
+        })
     }
 
     /// Repeats a CLI command until its output satisfies `holds`.

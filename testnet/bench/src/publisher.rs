@@ -1,6 +1,7 @@
 //! Synthetic publishers that sign the benchmark catalogs.
 
 use kreisnetz_catalog::{Change, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate};
+use kreisnetz_entries::county::{self, County};
 use kreisnetz_identity::{FIRST_EPOCH, NetworkId, Signer, Timestamp, Verified};
 use kreisnetz_testkit::{identity, prefixed_key, signer};
 
@@ -11,10 +12,18 @@ pub(crate) struct Publisher {
 }
 
 impl Publisher {
-    /// Creates a publisher whose keys are derived from `number`.
+    /// Creates the county with the given number, from 1, or a municipality if no county is left.
+    /// Uelzen and Coesfeld are left out, because they run the nodes.
     pub(crate) fn new(number: usize, network: NetworkId) -> Self {
         let [root, key] = [1, 2].map(|fill| prefixed_key(&(number as u64).to_be_bytes(), fill));
-        let identity = identity(network, "", &format!("Partner {number}"), &root);
+        let is_free = |it: &&County| !["uelzen", "coesfeld"].contains(&it.slug());
+        let counties = Vec::from_iter(county::all().iter().filter(is_free));
+        let county = counties[(number - 1) % counties.len()];
+        let ags = match (number - 1) / counties.len() {
+            0 => county.ags().to_string(),
+            municipality => format!("{}{municipality:03}", county.ags()),
+        };
+        let identity = identity(network, &ags, county.name(), &root);
         let signer = signer(&identity, &root, key, FIRST_EPOCH);
         Self { signer, head: None }
     }

@@ -3,7 +3,6 @@
 use serde::Serialize;
 
 use crate::blobs::Carried;
-use crate::entries::ENTRY_BYTES;
 use crate::iroh_docs;
 use crate::line::Line;
 use crate::machine::Machine;
@@ -23,7 +22,6 @@ const BLOBS: &str = "kreisnetz.compare.blobs/1";
 pub(crate) struct Document<R> {
     pub(crate) schema: &'static str,
     pub(crate) machine: Machine,
-    pub(crate) entry_bytes: usize,
     pub(crate) rows: Vec<R>,
 }
 
@@ -32,7 +30,6 @@ impl Document<Row> {
         Self {
             schema: SYNC,
             machine,
-            entry_bytes: ENTRY_BYTES,
             rows,
         }
     }
@@ -43,7 +40,6 @@ impl Document<GrowthRow> {
         Self {
             schema: GROWTH,
             machine,
-            entry_bytes: ENTRY_BYTES,
             rows,
         }
     }
