@@ -1,8 +1,6 @@
 //! The middle of the story: a county without funding asks its question, finds a solution, joins and
 //! adopts it.
 
-use serde_json::Value;
-
 use super::cast::{AUTHOR, READER, REFERENCE, SLUG, VERSION};
 use super::checks::{expect_eq, expect_hit, pluck_strings};
 use super::founding;
@@ -12,7 +10,7 @@ use crate::wait::STALL_MAX;
 use crate::{content, join};
 
 /// The products that the spreadsheets name for electronic records.
-const E_AKTE_PRODUCTS: [&str; 3] = ["enaio", "VIS-Suite", "d.velop documents"];
+const E_AKTE_PRODUCTS: [&str; 3] = ["VIS-Suite", "d.velop documents", "enaio"];
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
@@ -45,8 +43,12 @@ fn ask(story: &mut Story) -> Result<String, StepError> {
     story.show(READER, &[story.text("search", "suche"), "E-Akte"])?;
     let task = story.node(READER)?.json(&["show", "e-akte"], STALL_MAX)?;
     let used = task["used"].as_array().into_iter().flatten();
-    let titles = Value::from_iter(used.map(|it| it["entry"]["title"].clone()));
-    expect_eq(&titles, &E_AKTE_PRODUCTS[..]).map_err(|it| unexpected("three products", it))?;
+    let mut titles = Vec::from_iter(used.filter_map(|it| it["entry"]["title"].as_str()));
+    // Products with equally many users have no fixed order.
+    titles.sort_unstable();
+    if titles != E_AKTE_PRODUCTS {
+        return Err(unexpected("three products", titles.join(", ")));
+    }
     if story.member(READER)?.home.join("keys").exists() {
         return Err(unexpected("a reader without keys", "a folder of keys"));
     }
