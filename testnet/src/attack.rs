@@ -177,6 +177,11 @@ const ATTACKS: &[Attack] = &[
         run: greedy_county::run,
     },
     Attack {
+        name: "replaced-municipalities",
+        description: "the same county, which replaces all its municipalities five times",
+        run: greedy_county::run_replacing,
+    },
+    Attack {
         name: "half-requests",
         description: "1,100 requests to the listener for other catalogues that never end",
         run: half_requests::run,

@@ -26,7 +26,7 @@ use crate::home;
 use crate::measurement::Measurement;
 
 const COUNTY: &str = "09374";
-const MUNICIPALITIES: usize = 60;
+const MUNICIPALITIES: u64 = 60;
 /// A shorter attack has two municipalities, and the county keeps to their limits.
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(600);
@@ -38,53 +38,107 @@ const WORDS: u64 = 1_400;
 const FILE_CLAIM: u64 = 16 << 10;
 /// Number of files in each set.
 const SET_FILES: u64 = 4_096;
+/// How often `run_replacing` invents the municipalities, in its long form.
+const GENERATIONS: u64 = 6;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
+    attack(stage, 1, Some(TinyFiles::default()))
+}
+
+/// The county replaces all its municipalities again and again. They publish no files.
+pub(super) fn run_replacing(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let is_short = stage.length < SHORT_BELOW;
-    let county = Publisher::with_ags(network_id(), "Landkreis Mallory", Some(COUNTY));
-    let towns = Vec::from_iter(
-        (0..if is_short { 2 } else { MUNICIPALITIES }).map(|number| {
-            let ags = format!("{COUNTY}{:03}", 100 + number);
-            (
-                Publisher::with_ags(network_id(), &format!("Gemeinde {number}"), Some(&ags)),
-                ags,
-            )
-        }),
-    );
-    let vouches = towns.iter().map(|(town, ags)| {
+    attack(stage, if is_short { 2 } else { GENERATIONS }, None)
+}
+
+/// Returns the catalogs of `county`, with the given `seq`, and of new municipalities.
+///
+/// The county fills its own catalog only in the last generation, to stay within its daily quota.
+fn generation(
+    county: &Publisher,
+    [seq, last_seq]: [u64; 2],
+    is_short: bool,
+    files: &mut Option<TinyFiles>,
+) -> Vec<Offer> {
+    let count = if is_short { 2 } else { MUNICIPALITIES };
+    let class = match is_short || seq < last_seq {
+        true => Class::Municipality,
+        false => Class::County,
+    };
+    let mut entries = vec![node_entry(county, &Visitor::hostile(0))];
+    let mut offers = Vec::new();
+    for number in 1..=count {
+        let (ags, owner) = (
+            format!("{COUNTY}{:03}", 99 + number),
+            (seq - 1) * count + number,
+        );
+        let town = Publisher::with_ags(network_id(), &format!("Gemeinde {owner}"), Some(&ags));
         let body =
             json!({ "publisher": hex::encode(town.id), "class": "municipality", "ags": ags });
-        entry(&format!("vouch-{ags}"), "vouch", &json!({ "body": body }))
-    });
-    let class = if is_short {
-        Class::Municipality
-    } else {
-        Class::County
-    };
-    let entries = vouches.chain([node_entry(&county, &Visitor::hostile(0))]);
-    let mut files = TinyFiles::default();
-    let own = catalog(0, &county, class, entries.collect(), &mut files);
-    let mut catalogs = vec![(county.clone(), own)];
-    for (number, (town, _)) in (1..).zip(&towns) {
-        catalogs.push((
-            town.clone(),
-            catalog(number, town, Class::Municipality, Vec::new(), &mut files),
+        entries.push(entry(
+            &format!("vouch-{ags}"),
+            "vouch",
+            &json!({ "body": body }),
         ));
+        let entries = filled(owner, &town, Class::Municipality, Vec::new(), files);
+        offers.push(Offer::new(town, 1, entries));
     }
+    let entries = filled(0, county, class, entries, files);
+    offers.insert(0, Offer::new(county.clone(), seq, entries));
+    offers
+}
+
+#[derive(Clone)]
+struct Offer {
+    publisher: Publisher,
+    head: Vec<u8>,
+    catalog: Catalog,
+}
+
+impl Offer {
+    fn new(publisher: Publisher, seq: u64, entries: Vec<Entry>) -> Self {
+        let changed_now = |mut leaf: ciborium::Value| {
+            if let Some(fields) = leaf.as_array_mut() {
+                fields[2] = seq.into();
+            }
+            leaf
+        };
+        let count = entries.len() as u64;
+        let catalog =
+            Catalog::with_leaves(count, move |it| entries[it as usize].clone(), changed_now);
+        let head = publisher.head(seq, (seq > 1).then_some([1; 32]), catalog.summary);
+        Self {
+            publisher,
+            head,
+            catalog,
+        }
+    }
+}
+
+fn attack(
+    stage: &Stage,
+    generations: u64,
+    mut files: Option<TinyFiles>,
+) -> Result<Vec<Measurement>, Failure> {
+    let is_short = stage.length < SHORT_BELOW;
+    let county = Publisher::with_ags(network_id(), "Landkreis Mallory", Some(COUNTY));
+    let generations = Vec::from_iter(
+        (1..=generations).map(|seq| generation(&county, [seq, generations], is_short, &mut files)),
+    );
+    let files = Arc::new(files.unwrap_or_default());
 
     let mut victims = Victims::found(stage, std::slice::from_ref(&county))?;
     victims.run()?;
     let before = memory(&victims);
-    let files = Arc::new(files);
-    let attacker = stage.attack([offer(
-        victims.target(0),
-        catalogs.clone(),
-        Arc::clone(&files),
-    )]);
-    let mut peak = 0;
-    for (publisher, _) in &catalogs {
-        victims.wait_for_catalog(&[0, 1, 2], &publisher.id, TIMEOUT)?;
-        peak = peak.max(memory(&victims));
+    let (mut peak, mut attacker) = (0, None);
+    for offers in generations {
+        drop(attacker.take());
+        let offering = offer(victims.target(0), offers.clone(), Arc::clone(&files));
+        attacker = Some(stage.attack([offering]));
+        for Offer { publisher, .. } in &offers {
+            victims.wait_for_catalog(&[0, 1, 2], &publisher.id, TIMEOUT)?;
+            peak = peak.max(memory(&victims));
+        }
     }
     let (mut progress, mut progressed) = (files.progress(), Instant::now());
     while progress.0 < progress.1 && progressed.elapsed() < TIMEOUT {
@@ -152,7 +206,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         }
         std::thread::sleep(Duration::from_millis(500));
     }
-    Ok(vec![
+    let mut measurements = vec![
         Measurement::memory("memory of a node, before", before, MEMORY_MAX),
         Measurement::memory("memory of a node, at most", peak.max(filled), MEMORY_MAX),
         Measurement::memory("memory after the block", after, MEMORY_MAX / 4),
@@ -161,20 +215,27 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
             Some(typing_error),
             Duration::from_secs(5),
         ),
-        Measurement::succeeded("files fetched", progress.0.min(progress.1), progress.1),
         Measurement::succeeded("corrected searches", is_corrected.into(), 1),
         Measurement::succeeded("guests connected", guest.into(), 1),
-    ])
+    ];
+    if let (fetched, total @ 1..) = progress {
+        measurements.push(Measurement::succeeded(
+            "files fetched",
+            fetched.min(total),
+            total,
+        ));
+    }
+    Ok(measurements)
 }
 
 /// Fills `entries` up to the limits of `class`. `owner` makes the content unique.
-fn catalog(
+fn filled(
     owner: u64,
     publisher: &Publisher,
     class: Class,
     mut entries: Vec<Entry>,
-    files: &mut TinyFiles,
-) -> Catalog {
+    files: &mut Option<TinyFiles>,
+) -> Vec<Entry> {
     let limits = CatalogLimits::of(class);
     let product = |number: usize| {
         let url = format!("https://p{owner}-{number}.example/");
@@ -196,6 +257,7 @@ fn catalog(
     };
     let [small, large] = [product(limits.entries), text(limits.entries)].map(|it| it.bytes.len());
     for number in 0..limits.file_bytes / FILE_CLAIM / SET_FILES {
+        let Some(files) = files else { break };
         let (slug, url) = (
             format!("files-{number}"),
             format!("https://f{owner}-{number}.example/"),
@@ -213,7 +275,7 @@ fn catalog(
     entries.extend((0..texts).map(text));
     entries.extend((entries.len()..limits.entries).map(product));
     entries.sort_by(|a, b| a.slug.cmp(&b.slug));
-    Catalog::new(entries.len() as u64, move |it| entries[it as usize].clone())
+    entries
 }
 
 /// Returns one of the 12 million words that consist of "w" and five letters.
@@ -225,17 +287,12 @@ fn word(number: u64) -> String {
 }
 
 /// Announces and serves all catalogs and files. The municipalities' heads count only once the county has arrived.
-async fn offer(target: Target, catalogs: Vec<(Publisher, Catalog)>, files: Arc<TinyFiles>) {
-    let heads = Vec::from_iter(
-        catalogs
-            .iter()
-            .map(|(publisher, it)| publisher.head(1, None, it.summary)),
-    );
-    let served = catalogs.into_iter().zip(&heads);
-    let served = Vec::from_iter(served.map(|((publisher, catalog), head)| {
+async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
+    let heads = Vec::from_iter(offers.iter().map(|it| it.head.clone()));
+    let served = Vec::from_iter(offers.into_iter().map(|it| {
         (
-            publisher.id,
-            catalog.served_under(head.clone(), &target, &publisher),
+            it.publisher.id,
+            it.catalog.served_under(it.head, &target, &it.publisher),
         )
     }));
     let handler: sync::Handler = Arc::new(move |kind, body| {

@@ -39,7 +39,7 @@ impl Catalog {
     pub(crate) fn with_leaves(
         count: u64,
         entry: impl Fn(u64) -> Entry + Send + Sync + 'static,
-        edit: fn(Value) -> Value,
+        edit: impl Fn(Value) -> Value,
     ) -> Self {
         let mut bytes = 0;
         let leaf = |number| {
