@@ -46,7 +46,7 @@ pub fn is_invitation(text: &str) -> bool {
     text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
 }
 
-/// Returns the URL of a public page without what a browser adds to it, and without a trailing slash.
+/// Returns the URL of a public page without query, fragment, known page name and trailing slash.
 pub fn base_url(url: &str) -> &str {
     let url = url.split(['?', '#']).next().unwrap_or(url);
     ["/index.html", "/", "/join", PAGE_PATH]

@@ -22,7 +22,7 @@ pub struct Founder {
     pub addresses: Vec<String>,
     /// The addresses for the setting `network.external`: those that the node cannot find by itself.
     pub(crate) external: Vec<String>,
-    /// The private IPs that the addresses stand for.
+    /// The private IPs to which the addresses resolve.
     pub private_ips: BTreeSet<IpAddr>,
     /// New value for the setting `network.listen`. Empty if no change is needed.
     pub(crate) listen: Vec<String>,

@@ -294,7 +294,7 @@ pub struct LogRecord {
 pub enum Rejection {
     /// The web server passed no user name, an invalid one, or more than one.
     Login,
-    /// The user is neither an editor nor an approver. The fields hold what the web server passed.
+    /// The user is neither an editor nor an approver. The fields are from `Remote-User` and `Remote-Groups`.
     Role { name: String, groups: Vec<String> },
     /// The sign-in link or the session is no longer valid.
     Link,

@@ -274,7 +274,7 @@ impl Home {
         result
     }
 
-    /// Adds what the home's file system or its owner has to do with a failure.
+    /// Names the home's file system or its owner as the cause of `failure`, if either is.
     pub fn explain(&self, failure: Failure) -> Failure {
         let failure = self.blame_file_system(failure);
         let is_about_file =

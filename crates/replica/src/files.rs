@@ -20,7 +20,7 @@ use crate::derived::Subject;
 pub struct AssetFiles {
     pub subject: Subject,
     pub summary: ManifestSummary,
-    /// Whether the licence lets anybody pass the files on.
+    /// Whether the licence allows redistribution.
     pub is_free: bool,
 }
 

@@ -5,7 +5,7 @@ use kreisnetz_api::OverviewRequest;
 use crate::connect::open;
 use crate::session::Session;
 
-/// Tells a user at a terminal how to begin, while no county has said what it uses.
+/// Prints the `first-step` hint on a terminal, while no member has published an adoption.
 pub(super) async fn note(session: &mut Session<'_>) {
     if session.output.is_terminal
         && !session.global.json
