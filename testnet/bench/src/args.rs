@@ -4,6 +4,9 @@ use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand};
 use kreisnetz_protocol::limits::HEADS_BURST;
+use serde::Serialize;
+
+use crate::catalogs::Sizes;
 
 /// Benchmarks that compare kreisnetz with other implementations.
 #[derive(Debug, Parser)]
@@ -30,7 +33,9 @@ pub(crate) enum Command {
     Commands(crate::commands::Commands),
     /// Measures the time from an invitation to the first search result. Compares with `git clone`
     /// and SQLite FTS5.
-    Connect(crate::connect::Connect),
+    Connect(Country),
+    /// Measures the initial sync through a link with 50 ms of delay. Compares with `git clone`.
+    Delay(Country),
     /// Internal subcommands that this program runs in child processes.
     #[command(name = "beside", hide = true, subcommand)]
     LocalFile(crate::beside::LocalFile),
@@ -100,6 +105,42 @@ pub(crate) struct Blobs {
     pub(crate) runs: usize,
     #[command(flatten)]
     pub(crate) common: Common,
+}
+
+/// Options for `connect` and `delay`.
+#[derive(Args, Debug)]
+pub(crate) struct Country {
+    #[arg(long, default_value_t = 400)]
+    catalogs: usize,
+    /// Total number of entries.
+    #[arg(long, default_value_t = 42_000)]
+    pub(crate) entries: usize,
+    /// Number of runs per implementation. The implementations alternate.
+    #[arg(long, default_value_t = 3)]
+    pub(crate) runs: usize,
+    #[command(flatten)]
+    pub(crate) common: Common,
+}
+
+impl Country {
+    pub(crate) fn sizes(&self) -> anyhow::Result<Sizes> {
+        Sizes::of_others(self.entries, self.catalogs)
+    }
+
+    /// Prints one line for each run, or JSON.
+    pub(crate) fn print<T: Serialize>(
+        &self,
+        rows: &[T],
+        line: impl Fn(&T) -> String,
+    ) -> anyhow::Result<()> {
+        if self.common.json {
+            println!("{}", serde_json::to_string_pretty(rows)?);
+        } else {
+            println!("{} catalogs, {} entries", self.catalogs, self.entries);
+            rows.iter().for_each(|row| println!("{}", line(row)));
+        }
+        Ok(())
+    }
 }
 
 /// Options shared by the benchmarks.

@@ -23,6 +23,13 @@ impl Sizes {
         Ok(Self((0..catalogs).map(size).collect()))
     }
 
+    /// Like [`Self::of`], after a first catalog of one entry.
+    pub(crate) fn of_others(entries: usize, catalogs: usize) -> anyhow::Result<Self> {
+        Ok(Self(
+            [vec![1], Self::of(entries, Some(catalogs))?.0].concat(),
+        ))
+    }
+
     /// Creates catalogs with `held` entries in total. The first catalog has `own` entries.
     pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
         let rest = held.saturating_sub(own);

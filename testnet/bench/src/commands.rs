@@ -52,13 +52,7 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
         "one catalog and one time at least"
     );
     let folder = given.common.folder()?;
-    // The first catalog is the node's own, which stays empty.
-    let others = Sizes::of(given.entries, Some(given.catalogs))?;
-    let sizes = Sizes::given(
-        [1].into_iter()
-            .chain(others.iter().map(|(_, size)| size))
-            .collect(),
-    );
+    let sizes = Sizes::of_others(given.entries, given.catalogs)?;
     let home = home::make(folder.path(), COUNTY)?;
     let (publishers, _) = beside::filled(folder.path(), &sizes, &[COUNTY], 0)?;
     let founders = [home::own(&home)?].into_iter().chain(publishers);

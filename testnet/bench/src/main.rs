@@ -15,7 +15,9 @@ mod catalogs;
 mod commands;
 mod connect;
 mod county;
+mod delay;
 mod entries;
+mod git;
 mod growth;
 mod home;
 mod iroh_docs;
@@ -59,6 +61,7 @@ fn main() -> ExitCode {
         args::Command::Search(search) => search::run(&search),
         args::Command::Commands(commands) => commands::run(&commands),
         args::Command::Connect(connect) => connect::run(&connect),
+        args::Command::Delay(country) => delay::run(&country),
         args::Command::LocalFile(beside) => beside.run(),
     };
     match done {

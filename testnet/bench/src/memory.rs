@@ -1,12 +1,13 @@
 //! Samples the memory usage of processes. Excludes file-backed pages, which the kernel can evict.
 
 use std::collections::BTreeMap;
+use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use anyhow::{Context, anyhow};
+use anyhow::{Context, anyhow, ensure};
 
 /// Sampling interval.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
@@ -42,6 +43,22 @@ impl Watch {
         self.end.store(true, Ordering::Relaxed);
         self.thread.join().map_err(|_| anyhow!("the watch failed"))
     }
+}
+
+/// Runs a command to completion. Returns the seconds it took and its peak memory in MiB.
+pub(crate) fn timed(mut command: Command) -> anyhow::Result<(f64, f64)> {
+    let start = Instant::now();
+    let child = command
+        .stdout(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()?;
+    let watch = Watch::begin(&[child.id()]);
+    let output = child.wait_with_output()?;
+    let seconds = start.elapsed().as_secs_f64();
+    let peak = watch.end()?.into_values().max().unwrap_or_default();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.success(), "{command:?}: {errors}");
+    Ok((seconds, peak as f64 / f64::from(1 << 20)))
 }
 
 /// Returns the resident memory of a process in bytes, excluding file-backed pages. This is the sum

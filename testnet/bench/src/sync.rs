@@ -8,6 +8,7 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
+use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::traffic::TrafficStats;
 
 use crate::args::{self, CHANGES};
@@ -20,7 +21,7 @@ use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
 /// Pause between two runs, so that the rate limit `DELTAS_PER_TEN_SECONDS` resets.
-const QUOTAS_FULL: Duration = Duration::from_secs(10);
+pub(crate) const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.
 #[derive(Clone, Copy, Debug)]
@@ -110,15 +111,7 @@ pub(crate) struct Runs {
 
 fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Result<Runs> {
     eprintln!("  kreisnetz: filling the first node");
-    let first = home::make(folder, "uelzen")?;
-    let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
-    let second = |run: usize| home::make(&folder.join(format!("second-{run}")), "coesfeld");
-    let own = [home::own(&first)?, home::own(&second(0)?)?];
-    let network = home::charter(own.into_iter().chain(publishers))?;
-    let uelzen = County::start(&first, &network)?;
-    if let Some((catalog, size)) = sizes.iter().next() {
-        uelzen.publish(filling(catalog, size))?;
-    }
+    let (uelzen, network) = source(folder, sizes)?;
     let mut runs = Runs::default();
     let sides: &[Index] = if arguments.beside_index {
         &[Index::Follows, Index::Paused]
@@ -135,7 +128,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
             line.redb_bulk_entries_per_s
         );
         runs.lines.push(line);
-        let home = second(number + 1)?;
+        let home = second_home(folder, number + 1)?;
         let now = measure(
             &uelzen,
             &home,
@@ -161,6 +154,39 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
     Ok(runs)
 }
 
+/// Starts a node that holds all catalogs. Returns it with the charter of its network.
+pub(crate) fn source(folder: &Path, sizes: &Sizes) -> anyhow::Result<(County, Chain)> {
+    let first = home::make(folder, "uelzen")?;
+    let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
+    let own = [home::own(&first)?, home::own(&second_home(folder, 0)?)?];
+    let network = home::charter(own.into_iter().chain(publishers))?;
+    let uelzen = County::start(&first, &network)?;
+    if let Some((catalog, size)) = sizes.iter().next() {
+        uelzen.publish(filling(catalog, size))?;
+    }
+    Ok((uelzen, network))
+}
+
+/// Creates an empty home for the member that pulls from [`source`].
+pub(crate) fn second_home(folder: &Path, run: usize) -> anyhow::Result<Home> {
+    home::make(&folder.join(format!("second-{run}")), "coesfeld")
+}
+
+/// Measures the time from dialling `contact` until `county` has verified and stored all catalogs.
+pub(crate) fn pull(county: &County, contact: Contact, catalogs: usize) -> anyhow::Result<Cost> {
+    let mut events = county.events()?;
+    let mark = Mark::now()?;
+    county.dial(contact)?;
+    let mut stored: BTreeSet<PublisherId> = BTreeSet::new();
+    let end = county.until(&mut events, |event| {
+        if let NetworkEvent::Replicated { publisher, .. } = event {
+            stored.insert(publisher);
+        }
+        (stored.len() == catalogs).then(Instant::now)
+    })?;
+    mark.cost_at(end)
+}
+
 /// Measures the initial sync of a new node, followed by several single-entry changes.
 fn measure(
     uelzen: &County,
@@ -173,17 +199,7 @@ fn measure(
     let contact = uelzen.contact()?;
     quiet::wait();
     let before = [uelzen.status()?, coesfeld.status()?];
-    let mut events = coesfeld.events()?;
-    let mark = Mark::now()?;
-    coesfeld.dial(contact)?;
-    let mut stored: BTreeSet<PublisherId> = BTreeSet::new();
-    let end = coesfeld.until(&mut events, |event| {
-        if let NetworkEvent::Replicated { publisher, .. } = event {
-            stored.insert(publisher);
-        }
-        (stored.len() == catalogs).then(Instant::now)
-    })?;
-    let first = mark.cost_at(end)?;
+    let first = pull(&coesfeld, contact, catalogs)?;
     let after = [uelzen.status()?, coesfeld.status()?];
     let first_traffic = Pair::between(&before, &after);
 
