@@ -222,6 +222,9 @@ pub struct SearchRequest {
     pub offset: u64,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
+    /// Whether the facets are left uncounted, for a list that shows none.
+    #[serde(skip)]
+    pub without_facets: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

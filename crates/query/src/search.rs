@@ -54,7 +54,7 @@ impl QueryView {
             solutions: self.derived.products.hits(),
             sort: parse_sort(request.sort.as_deref())?,
             weights: match request.sort.as_deref() {
-                Some(SIMILAR) => self.similarity_scores()?,
+                Some(SIMILAR) => self.similarity_scores(),
                 _ => Vec::new(),
             },
             limit: bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?,
@@ -62,6 +62,7 @@ impl QueryView {
             still_used: self.still_used(&silent),
             silent_publishers: silent,
             hide_expired: !request.all,
+            without_facets: request.without_facets,
             // An empty query lists all entries, so do not collapse hits.
             collapse: !request.q.trim().is_empty(),
             now: i64::try_from(self.now.as_seconds()).ok(),
@@ -78,7 +79,7 @@ impl QueryView {
                 .filter_map(|word| written_form(word, shown())),
         );
         corrections.dedup();
-        let named = (query.offset == 0 && query.limit > 0)
+        let named = (query.collapse && query.offset == 0 && query.limit > 0)
             .then(|| named_task(&request.q))
             .flatten();
         let lang = request.lang.as_deref().unwrap_or("en");
@@ -136,9 +137,9 @@ impl QueryView {
                 && self.membership.is_member_or_own(&adoption.adopter)
                 && !silent.contains(adoption.adopter.as_bytes())
         };
-        ledger
-            .subjects()
-            .filter(|subject| silent.contains(subject.0.as_bytes()))
+        let subjects = ledger.all().map(|(subject, _)| subject);
+        BTreeSet::from_iter(subjects.filter(|subject| silent.contains(subject.0.as_bytes())))
+            .into_iter()
             .filter(|subject| self.derived.products.lead(subject) == *subject)
             .filter(|subject| {
                 let users = self.derived.users(subject, &self.membership);
@@ -146,24 +147,6 @@ impl QueryView {
             })
             .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
             .collect()
-    }
-
-    /// Scores each adopted entry by how similar its adopters are to our county. Scores are in
-    /// millionths.
-    fn similarity_scores(&self) -> Result<Vec<(PublisherKey, String, u32)>, Failure> {
-        let weights = self.similarity_weights()?;
-        let (solutions, subjects) = (&self.derived.products, self.derived.adoptions.subjects());
-        // Scoring every use of a product would be quadratic.
-        let shown = subjects.flat_map(|subject| {
-            let own = (!self.derived.is_product_use(subject)).then_some(subject);
-            own.into_iter().chain([solutions.lead(subject)])
-        });
-        let leads: BTreeSet<_> = shown.collect();
-        let adopted = leads.into_iter().map(|subject| {
-            let weight = (self.weighted_adopters(subject, &weights) * 1e6) as u32;
-            (*subject.0.as_bytes(), subject.1.to_string(), weight)
-        });
-        Ok(adopted.filter(|(.., weight)| *weight > 0).collect())
     }
 
     /// Returns the publishers whose catalogs are searched: all members and our own publisher.

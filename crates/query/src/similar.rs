@@ -1,17 +1,21 @@
 //! Finds similar counties and their adoptions.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CountySize, DistanceComponents, SimilarCounty};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_search::PublisherKey;
 
 use super::QueryView;
-use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Subject};
+use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 
 /// Maximum number of similar counties shown on a profile.
 const SIMILAR_MAX: usize = 5;
+/// Number of counties whose solutions come first in the order `similar`.
+const SCORED_MAX: usize = 20;
 
 impl QueryView {
     /// Returns the population that a publisher states, or else that of the official list.
@@ -80,44 +84,37 @@ impl QueryView {
         }
     }
 
-    /// Returns each publisher's similarity to our county, from 0 to 1. If this node has no county,
-    /// all values are 1.
-    pub(super) fn similarity_weights(&self) -> Result<Vec<(PublisherId, f64)>, Failure> {
-        if self.is_reader() {
-            return Ok(self.searched().map(|(id, _)| (*id, 1.0)).collect());
-        }
-        let ranked = self.rank_by_similarity(self.own()?);
-        Ok(ranked
-            .into_iter()
-            .map(|(known, distance)| (known.identity.publisher(), distance.weight()))
-            .collect())
-    }
-
-    /// Counts an entry's confirmed adopters, weighting each by its similarity score in `weights`.
-    pub(super) fn weighted_adopters(
-        &self,
-        subject: &Subject,
-        weights: &[(PublisherId, f64)],
-    ) -> f64 {
-        let counted = self
-            .derived
-            .counted_adoptions(subject, &self.membership, self.today());
-        let confirmed = counted
-            .into_iter()
-            .filter(|(_, _, class)| *class == AdoptionClass::Confirmed);
-        let weight = |id: PublisherId| {
-            // Our own adoption gets the maximum weight.
-            if id == self.membership.own {
-                return 1.0;
-            }
-            weights
-                .iter()
-                .find(|(known, _)| *known == id)
-                .map_or(0.0, |(_, weight)| *weight)
+    /// Scores the solutions that we and the most similar counties have confirmed, by the sum of
+    /// their similarity to us, in millionths. A reader has no scores.
+    pub(super) fn similarity_scores(&self) -> Vec<(PublisherKey, String, u32)> {
+        let Ok(own) = self.own() else {
+            return Vec::new();
         };
-        confirmed
-            .map(|(_, adoption, _)| weight(adoption.adopter))
-            .sum()
+        let closest = self.rank_by_similarity(own).into_iter().take(SCORED_MAX);
+        let closest = closest.map(|(known, it)| (known.identity.publisher(), it.weight()));
+        let weights = BTreeMap::from_iter(closest.chain([(self.membership.own, 1.0)]));
+        let adoptions = weights
+            .keys()
+            .flat_map(|id| self.derived.adoptions.by_adopter(*id));
+        let mut users = BTreeMap::<_, BTreeSet<_>>::new();
+        for subject in BTreeSet::from_iter(adoptions.map(|(subject, _)| subject)) {
+            let direct = self
+                .derived
+                .direct_adoptions(subject, &self.membership, self.today());
+            let confirmed = direct
+                .into_iter()
+                .filter(|it| it.2 == AdoptionClass::Confirmed);
+            let lead = self.derived.products.lead(subject);
+            users
+                .entry(lead)
+                .or_default()
+                .extend(confirmed.map(|it| it.1.adopter));
+        }
+        let scores = users.into_iter().map(|((publisher, slug), users)| {
+            let sum: f64 = users.iter().filter_map(|id| weights.get(id)).sum();
+            (*publisher.as_bytes(), slug.to_string(), (sum * 1e6) as u32)
+        });
+        scores.filter(|(.., score)| *score > 0).collect()
     }
 }
 

@@ -68,7 +68,8 @@ impl Context<'_> {
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
-            if let Ok((known, _)) = view.parse_reference(reference.as_ref())
+            if ProductKey::from_address(reference.as_ref()).is_none()
+                && let Ok((known, _)) = view.parse_reference(reference.as_ref())
                 && !view
                     .membership
                     .is_member_or_own(&known.identity.publisher())

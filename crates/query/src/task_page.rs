@@ -89,6 +89,7 @@ impl QueryView {
                     .map(str::to_owned)
                     .collect(),
                 limit: Some((SOLUTIONS_MAX + 2 * GROUP_MAX) as u64),
+                without_facets: true,
                 lang: Some(lang.to_owned()),
                 ..SearchRequest::default()
             };
@@ -294,26 +295,24 @@ impl QueryView {
                 .filter(|_| self.membership.is_member_or_own(id))?;
             Some(known.county()?.ags())
         };
-        let mut listing = BTreeMap::<_, BTreeSet<_>>::new();
-        let mut offered = BTreeMap::new();
-        for (subject, adoption) in self
-            .derived
-            .adoptions
-            .all()
-            .filter(|(_, it)| it.stage.is_in_use())
+        let mut listing = BTreeMap::<_, Vec<_>>::new();
+        let mut offered = BTreeMap::<_, Vec<_>>::new();
+        for (id, ags) in self
+            .searched()
+            .filter_map(|(id, _)| Some((id, county_of(id)?)))
         {
-            let mut tasks = Vec::from_iter(adoption.tasks());
-            if tasks.is_empty() {
-                tasks = match offered.entry(self.derived.products.lead(subject)) {
-                    Entry::Occupied(known) => Vec::clone(known.get()),
-                    Entry::Vacant(slot) => slot.insert(self.offered_for(subject)?).clone(),
+            let adoptions = self.derived.adoptions.by_adopter(*id);
+            for (subject, adoption) in adoptions.filter(|(_, it)| it.stage.is_in_use()) {
+                let implied: &[_] = match adoption.tasks().next() {
+                    Some(_) => &[],
+                    None => match offered.entry(self.derived.products.lead(subject)) {
+                        Entry::Occupied(known) => known.into_mut(),
+                        Entry::Vacant(slot) => slot.insert(self.offered_for(subject)?),
+                    },
                 };
-            }
-            for task in tasks {
-                listing
-                    .entry(task.id())
-                    .or_default()
-                    .extend(county_of(&adoption.adopter));
+                for task in adoption.tasks().chain(implied.iter().copied()) {
+                    listing.entry(task.id()).or_default().push(ags);
+                }
             }
         }
         for task in task::all() {
@@ -322,19 +321,19 @@ impl QueryView {
                 .ensure_open()?
                 .publishers_linked(&links::own_work_key(task.id()));
             let publishers = publishers.map_err(|error| search_failure(&error))?;
-            listing
-                .entry(task.id())
-                .or_default()
-                .extend(publishers.iter().filter_map(county_of));
+            let counties = listing.entry(task.id()).or_default();
+            counties.extend(publishers.iter().filter_map(county_of));
+            counties.sort_unstable();
+            counties.dedup();
         }
 
-        let active = BTreeSet::from_iter(listing.values().flatten());
+        let is_active = |ags: &_| listing.values().any(|it| it.binary_search(ags).is_ok());
         let mut peers = Vec::from_iter(self.searched().filter_map(|(_, known)| {
             // A disputed AGS has two identities, of which one is false.
             let ags = known
                 .identity
                 .ags()
-                .filter(|ags| active.contains(ags) && !known.is_disputed)?;
+                .filter(|ags| is_active(ags) && !known.is_disputed)?;
             (ags != county?.ags()).then_some((distance(county, known)?, ags, known))
         }));
         peers.sort_by(|a, b| a.0.sum().total_cmp(&b.0.sum()));

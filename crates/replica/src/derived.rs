@@ -8,6 +8,7 @@
 mod admission;
 mod adoptions;
 pub mod copies;
+mod entry_map;
 pub mod erasure;
 mod known_publisher;
 pub mod links;

@@ -4,8 +4,9 @@
 //! therefore apply to them at no cost to the query. The language tag does not select a glossary,
 //! because many `publiccode.yml` files declare French or Italian text as English.
 
-use std::collections::HashMap;
 use std::sync::LazyLock;
+
+use rustc_hash::FxHashMap;
 
 use crate::analysis::fold::fold;
 use crate::analysis::{self, Language};
@@ -17,8 +18,8 @@ const PREFIX_BYTES_MIN: usize = 4;
 /// A dictionary that maps normalized foreign words to German words.
 #[derive(Default)]
 struct Glossary {
-    words: HashMap<String, Vec<&'static str>>,
-    prefixes: HashMap<String, Vec<&'static str>>,
+    words: FxHashMap<String, Vec<&'static str>>,
+    prefixes: FxHashMap<String, Vec<&'static str>>,
 }
 
 static GLOSSARY: LazyLock<Glossary> = LazyLock::new(|| {

@@ -58,6 +58,8 @@ pub struct Query {
     pub still_used: Vec<(PublisherKey, String)>,
     /// Whether to omit expired documents and count them in [`SearchResults::hidden_expired`].
     pub hide_expired: bool,
+    /// Whether to leave [`SearchResults::facets`] empty.
+    pub without_facets: bool,
     /// Whether to merge related documents into one hit. See [`crate::Family`].
     pub collapse: bool,
     /// Groups of documents to collapse into one hit each. A group is a list of anchor IDs (see

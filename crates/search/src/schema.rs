@@ -9,7 +9,7 @@ use crate::document::PublisherKey;
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 10;
+pub(crate) const INDEX_VERSION: u32 = 11;
 
 /// Separates a facet's name from its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
@@ -97,12 +97,17 @@ pub(crate) fn facet(name: &str, value: &str) -> String {
 /// Builds the schema for [`INDEX_VERSION`] and its field handles.
 pub(crate) fn schema() -> (Schema, Fields) {
     let mut builder = Schema::builder();
-    let mut class = |name, weight, typical_terms| {
-        let indexing = TextFieldIndexing::default()
-            .set_tokenizer(tokenizer::NAME)
-            .set_index_option(IndexRecordOption::WithFreqsAndPositions);
-        let field =
-            builder.add_text_field(name, TextOptions::default().set_indexing_options(indexing));
+    let words = TextFieldIndexing::default()
+        .set_tokenizer(tokenizer::NAME)
+        .set_index_option(IndexRecordOption::WithFreqsAndPositions);
+    let stems = TextFieldIndexing::default()
+        .set_tokenizer(tokenizer::LABELS_NAME)
+        .set_index_option(IndexRecordOption::WithFreqs);
+    let mut class = |name, indexing: &TextFieldIndexing, weight, typical_terms| {
+        let field = builder.add_text_field(
+            name,
+            TextOptions::default().set_indexing_options(indexing.clone()),
+        );
         TextClass {
             field,
             weight,
@@ -110,12 +115,12 @@ pub(crate) fn schema() -> (Schema, Fields) {
         }
     };
     let classes = [
-        class("title", 4.0, 12),
-        class("other", 2.4, 36),
-        class("summary", 2.0, 36),
-        class("description", 1.0, 240),
+        class("title", &words, 4.0, 12),
+        class("other", &words, 2.4, 36),
+        class("summary", &words, 2.0, 36),
+        class("description", &words, 1.0, 240),
     ];
-    let labels = class("labels", 1.0, 60);
+    let labels = class("labels", &stems, 1.0, 24);
     let fields = Fields {
         id: builder.add_u64_field(column::ID, INDEXED | FAST),
         fingerprint: builder.add_u64_field(column::FINGERPRINT, FAST),

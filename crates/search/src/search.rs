@@ -152,6 +152,9 @@ impl Search<'_> {
 
     /// Counts the hits per facet value. Each facet ignores its own filter.
     fn facets(&self, selection: &Selection) -> tantivy::Result<FacetCounts> {
+        if self.query.without_facets {
+            return Ok(FacetCounts::new());
+        }
         let table = self.snapshot.facet_table()?;
         let mut facets = table.count(
             &selection.visible,

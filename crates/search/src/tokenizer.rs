@@ -1,4 +1,4 @@
-//! The terms under which a word is indexed, and the tantivy tokenizer that produces them.
+//! The terms under which a word is indexed, and the tantivy tokenizers that produce them.
 
 use std::collections::HashMap;
 
@@ -7,6 +7,7 @@ use tantivy::tokenizer::{PreTokenizedStream, PreTokenizedString, Token, Tokenize
 use crate::analysis::{self, Form, Language, Word, compound, stem};
 
 pub(crate) const NAME: &str = "words";
+pub(crate) const LABELS_NAME: &str = "labels";
 
 /// Number of analyzed words that a tokenizer remembers.
 const CACHED_MAX: usize = 16_384;
@@ -64,10 +65,28 @@ impl Tokenizer for WordTokenizer {
                 .or_insert_with(|| terms(raw));
             tokens.extend(terms.iter().cloned().map(token));
         });
-        PreTokenizedString {
-            text: String::new(),
-            tokens,
-        }
-        .into()
+        stream(tokens)
     }
+}
+
+/// Yields only the German stem of each word, which is all that a query looks up in the labels.
+#[derive(Clone, Debug)]
+pub(crate) struct LabelTokenizer;
+
+impl Tokenizer for LabelTokenizer {
+    type TokenStream<'a> = PreTokenizedStream;
+
+    fn token_stream<'a>(&'a mut self, text: &'a str) -> PreTokenizedStream {
+        let words = stem::words(analysis::surfaces(text, Language::German), Language::German);
+        let tokens = words.into_iter().map(|word| Token {
+            text: word.stem,
+            ..Token::default()
+        });
+        stream(tokens.collect())
+    }
+}
+
+fn stream(tokens: Vec<Token>) -> PreTokenizedStream {
+    let text = String::new();
+    PreTokenizedString { text, tokens }.into()
 }

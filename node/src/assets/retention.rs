@@ -421,6 +421,8 @@ impl Assets {
             .filter(|leaf| may_have_files(leaf.kind()))
             .filter_map(|leaf| {
                 let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
+                // Validation costs more than parsing, and few entries have files.
+                entry.manifest()?;
                 let SanitisedEntry { entry, status } = entry.read(&writer);
                 let files = AssetFiles::from_entry(*publisher, &entry)?;
                 // Stewards are chosen regardless of software version, so they also keep files of

@@ -3,7 +3,7 @@
 //! Every valid adoption is kept, regardless of its publisher. Whether and how it counts is computed
 //! for a given day and membership view.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::ToSpan;
@@ -14,6 +14,8 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::{ProductKey, Slug};
 use kreisnetz_identity::{Ags, Digest, PublisherId};
 use serde::{Deserialize, Serialize};
+
+use super::entry_map::EntryMap;
 
 /// Number of months for which a confirmation of use stays valid.
 const CONFIRMED_MONTHS: i32 = 12;
@@ -165,7 +167,7 @@ pub struct AdoptionIndex {
     /// subject, and is not listed here.
     by_subject: BTreeMap<Subject, Vec<Subject>>,
     /// Each adoption by its own key, with the key of the adopted entry.
-    by_entry: BTreeMap<Subject, Arc<(Subject, Adoption)>>,
+    by_entry: EntryMap<Arc<(Subject, Adoption)>>,
 }
 
 impl AdoptionIndex {
@@ -195,7 +197,7 @@ impl AdoptionIndex {
 
     /// Returns all adoptions, each with the key of the adopted entry.
     pub fn all(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        self.by_entry.values().map(|it| (&it.0, &it.1))
+        self.by_entry.iter().map(|(.., it)| (&it.0, &it.1))
     }
 
     /// Returns each publisher's latest adoption of `subject`.
@@ -223,25 +225,12 @@ impl AdoptionIndex {
 
     /// Whether `entry` is the key of a known adoption.
     pub fn contains(&self, entry: &Subject) -> bool {
-        self.by_entry.contains_key(entry)
-    }
-
-    pub fn adopters(&self) -> BTreeSet<PublisherId> {
-        self.by_entry.keys().map(|(adopter, _)| *adopter).collect()
-    }
-
-    /// Returns all adopted entries.
-    pub fn subjects(&self) -> impl Iterator<Item = &Subject> {
-        let products = self.by_entry.iter().filter(|(entry, it)| it.0 == **entry);
-        self.by_subject
-            .keys()
-            .chain(products.map(|(entry, _)| entry))
+        self.by_entry.get(entry).is_some()
     }
 
     /// Returns a publisher's adoptions, each with the key of the adopted entry.
     pub fn by_adopter(&self, adopter: PublisherId) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        self.all()
-            .filter(move |(_, adoption)| adoption.adopter == adopter)
+        self.by_entry.of(adopter).map(|it| (&it.0, &it.1))
     }
 }
 

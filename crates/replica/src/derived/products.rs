@@ -15,11 +15,14 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Voice;
 
 use super::Subject;
+use super::entry_map::EntryMap;
 use super::links::{AnchorRole, anchor};
 
 #[derive(Clone, Debug, Default)]
 pub struct Products {
-    by_entry: BTreeMap<Subject, Mention>,
+    by_entry: EntryMap<Mention>,
+    /// The keys that `groups` does not have yet. All mentions of a product share one key.
+    new_keys: BTreeSet<Arc<ProductKey>>,
     groups: Arc<Groups>,
     /// Whether `groups` must be computed again.
     pub(super) is_stale: bool,
@@ -53,7 +56,7 @@ impl Products {
             let product = entry.product()?;
             let hasher = BuildHasherDefault::<DefaultHasher>::new();
             Some(Mention {
-                key: Arc::new(product.key()),
+                key: self.shared_key(product.key()),
                 spelling: hasher.hash_one((product.name, product.vendor)),
                 is_over: entry
                     .adoption()
@@ -69,8 +72,20 @@ impl Products {
         self.is_stale = true;
         match mention {
             Some(mention) => self.by_entry.insert(subject.clone(), mention),
-            None => self.by_entry.remove(subject),
-        };
+            None => drop(self.by_entry.remove(subject)),
+        }
+    }
+
+    fn shared_key(&mut self, key: ProductKey) -> Arc<ProductKey> {
+        let grouped = self.groups.entries.get_key_value(&key).map(|it| it.0);
+        grouped
+            .or(self.new_keys.get(&key))
+            .cloned()
+            .unwrap_or_else(|| {
+                let key = Arc::new(key);
+                self.new_keys.insert(Arc::clone(&key));
+                key
+            })
     }
 
     /// Returns the product that an entry names.
@@ -115,7 +130,10 @@ impl Products {
     /// Groups the entries that are current, which are those for which `voice` returns one.
     pub(super) fn group(&self, voice: impl Fn(&Subject) -> Option<Voice>) -> Groups {
         let mentions = self.by_entry.iter();
-        let mentions = mentions.filter_map(|(subject, it)| Some((subject, it, voice(subject)?)));
+        let mentions = mentions.filter_map(|(publisher, slug, it)| {
+            let subject = (*publisher, slug.clone());
+            voice(&subject).map(|voice| (subject, it, voice))
+        });
         let mut mentions = Vec::from_iter(mentions);
         mentions.sort_by_key(|(_, it, _)| &it.key);
         let (mut entries, mut hits) = (Vec::new(), Vec::new());
@@ -127,7 +145,7 @@ impl Products {
             group.sort_by_key(|(_, it, _)| {
                 (it.is_over, Reverse(votes[&it.spelling].len()), it.is_mirror)
             });
-            let subjects = group.iter().map(|(subject, ..)| Subject::clone(subject));
+            let subjects = group.iter().map(|(subject, ..)| subject.clone());
             entries.push((Arc::clone(&group[0].1.key), subjects.collect()));
             if group.len() > 1 {
                 let subjects = group.iter().map(|(subject, ..)| subject);
@@ -146,5 +164,6 @@ impl Products {
 
     pub(super) fn replace(&mut self, groups: Groups) {
         (self.groups, self.is_stale) = (Arc::new(groups), false);
+        self.new_keys.clear();
     }
 }

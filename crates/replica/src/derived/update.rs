@@ -169,9 +169,10 @@ fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> boo
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
 }
 
-/// Updates `derived` after `subject` has changed.
+/// Updates `derived` after `subject` has changed to `live`.
 fn update_statements(
     subject: &Subject,
+    live: Option<(&Leaf, Entry)>,
     derived: &mut Derived,
     reader: &Reader,
 ) -> Result<(), Failure> {
@@ -180,7 +181,7 @@ fn update_statements(
     };
     let is_former = derived.former.contains_key(&subject.0);
     // Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
-    let is_loaded = |(_, entry): &(Leaf, Entry)| {
+    let is_loaded = |(_, entry): &(&Leaf, Entry)| {
         let is_adopted = |about: EntryRef| {
             !derived
                 .adoptions
@@ -194,7 +195,13 @@ fn update_statements(
                 .and_then(|recall| recall.about())
                 .is_some_and(is_adopted)
     };
-    let found = readable_entry(&known, subject, reader)?.filter(is_loaded);
+    // Admission must not depend on conformance, which varies between program versions.
+    let vouch = live
+        .as_ref()
+        .filter(|(leaf, _)| leaf.kind() == Kind::Vouch.name());
+    let vouch = vouch.and_then(|(_, entry)| Vouch::from_entry(entry));
+    let found = live.and_then(|(leaf, entry)| Some((leaf, readable(&known, entry)?)));
+    let found = found.filter(is_loaded);
     if subject.1.as_str() == Kind::County.name() {
         let county = found.as_ref().and_then(|(_, entry)| entry.county());
         let lineage = county
@@ -215,11 +222,7 @@ fn update_statements(
         });
     }
     update_continues(&known, subject, derived, reader)?;
-    // Admission must not depend on conformance, which varies between program versions.
-    let vouch = match &found {
-        Some((leaf, _)) if leaf.kind() != Kind::Vouch.name() => None,
-        _ => live_entry(subject, reader)?.and_then(|(_, entry)| Vouch::from_entry(&entry)),
-    };
+
     derived.vouches.set(subject, vouch);
     let recall = (found.as_ref()).and_then(|(_, entry)| Recall::from_entry(subject.0, entry));
 
@@ -267,7 +270,7 @@ pub(crate) fn update_entry(
     reader: &Reader,
 ) -> Result<(), Failure> {
     let is_needed = needs_update(subject, leaf.map(Leaf::kind), derived);
-    let leaf = leaf.filter(|_| !derived.former.contains_key(&subject.0));
+    let is_member = !derived.former.contains_key(&subject.0);
     let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
     let bytes = match leaf.and_then(Leaf::entry) {
         Some((digest, _)) => match received.get(&digest) {
@@ -277,13 +280,14 @@ pub(crate) fn update_entry(
         None => None,
     };
     // Vouches never count as unsupported, because admission accepts vouches of any version.
-    if !is_kind(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
+    if is_member && !is_kind(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
         derived.unsupported.insert(subject.clone());
     } else {
         derived.unsupported.remove(subject);
     }
-    if is_needed || bytes.as_deref().is_some_and(may_be_linked) {
-        update_statements(subject, derived, reader)
+    if is_needed || is_member && bytes.as_deref().is_some_and(may_be_linked) {
+        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        update_statements(subject, leaf.zip(entry), derived, reader)
     } else {
         Ok(())
     }
@@ -303,14 +307,6 @@ pub fn readable_entry(
     subject: &Subject,
     reader: &Reader,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
-    let writer = known.writer();
-    Ok(live_entry(subject, reader)?.and_then(|(leaf, entry)| {
-        let SanitisedEntry { entry, status } = entry.read(&writer);
-        status.is_readable().then_some((leaf, entry))
-    }))
-}
-
-fn live_entry(subject: &Subject, reader: &Reader) -> Result<Option<(Leaf, Entry)>, Failure> {
     let Some(leaf) = reader.leaf(&subject.0, &subject.1).map_err(read_failure)? else {
         return Ok(None);
     };
@@ -320,5 +316,13 @@ fn live_entry(subject: &Subject, reader: &Reader) -> Result<Option<(Leaf, Entry)
     let Some(bytes) = reader.entry(&digest).map_err(read_failure)? else {
         return Ok(None);
     };
-    Ok(Entry::parse(&bytes).ok().map(|entry| (leaf, entry)))
+    let entry = Entry::parse(&bytes)
+        .ok()
+        .and_then(|entry| readable(known, entry));
+    Ok(entry.map(|entry| (leaf, entry)))
+}
+
+fn readable(known: &KnownPublisher, entry: Entry) -> Option<Entry> {
+    let SanitisedEntry { entry, status } = entry.read(&known.writer());
+    status.is_readable().then_some(entry)
 }

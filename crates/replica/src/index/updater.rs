@@ -30,7 +30,7 @@ use std::path::Path;
 
 /// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
 /// long a publication waits.
-const STEP_BYTES: usize = 1 << 20;
+const STEP_BYTES: u64 = 4 << 20;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum IndexError {
@@ -111,6 +111,8 @@ pub(crate) struct IndexUpdater {
 struct Outdated {
     subject: Subject,
     fingerprint: u64,
+    /// The size of the entry, plus an allowance for its facets and labels.
+    bytes: u64,
     is_own: bool,
 }
 
@@ -301,6 +303,7 @@ impl IndexUpdater {
                     outdated.push(Outdated {
                         subject,
                         fingerprint,
+                        bytes: 256 + leaf.entry().map_or(0, |(_, size)| size),
                         is_own: *publisher == membership.own,
                     });
                 }
@@ -327,30 +330,36 @@ impl IndexUpdater {
         if self.pending() == 0 && self.committed == self.compared {
             return Ok(false);
         }
-        let (mut removed, mut documents, mut bytes) =
-            (std::mem::take(&mut self.gone), Vec::new(), 0);
+        let (mut taken, mut bytes) = (Vec::new(), 0);
         while bytes < STEP_BYTES
-            && let Some(Outdated {
-                subject,
-                fingerprint,
-                ..
-            }) = self.outdated.pop()
+            && let Some(next) = self.outdated.pop()
         {
-            removed.push(id_of(&subject));
+            bytes += next.bytes;
+            taken.push(next);
+        }
+        let gone = std::mem::take(&mut self.gone);
+        self.writer()?
+            .remove(taken.iter().map(|it| id_of(&it.subject)).chain(gone))?;
+        for Outdated {
+            subject,
+            fingerprint,
+            ..
+        } in taken
+        {
             let Some((known, leaf, entry)) = indexable_entry(&subject, context)? else {
                 self.skipped.insert(fingerprint);
                 continue;
             };
-            // Even an empty entry has facets and labels.
-            bytes += 256 + leaf.entry().map_or(0, |(_, size)| size as usize);
-            documents.push(document(
+            let adopters = adopters(&subject, context);
+            let document = document(
                 known,
                 &leaf,
                 &entry,
                 fingerprint,
-                &adopters(&subject, context),
+                &adopters,
                 context.derived,
-            ));
+            );
+            self.writer()?.add(&document)?;
         }
         let has_more = !self.outdated.is_empty();
         let watermark = if has_more {
@@ -359,10 +368,7 @@ impl IndexUpdater {
             self.compared
         };
         let writer = self.writer()?;
-        writer.remove(removed)?;
-        documents
-            .iter()
-            .try_for_each(|document| writer.add(document))?;
+
         Failpoint::IndexCommit.during(|| writer.commit(watermark))?;
         self.committed = watermark;
         self.outdated

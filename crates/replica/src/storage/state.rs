@@ -160,15 +160,19 @@ impl Storage {
         self.derived.send_replace(Arc::new(derived));
     }
 
-    /// Applies a catalog update to `derived`. Returns the additional entries to reindex.
+    /// Applies a catalog update to `derived`.
     fn apply_update(&self, update: &VerifiedUpdate, derived: &mut Derived) -> Result<(), Failure> {
-        let publisher = update.head().publisher;
-
-        let reader = self.store.reader();
-        let changed = update
-            .changed()
-            .iter()
-            .map(|leaf| (leaf.slug(), Some(leaf)));
+        let (publisher, reader) = (update.head().publisher, self.store.reader());
+        let blocked = reader
+            .blocked_slugs(&publisher)
+            .map_err(store::read_failure)?;
+        let changed = update.changed().iter();
+        let changed = changed.map(|leaf| {
+            (
+                leaf.slug(),
+                (!blocked.contains(leaf.slug())).then_some(leaf),
+            )
+        });
         for (slug, leaf) in changed.chain(update.removed().iter().map(|slug| (slug, None))) {
             let subject = (publisher, slug.clone());
             update_entry(&subject, leaf, update.entries(), derived, reader)?;

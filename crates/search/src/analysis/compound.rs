@@ -3,8 +3,10 @@
 //! A substring is not enough: the remainder must also form words. *Amt* is part of *Bauamt* but not
 //! of *gesamt*, and *Eis* is not part of *Kreis*.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
+
+use rustc_hash::FxHashSet;
 
 use super::{thesaurus, words};
 
@@ -40,9 +42,9 @@ const TRUSTED_HEAD_LENGTHS: [(usize, usize); 2] = [(6, 3), (5, 5)];
 /// Minimum lengths, as `(modifier, rest)`, for a known modifier to count before an unknown rest.
 const TRUSTED_MODIFIER_LENGTHS: (usize, usize) = (7, 4);
 
-static LEXICON: LazyLock<HashSet<&str>> = LazyLock::new(|| {
+static LEXICON: LazyLock<FxHashSet<&str>> = LazyLock::new(|| {
     let long = thesaurus::all_words().filter(|word| word.len() >= THESAURUS_LETTERS_MIN);
-    let mut lexicon = HashSet::from_iter(long.chain(words::parts()));
+    let mut lexicon = FxHashSet::from_iter(long.chain(words::parts()));
     for affix in AFFIXES {
         lexicon.remove(affix);
     }

@@ -17,25 +17,22 @@ pub(crate) fn fold(word: &str, language: Language) -> String {
     };
     match language {
         Language::English => lower,
-        Language::German => collapse_digraphs(&lower.replace('ß', "ss")),
+        Language::German if lower.contains('ß') => collapse_digraphs(lower.replace('ß', "ss")),
+        Language::German => collapse_digraphs(lower),
     }
 }
 
 /// Drops the `e` from `ae`, `oe` and `ue` where they spell an umlaut.
-fn collapse_digraphs(word: &str) -> String {
-    let mut folded = String::with_capacity(word.len());
+fn collapse_digraphs(mut word: String) -> String {
     let mut before = [' '; 2];
-    for c in word.chars() {
+    word.retain(|c| {
         let [second_last, last] = before;
-        let is_umlaut = c == 'e'
-            && matches!(last, 'a' | 'o' | 'u')
-            && !matches!(second_last, 'a' | 'e' | 'i' | 'o' | 'u' | 'q');
-        if !is_umlaut {
-            folded.push(c);
-        }
         before = [last, c];
-    }
-    folded
+        c != 'e'
+            || !matches!(last, 'a' | 'o' | 'u')
+            || matches!(second_last, 'a' | 'e' | 'i' | 'o' | 'u' | 'q')
+    });
+    word
 }
 
 #[cfg(test)]

@@ -1,18 +1,19 @@
 //! The word lists in `words/`, loaded and folded on first use.
 
-use std::collections::BTreeSet;
 use std::sync::LazyLock;
+
+use rustc_hash::FxHashSet;
 
 use super::fold::fold;
 use super::{Language, Word, stem};
 
-static STOP_GERMAN: LazyLock<BTreeSet<String>> =
+static STOP_GERMAN: LazyLock<FxHashSet<String>> =
     LazyLock::new(|| parse_list(include_str!("../../words/stop_de.txt"), Language::German));
-static STOP_ENGLISH: LazyLock<BTreeSet<String>> =
+static STOP_ENGLISH: LazyLock<FxHashSet<String>> =
     LazyLock::new(|| parse_list(include_str!("../../words/stop_en.txt"), Language::English));
-static FILLER: LazyLock<BTreeSet<String>> =
+static FILLER: LazyLock<FxHashSet<String>> =
     LazyLock::new(|| parse_list(include_str!("../../words/filler.txt"), Language::German));
-static GENERIC_STEMS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+static GENERIC_STEMS: LazyLock<FxHashSet<String>> = LazyLock::new(|| {
     let words = parse_list(include_str!("../../words/general.txt"), Language::German);
     let words = stem::words(words.into_iter().collect(), Language::German);
     words.into_iter().map(|word| word.stem).collect()
@@ -44,12 +45,12 @@ pub(crate) fn is_specific(word: &Word) -> bool {
 
 /// Returns the normalized words that our own list names as parts of compounds.
 pub(crate) fn parts() -> impl Iterator<Item = &'static str> {
-    static PARTS: LazyLock<BTreeSet<String>> =
+    static PARTS: LazyLock<FxHashSet<String>> =
         LazyLock::new(|| parse_list(include_str!("../../words/parts_de.txt"), Language::German));
     PARTS.iter().map(String::as_str)
 }
 
-fn parse_list(list: &str, language: Language) -> BTreeSet<String> {
+fn parse_list(list: &str, language: Language) -> FxHashSet<String> {
     let lines = list.lines().filter(|line| !line.starts_with('#'));
     lines
         .flat_map(str::split_whitespace)

@@ -88,6 +88,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let kinds = schema::names(|schema| schema.listing == Listing::Start);
     let solutions = SearchRequest {
         kind: kinds.into_iter().map(str::to_owned).collect(),
+        without_facets: true,
         ..ui.search_request(ROWS as u64)
     };
     let (title, order) = if ui.has_county() {

@@ -1,0 +1,57 @@
+//! A map with one value for each entry, whose clones share the catalogs that have not changed.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::PublisherId;
+
+use super::Subject;
+
+#[derive(Clone, Debug)]
+pub(super) struct EntryMap<T>(BTreeMap<PublisherId, Arc<BTreeMap<Slug, T>>>);
+
+impl<T> Default for EntryMap<T> {
+    fn default() -> Self {
+        Self(BTreeMap::new())
+    }
+}
+
+impl<T: Clone> EntryMap<T> {
+    pub(super) fn get(&self, (publisher, slug): &Subject) -> Option<&T> {
+        self.0.get(publisher)?.get(slug)
+    }
+
+    pub(super) fn insert(&mut self, (publisher, slug): Subject, value: T) {
+        Arc::make_mut(self.0.entry(publisher).or_default()).insert(slug, value);
+    }
+
+    pub(super) fn remove(&mut self, (publisher, slug): &Subject) -> Option<T> {
+        let catalog = self
+            .0
+            .get_mut(publisher)
+            .filter(|it| it.contains_key(slug))?;
+        let removed = Arc::make_mut(catalog).remove(slug);
+        if catalog.is_empty() {
+            self.0.remove(publisher);
+        }
+        removed
+    }
+
+    /// Returns the values of one publisher's entries, sorted by slug.
+    pub(super) fn of(&self, publisher: PublisherId) -> impl Iterator<Item = &T> {
+        self.0
+            .get(&publisher)
+            .into_iter()
+            .flat_map(|it| it.values())
+    }
+
+    /// Returns everything, sorted by publisher and slug.
+    pub(super) fn iter(&self) -> impl Iterator<Item = (&PublisherId, &Slug, &T)> {
+        self.0.iter().flat_map(|(publisher, catalog)| {
+            catalog
+                .iter()
+                .map(move |(slug, value)| (publisher, slug, value))
+        })
+    }
+}
