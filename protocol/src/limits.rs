@@ -30,8 +30,9 @@ pub const FRAME_BYTES_MAX: usize = 256 * 1024;
 /// Maximum size of a request. It must leave room for one signed head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 pub const BATCH_CATALOGS_MAX: usize = 64;
-/// Maximum size of one catalog in a batch, counting head, leaves and entries.
-pub const BATCH_CATALOG_BYTES_MAX: usize = 32 * 1024;
+/// Maximum size of one catalog in a batch, counting head, leaves and entries. An inventory of 100
+/// products fits.
+pub const BATCH_CATALOG_BYTES_MAX: usize = 80 * 1024;
 /// Maximum number of leaves per catalog in a batch.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
 /// Number of missing member catalogs above which a node enters catch-up mode.

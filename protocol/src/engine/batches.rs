@@ -71,10 +71,14 @@ impl<P: Clone + Ord> Engine<P> {
         sent: &Sent<P>,
         batch: &[PublisherId],
         response: Response,
+        frame_bytes: usize,
     ) -> Handled {
         let now = self.now.millis;
         match response {
             Response::Batch(parts) if (1..=batch.len()).contains(&parts.len()) => {
+                if parts.len() < batch.len() && frame_bytes > ENTRY_BYTES_PER_FRAME / 2 {
+                    self.fetches.batch_filled(parts.len());
+                }
                 self.fetches
                     .batch_truncated(sent, &batch[parts.len()..], now);
                 for (publisher, part) in batch.iter().zip(parts) {

@@ -86,7 +86,7 @@ impl<P: Clone + Ord> Engine<P> {
             Purpose::Reconcile(state) => self.reconcile_response(peer, state, response),
             Purpose::Identity(publisher) => self.identity_response(peer, *publisher, response),
             Purpose::Delta(state) => self.delta_response(sent, state, response, frame.len()),
-            Purpose::Batch(batch) => self.batch_response(sent, batch, response),
+            Purpose::Batch(batch) => self.batch_response(sent, batch, response, frame.len()),
             Purpose::Loser { head, pull } => self.loser_response(sent, head, pull, response),
             Purpose::Charter(queue) => self.charter_response(peer, *queue, response),
             Purpose::Inquiry(inquiry) => self.inquiry_response(peer, *inquiry, response),

@@ -425,6 +425,17 @@ fn catalogs_missing_from_a_batch_are_requested_again() {
 }
 
 #[test]
+fn rest_of_a_full_frame_is_requested_in_parallel() {
+    let (mut uelzen, all) = (uelzen(20, &[]), first_catalogs(20, &"x".repeat(15_000)));
+    let asked = compare(&mut uelzen, COESFELD, &all);
+    let parts = all[..7].iter().map(Published::part).collect();
+    answer(&mut uelzen, &asked, &Response::Batch(parts));
+    let next = outputs_at(&mut uelzen, 1, Input::DeadlineReached);
+    let batches = all[7..].chunks(7).map(|it| (COESFELD, batch_of(it)));
+    assert_eq!(requests(&next), Vec::from_iter(batches));
+}
+
+#[test]
 fn invalid_batch_causes_only_one_penalty() {
     let all = first_catalogs(3, "first");
     let mut swapped = all[0].part();
