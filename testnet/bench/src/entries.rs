@@ -117,7 +117,7 @@ pub(crate) fn extreme_tasks() -> [&'static Task; 2] {
 }
 
 fn generate(catalog: usize, number: usize, version: u64) -> Entry {
-    let mut random = Random((catalog as u64) << 40 | (number as u64) << 16 | version);
+    let mut random = Random(version << 52 | (catalog as u64) << 40 | (number as u64) << 16);
     let (body, task, title, description) = if kind(number) == "asset" {
         let body = Body::Asset {
             r#type: "guide",

@@ -8,7 +8,7 @@ use crate::metering::cpu;
 /// Interval for sampling CPU time.
 const LOOK: Duration = Duration::from_millis(250);
 /// Number of consecutive samples with little CPU use after which the process counts as idle.
-const BY_SKELETON: u32 = 4;
+const IDLE_SAMPLES: u32 = 4;
 /// Maximum CPU time per interval that still counts as idle.
 const IDLE: Duration = Duration::from_millis(8);
 /// Time after which `wait` gives up and prints a warning.
@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(300);
 pub(crate) fn wait() {
     let end = Instant::now() + PATIENCE;
     let mut quiet = 0;
-    while quiet < BY_SKELETON {
+    while quiet < IDLE_SAMPLES {
         let before = cpu();
         sleep(LOOK);
         quiet = if cpu() - before <= IDLE { quiet + 1 } else { 0 };
