@@ -32,6 +32,8 @@ const SHORT_BELOW: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(600);
 /// Half of the unit's `MemoryMax`, in MiB.
 const MEMORY_MAX: u64 = 256;
+/// What a county with its municipalities may add to the memory of an idle node, in MiB.
+const COST_MAX: u64 = 40;
 /// Number of distinct words in each long description.
 const WORDS: u64 = 1_400;
 /// The least that a file counts against its publisher's quota.
@@ -180,7 +182,23 @@ fn attack(
             Connection::open(&target, &Visitor::newcomer(1), sync::empty_node(&target)).await?;
         Ok(connection.stream(sync::PROTOCOL).await.is_ok())
     })?;
-    let filled = memory(&victims);
+    peak = peak.max(memory(&victims));
+    // The allocator returns memory with a delay, so wait for as long as it keeps falling.
+    let settled = || {
+        let (mut lowest, mut fell) = (memory(&victims), Instant::now());
+        while fell.elapsed() < stage.length {
+            for node in &nodes {
+                node.json(&["search", "Wahlhefler"], TIMEOUT)?;
+            }
+            let now = memory(&victims);
+            if now + 1024 < lowest {
+                (lowest, fell) = (now, Instant::now());
+            }
+            std::thread::sleep(Duration::from_millis(500));
+        }
+        Ok::<_, Failure>(lowest)
+    };
+    let cost = settled()?.saturating_sub(before);
 
     for node in &nodes {
         node.json(
@@ -194,21 +212,11 @@ fn attack(
             TIMEOUT,
         )?;
     }
-    // The allocator returns memory with a delay, so wait for as long as it keeps falling.
-    let (mut after, mut fell) = (filled, Instant::now());
-    while fell.elapsed() < stage.length {
-        for node in &nodes {
-            node.json(&["search", "Wahlhefler"], TIMEOUT)?;
-        }
-        let now = memory(&victims);
-        if now + 1024 < after {
-            (after, fell) = (now, Instant::now());
-        }
-        std::thread::sleep(Duration::from_millis(500));
-    }
+    let after = settled()?;
     let mut measurements = vec![
         Measurement::memory("memory of a node, before", before, MEMORY_MAX),
-        Measurement::memory("memory of a node, at most", peak.max(filled), MEMORY_MAX),
+        Measurement::memory("memory of a node, at most", peak, MEMORY_MAX),
+        Measurement::memory("memory that the county costs", cost, COST_MAX),
         Measurement::memory("memory after the block", after, MEMORY_MAX / 4),
         Measurement::time(
             "search with a typing error",
