@@ -199,6 +199,26 @@ pub(crate) fn admit(
     Ok(admitted)
 }
 
+/// Whether a line sets a password to a word with a digit. Source code and examples do that too, so
+/// only the author can tell whether it is a real one.
+fn assigns_password(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
+    let words = ["password", "passwort", "kennwort"].into_iter();
+    words.flat_map(|word| text.split(word).skip(1)).any(|rest| {
+        let value = rest
+            .trim_start_matches([' ', '"', '\'', ']'])
+            .strip_prefix(['=', ':', ',']);
+        let value = value
+            .unwrap_or_default()
+            .trim_start_matches([' ', '"', '\'', '>']);
+        let word = value
+            .split([' ', '"', '\'', ';', '\r', '\n'])
+            .next()
+            .unwrap_or_default();
+        word.starts_with(char::is_alphanumeric) && word.contains(|c: char| c.is_ascii_digit())
+    })
+}
+
 /// Cleans one file in place, and returns whether to list it. Doing so again changes nothing.
 fn inspect(
     path: &Path,
@@ -211,10 +231,11 @@ fn inspect(
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase();
-    if is_secret_name(&name)
-        || contains_secret(&read_prefix(path, SECRET_SCAN_BYTES).map_err(failed)?)
-    {
+    let start = read_prefix(path, SECRET_SCAN_BYTES).map_err(failed)?;
+    if is_secret_name(&name) || contains_secret(&start) {
         report(ProblemLevel::Error, "file_secret", "");
+    } else if assigns_password(&start) {
+        report(ProblemLevel::Warning, "file_password", "");
     }
     if ["publiccode.yml", "publiccode.yaml"].contains(&&*name)
         && has_personal_data(&read_prefix(path, BYTES_MAX as u64).map_err(failed)?)
@@ -256,4 +277,29 @@ fn inspect(
         None => report(ProblemLevel::Warning, "file_unchecked", ""),
     }
     Ok(true)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn passwords_in_settings_are_noticed() {
+        for text in [
+            "db_password=Sommer2026!",
+            "$config['password'] = 'geheim1';",
+            "define('DB_PASSWORD', 'x9y8');",
+            "Server=db;Password=abc123;",
+            "Kennwort: Start123",
+        ] {
+            assert!(assigns_password(text.as_bytes()), "{text}");
+        }
+        for text in [
+            "password=",
+            "password: ${DB_1}",
+            "Das Kennwort hat 12 Zeichen",
+        ] {
+            assert!(!assigns_password(text.as_bytes()), "{text}");
+        }
+    }
 }

@@ -4,6 +4,7 @@
 //! one of [`TableInput::choices`]. A row changes only the fields that it has a value for, and never
 //! becomes the adoption of an entry, because anybody can claim an address.
 
+use kreisnetz_query::suggest_task;
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -206,12 +207,7 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &TableInput) -> Result<(), F
         (_, false) => note(ProblemLevel::Warning, &input.path, "table_no_stage", ""),
         (_, true) => {}
     }
-    if name.is_some()
-        && !choices.suggests_tasks
-        && !columns.iter().any(|it| it.field == Some(Field::Tasks))
-    {
-        note(ProblemLevel::Note, &input.path, "table_no_task", "");
-    }
+
     let mut products = rows
         .iter()
         .filter(|(_, row)| name_index.is_some_and(|name| !is_text(row, name, &columns)));
@@ -239,11 +235,15 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &TableInput) -> Result<(), F
             section,
             other_headings: None,
             seen: BTreeMap::new(),
+            lacks_task: false,
         };
         for (index, row) in rows {
             let number = index.saturating_add(1);
             data.rows
                 .push(import.add(planner, number, row, sheet.rows.get(&number))?);
+        }
+        if import.lacks_task && !choices.suggests_tasks {
+            note(ProblemLevel::Note, &input.path, "table_no_task", "");
         }
     }
     data.columns = columns
@@ -415,6 +415,8 @@ struct Import<'a> {
     other_headings: Option<String>,
     /// The row that has changed each adoption, by slug.
     seen: BTreeMap<String, u32>,
+    /// Whether a product would appear on no task's page.
+    lacks_task: bool,
 }
 
 impl Import<'_> {
@@ -670,9 +672,15 @@ impl Import<'_> {
         }
         form_values::patch(Kind::Adoption, &mut fields, &values);
         if self.choices.suggests_tasks && !fields.contains_key("tasks") {
-            let task = planner.sources.query().known(&product)?.task;
+            // The words of the task column that name no task have become keywords.
+            let mut keywords = values.get("keywords").into_iter().flat_map(|it| it.lines());
+            let task = match keywords.find_map(suggest_task) {
+                Some(task) => Some(task.id().to_owned()),
+                None => planner.sources.query().known(&product)?.task,
+            };
             fields.extend(task.map(|id| ("tasks".to_owned(), vec![id].into())));
         }
+        self.lacks_task |= !fields.contains_key("tasks");
         let slug = before.map_or_else(|| planner.slug_for(&fields), |it| Ok(it.slug().clone()))?;
         let checked = planner.check_pruned(&report.number.to_string(), &slug, fields, is_error)?;
         let problems = planner.accept(checked);

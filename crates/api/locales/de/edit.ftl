@@ -362,3 +362,5 @@ edit-typed = Ihre Eingaben, zum Kopieren:
 edit-was-closed = Während Sie geschrieben haben, wurde dieser Vorschlag veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
 edit-disk-full = Der Speicherplatz des Servers ist erschöpft. Bitte informieren Sie die IT.
 edit-failed = Ein technischer Fehler ist aufgetreten. Bitte informieren Sie die IT.
+edit-problem-table_no_task = Bei einigen Produkten ist keine Aufgabe aus der Liste angegeben, daher stehen sie auf keiner Aufgabenseite. Sie können die Aufgaben anschließend unter „Unsere Einträge“ zuordnen.
+edit-problem-file_password = Die Datei enthält anscheinend ein Kennwort. Bitte veröffentlichen Sie sie nur, wenn es sich um ein Beispiel handelt.

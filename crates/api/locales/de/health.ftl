@@ -75,7 +75,7 @@ check-not_admitted-hint =
         [stopped] neue Bürgschaften abrufen: kreisnetz sync; was dann noch fehlt, zeigt kreisnetz pending
        *[vouches] Kreise um eine Bürgschaft bitten; was fehlt, zeigt kreisnetz pending
     }
-check-recalled = vom Herausgeber zurückgerufen und bei Ihnen im Einsatz: { $names }
+check-recalled = vom Herausgeber zurückgerufen und bei Ihnen im Einsatz oder vorgesehen: { $names }
 check-recalled-hint = kreisnetz zeige { $first }
 check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries ->
         [0] 0

@@ -118,3 +118,4 @@ record-limits = Aussagekraft
 record-limits-text = Die Kataloge enthalten nur, was die Mitglieder dort veröffentlicht haben. Weitere Lösungen kann es unter anderen Bezeichnungen, bei anderen Stellen oder am Markt geben. Allgemeine Wörter wie „digital“ oder „App“ müssen in einem Treffer nicht vorkommen. Die Suche ersetzt keine Markterkundung.
 record-assessment = Bewertung
 record-assessment-text = [Was daraus für das Vorhaben folgt.] [Datum, Unterschrift]
+record-no-further-hits = Weitere Treffer ergab die Suche in diesen Katalogen nicht.

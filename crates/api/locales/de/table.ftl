@@ -111,4 +111,4 @@ edit-table-correct = Korrigieren
 problem-table_colours = Farben, etwa in Zeile { $actual }, werden nicht ausgewertet. Stehen sie für einen Status oder für Vertrauliches, berichtigen Sie die Zeilen oder lassen Sie sie weg
 problem-table_other_headings = Weggelassen: Zeile { $actual } hat andere Überschriften. Lesen Sie diese Zeilen gesondert ein, mit jener Zeile als Kopfzeile
 problem-table_continued = „{ $actual }“ wird nicht übernommen, weil die nächste Zeile einen Betrag ohne Namen enthält; tragen Sie die Summe ein
-problem-table_no_task = Keine Spalte wird als Aufgabe gelesen, daher stehen die Produkte auf keiner Aufgabenseite. Vorschläge in dieser Vorschau erhalten Sie mit: --map vorschlagen=Aufgabe
+problem-table_no_task = Bei einigen Produkten ist keine Aufgabe aus der Liste angegeben, daher stehen sie auf keiner Aufgabenseite. Vorschläge in dieser Vorschau erhalten Sie mit: --map vorschlagen=Aufgabe

@@ -362,3 +362,5 @@ edit-typed = What you had entered, to copy:
 edit-was-closed = Somebody published or discarded this proposal while you were editing it. Your text is saved as a new proposal; please check whether it is still needed.
 edit-disk-full = The server's disk is full. Please tell the IT department.
 edit-failed = A technical error occurred. Please tell the IT department.
+edit-problem-table_no_task = Some products name no task of the list, so they appear on no task's page. You can assign their tasks afterwards under “Our entries”.
+edit-problem-file_password = The file seems to contain a password. Please publish it only if that is an example.

@@ -75,7 +75,7 @@ check-not_admitted-hint =
         [stopped] fetch new vouches: kreisnetz sync; kreisnetz pending then shows what is missing
        *[vouches] ask counties to vouch; kreisnetz pending shows what is missing
     }
-check-recalled = recalled by their publishers and in use here: { $names }
+check-recalled = recalled by their publishers, and in use or planned here: { $names }
 check-recalled-hint = kreisnetz show { $first }
 check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries ->
         [0] 0

@@ -117,3 +117,4 @@ record-limits = Limits
 record-limits-text = The catalogs contain only what members have published there. Other solutions may exist under other names, at other bodies or on the market. A hit need not contain general words such as “digital” or “App”. This search does not replace a market survey.
 record-assessment = Assessment
 record-assessment-text = [What follows for the project.] [Date, signature]
+record-no-further-hits = The search had no further hits in these catalogs.

@@ -111,4 +111,4 @@ edit-table-correct = Correct
 problem-table_colours = colours are not read, as in row { $actual }; if they stand for a status or for confidential rows, correct or leave out those rows
 problem-table_other_headings = left out: row { $actual } has other headings; import these rows on their own, with that row as the headings
 problem-table_continued = "{ $actual }" is left out, because the next row adds an amount without a name; enter the total
-problem-table_no_task = no column is read as the task, so the products appear on no task's page. To see suggestions in this preview: --map suggest=tasks
+problem-table_no_task = some products name no task of the list, so they appear on no task's page. To see suggestions in this preview: --map suggest=tasks

@@ -29,7 +29,7 @@ pub struct OverviewData {
     /// Pending decisions and the messages of the last 90 days, most urgent first. Messages that
     /// were already read are included.
     pub news: Vec<InboxItem>,
-    /// Whether this node has a publisher, and no member has said yet what it uses.
+    /// Whether this node has a publisher, and no member has published an adoption.
     pub needs_inventory: bool,
 }
 

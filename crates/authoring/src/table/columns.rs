@@ -26,6 +26,8 @@ pub(super) const UNITS: &str = "teur tsd tausend keur mio million netto net- zzg
 const PRODUCT: &str = "produkt produkts produktes product software softwareprodukt programm programms anwendung verfahren verfahrens fachverfahren fachverfahrens fachanwendung applikation application loesung";
 const FILLERS: &str = "name bezeichnung des der it eingesetzte eingesetztes modul";
 const MONEY: &str = "kosten preis betrag gebuehr entgelt cost price eur brutto netto";
+/// Words for something that has a price, but also a date or a rate. Such a column needs a decision.
+const MAYBE_MONEY: &str = "wartung- anschaffung-";
 /// The words that a plain heading for gross euros may have besides its period.
 const COST_WORDS: &str = "kosten preis betrag gebuehr gebuehren entgelt cost costs price eur euro in pro je per im brutto gross inkl mwst ust laufende lfd lizenzkosten wartungskosten pflegekosten betriebskosten lizenzgebuehr lizenzgebuehren wartung pflege";
 const YEARLY: &str = "jahr jaehrlich jaehrliche jaehrl pa jahreskosten jahresgebuehr jahrespreis jahresbetrag year yearly annual";
@@ -320,7 +322,7 @@ pub(super) fn propose(columns: &mut [Column], sheet: &Sheet, row: u32, is_confir
         match group {
             _ if let Some(field) = clearance(sheet, row, column) => column.field = Some(field),
             Some(group) if mentions(group, PRIVATE) || mentions(group, SECRET) => {}
-            _ if found.is_empty() && is_money(&heading) => {
+            _ if found.is_empty() && (is_money(&heading) || mentions(&heading, MAYBE_MONEY)) => {
                 column.ask("table_cost_heading", &heading)
             }
             _ if found.is_empty() => {}

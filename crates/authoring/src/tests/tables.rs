@@ -719,3 +719,26 @@ async fn amounts_and_dates_are_read_only_if_unambiguous() {
         );
     }
 }
+
+#[tokio::test]
+async fn task_is_suggested_from_the_words_of_its_column() {
+    let node = county().await;
+    let table = "Name;Hersteller;Aufgabe\nQuxol;Nord AG;Ratsinformationssystem\n";
+    let problems = node.import(table, &[]).await.table.unwrap().problems;
+    assert!(problems.iter().any(|it| it.slug == "table_no_task"));
+    node.import(table, &["suggest=tasks"]).await;
+    assert_eq!(node.value("quxol", "tasks"), r#"["sitzungsdienst"]"#);
+}
+
+#[tokio::test]
+async fn heading_that_may_be_a_price_needs_a_decision() {
+    let node = county().await;
+    for heading in ["Wartung p.a.", "Wartung/Jahr", "Anschaffung"] {
+        let table = format!("Name;Firma;{heading}\nEins;Nord AG;2019\n");
+        let column = &node.import(table, &[]).await.table.unwrap().columns[2];
+        assert!(
+            column.field.is_none() && column.question.is_some(),
+            "{heading}"
+        );
+    }
+}

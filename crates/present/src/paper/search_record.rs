@@ -152,10 +152,11 @@ fn result(language: Language, data: &SearchData) -> Vec<Block> {
         "record-no-solution"
     };
     let sentences = [
-        Some(match data.total {
-            0 => "record-no-hits",
-            _ => "record-hits",
-        }),
+        match data.total {
+            0 if has_solution => Some("record-no-further-hits"),
+            0 => Some("record-no-hits"),
+            _ => Some("record-hits"),
+        },
         (shown < data.total).then_some("record-first"),
         (shown > 0 && !has_solution).then_some(no_solution),
         (data.hidden_expired > 0).then_some("record-expired"),
