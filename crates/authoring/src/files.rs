@@ -24,6 +24,8 @@ pub mod pictures;
 
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
+/// Number of bytes after the word "password" that are scanned for its value.
+const PASSWORD_SCAN_BYTES: usize = 128;
 /// Maximum size of a file that is loaded to find its metadata.
 const INSPECTED_BYTES_MAX: u64 = 64 << 20;
 /// Maximum number of file names in one message.
@@ -204,19 +206,23 @@ pub(crate) fn admit(
 fn assigns_password(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
     let words = ["password", "passwort", "kennwort"].into_iter();
-    words.flat_map(|word| text.split(word).skip(1)).any(|rest| {
-        let value = rest
-            .trim_start_matches([' ', '"', '\'', ']'])
-            .strip_prefix(['=', ':', ',']);
-        let value = value
-            .unwrap_or_default()
-            .trim_start_matches([' ', '"', '\'', '>']);
-        let word = value
-            .split([' ', '"', '\'', ';', '\r', '\n'])
-            .next()
-            .unwrap_or_default();
-        word.starts_with(char::is_alphanumeric) && word.contains(|c: char| c.is_ascii_digit())
-    })
+    words
+        .flat_map(|word| text.match_indices(word))
+        .any(|(start, word)| {
+            let rest = &text[start + word.len()..];
+            let rest = &rest[..rest.floor_char_boundary(PASSWORD_SCAN_BYTES)];
+            let value = rest
+                .trim_start_matches([' ', '\t', '"', '\'', ']'])
+                .strip_prefix(['=', ':', ',']);
+            let value = value
+                .unwrap_or_default()
+                .trim_start_matches([' ', '\t', '"', '\'', '>']);
+            let word = value
+                .split([' ', '"', '\'', ';', '\r', '\n'])
+                .next()
+                .unwrap_or_default();
+            word.starts_with(char::is_alphanumeric) && word.contains(|c: char| c.is_ascii_digit())
+        })
 }
 
 /// Cleans one file in place, and returns whether to list it. Doing so again changes nothing.
@@ -291,6 +297,7 @@ mod tests {
             "define('DB_PASSWORD', 'x9y8');",
             "Server=db;Password=abc123;",
             "Kennwort: Start123",
+            "password\t= Password1",
         ] {
             assert!(assigns_password(text.as_bytes()), "{text}");
         }

@@ -96,22 +96,31 @@ impl QueryView {
         let adoptions = weights
             .keys()
             .flat_map(|id| self.derived.adoptions.by_adopter(*id));
-        let mut users = BTreeMap::<_, BTreeSet<_>>::new();
+        let mut users = BTreeMap::<_, BTreeMap<_, f64>>::new();
         for subject in BTreeSet::from_iter(adoptions.map(|(subject, _)| subject)) {
             let direct = self
                 .derived
                 .direct_adoptions(subject, &self.membership, self.today());
-            let confirmed = direct
+            // A filter can exclude the lead, and leave a mirror of its product.
+            let mirror = (!self.derived.is_product_use(subject)).then_some(subject);
+            let shown = mirror
                 .into_iter()
-                .filter(|it| it.2 == AdoptionClass::Confirmed);
-            let lead = self.derived.products.lead(subject);
-            users
-                .entry(lead)
-                .or_default()
-                .extend(confirmed.map(|it| it.1.adopter));
+                .chain([self.derived.products.lead(subject)]);
+            for (known, adoption, class) in direct {
+                if class == AdoptionClass::Confirmed
+                    && let Some(weight) = weights.get(&adoption.adopter)
+                {
+                    for shown in shown.clone() {
+                        users
+                            .entry(shown)
+                            .or_default()
+                            .insert(known.voice(), *weight);
+                    }
+                }
+            }
         }
         let scores = users.into_iter().map(|((publisher, slug), users)| {
-            let sum: f64 = users.iter().filter_map(|id| weights.get(id)).sum();
+            let sum: f64 = users.values().sum();
             (*publisher.as_bytes(), slug.to_string(), (sum * 1e6) as u32)
         });
         scores.filter(|(.., score)| *score > 0).collect()

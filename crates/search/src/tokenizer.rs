@@ -80,6 +80,7 @@ impl Tokenizer for LabelTokenizer {
         let words = stem::words(analysis::surfaces(text, Language::German), Language::German);
         let tokens = words.into_iter().map(|word| Token {
             text: word.stem,
+            position: 0,
             ..Token::default()
         });
         stream(tokens.collect())

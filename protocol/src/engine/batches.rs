@@ -76,13 +76,13 @@ impl<P: Clone + Ord> Engine<P> {
         let now = self.now.millis;
         match response {
             Response::Batch(parts) if (1..=batch.len()).contains(&parts.len()) => {
-                if parts.len() < batch.len() && frame_bytes > ENTRY_BYTES_PER_FRAME / 2 {
-                    self.fetches.batch_filled(parts.len());
-                }
-                self.fetches
-                    .batch_truncated(sent, &batch[parts.len()..], now);
+                let served = parts.len();
+                self.fetches.batch_truncated(sent, &batch[served..], now);
                 for (publisher, part) in batch.iter().zip(parts) {
                     self.handle_batch_part(&sent.peer, *publisher, part)?;
+                }
+                if served < batch.len() && frame_bytes > ENTRY_BYTES_PER_FRAME / 2 {
+                    self.fetches.batch_filled(served);
                 }
             }
             Response::Absent => {

@@ -89,7 +89,7 @@ impl<P: Ord + Clone> Fetches<P> {
     /// Shrinks the next batches to the number of catalogs that filled a frame, so that several can run
     /// in parallel.
     pub(crate) fn batch_filled(&mut self, catalogs: usize) {
-        self.batch_size = catalogs.max(2);
+        self.batch_size = self.batch_size.min(catalogs.max(2));
     }
 
     /// Reschedules the catalogs that did not fit in a batch response.
