@@ -29,7 +29,8 @@ mod version_names;
 mod versions;
 mod vouches;
 
-pub use adoptions::{Adoption, AdoptionClass, AdoptionIndex, Amounts, Subject, VersionInUse};
+pub use adoptions::{Adoption, AdoptionClass, AdoptionIndex, Amounts, VersionInUse};
+pub use entry_map::Subject;
 pub use erasure::is_erasure;
 pub use known_publisher::KnownPublisher;
 pub use membership::{MembershipView, NOBODY};

@@ -15,13 +15,10 @@ use kreisnetz_entries::{ProductKey, Slug};
 use kreisnetz_identity::{Ags, Digest, PublisherId};
 use serde::{Deserialize, Serialize};
 
-use super::entry_map::EntryMap;
+use super::entry_map::{EntryMap, Subject};
 
 /// Number of months for which a confirmation of use stays valid.
 const CONFIRMED_MONTHS: i32 = 12;
-
-/// The key of an entry: its publisher and its slug.
-pub type Subject = (PublisherId, Slug);
 
 /// A county's statement about its use of an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]

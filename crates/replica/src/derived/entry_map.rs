@@ -6,7 +6,8 @@ use std::sync::Arc;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 
-use super::Subject;
+/// The key of an entry: its publisher and its slug.
+pub type Subject = (PublisherId, Slug);
 
 #[derive(Clone, Debug)]
 pub(super) struct EntryMap<T>(BTreeMap<PublisherId, Arc<BTreeMap<Slug, T>>>);

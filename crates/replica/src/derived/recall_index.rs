@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_identity::PublisherId;
 
-use super::adoptions::Subject;
+use super::Subject;
 use super::version_names::may_cover;
 
 /// A publisher's warning not to use some versions of an entry.
