@@ -201,8 +201,8 @@ pub(crate) fn admit(
     Ok(admitted)
 }
 
-/// Whether a line sets a password to a word with a digit. Source code and examples do that too, so
-/// only the author can tell whether it is a real one.
+/// Whether `bytes` assign a value with a digit to a password key. Examples match too, so this only
+/// causes the warning `file_password`.
 fn assigns_password(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
     let words = ["password", "passwort", "kennwort"].into_iter();

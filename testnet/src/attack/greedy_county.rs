@@ -32,7 +32,7 @@ const SHORT_BELOW: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(600);
 /// Half of the unit's `MemoryMax`, in MiB.
 const MEMORY_MAX: u64 = 256;
-/// What a county with its municipalities may add to the memory of an idle node, in MiB.
+/// Maximum growth of an idle node's resident memory from one county and its municipalities, in MiB.
 const COST_MAX: u64 = 40;
 /// Number of distinct words in each long description.
 const WORDS: u64 = 1_400;
