@@ -1,10 +1,11 @@
 //! The records of the file sets that this node keeps, one file for each.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
@@ -116,9 +117,8 @@ pub struct Kept {
     pub valid: Option<bool>,
     /// Bytes that count against the publisher's quota.
     pub(super) claimed: u64,
-    /// The files that were received for this entry.
-    /// Sorted, and without duplicates.
-    pub(super) held: Arc<[Blob]>,
+    /// The sorted [`fingerprint`]s of the files that were received for this entry.
+    pub(super) held: Arc<[u64]>,
 }
 
 impl Kept {
@@ -206,7 +206,7 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
         manifest_bytes: record.manifest.len() as u64,
         valid: record.valid,
         claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
-        held: sorted(held),
+        held: fingerprints(held),
     };
     Some((kept, manifest))
 }
@@ -240,13 +240,26 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
 
 impl Kept {
     pub(super) fn holds(&self, blob: &Blob) -> bool {
-        self.held.binary_search(blob).is_ok()
+        self.held.binary_search(&fingerprint(blob)).is_ok()
+    }
+
+    /// Marks the files of `manifest` that `is_received` selects as held.
+    pub(super) fn hold(&mut self, manifest: &Manifest, is_received: impl Fn(&Blob) -> bool) {
+        let files = manifest.files().iter().map(Blob::from);
+        let held = BTreeSet::from_iter(files.filter(|blob| self.holds(blob) || is_received(blob)));
+        self.received = self.received.max(held.iter().map(Blob::size).sum());
+        self.held = fingerprints(held.into_iter());
     }
 }
 
-pub(super) fn sorted(blobs: impl Iterator<Item = Blob>) -> Arc<[Blob]> {
-    let mut blobs = Vec::from_iter(blobs);
-    blobs.sort();
-    blobs.dedup();
-    blobs.into()
+/// Identifies a file within this process in 8 bytes instead of 40, since a county and its
+/// municipalities may have 376,832 files. The key is random, so a peer cannot search for a collision.
+pub(super) fn fingerprint(blob: &Blob) -> u64 {
+    static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
+    KEY.hash_one(blob)
+}
+
+fn fingerprints(blobs: impl Iterator<Item = Blob>) -> Arc<[u64]> {
+    let sorted = BTreeSet::from_iter(blobs.map(|blob| fingerprint(&blob)));
+    sorted.into_iter().collect()
 }

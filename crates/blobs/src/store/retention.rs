@@ -3,7 +3,6 @@
 //! A publisher's quota counts the sizes that its manifests claim, since a false claim then displaces
 //! only its own files. The total and the disk count the bytes that have arrived.
 
-use super::record::sorted;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
@@ -14,7 +13,9 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 use rustix::fs::statvfs;
 
-use super::record::{self, Audience, FileSet, Kept, Purpose, Retention, claimed_bytes};
+use super::record::{
+    self, Audience, FileSet, Kept, Purpose, Retention, claimed_bytes, fingerprint,
+};
 use super::{BlobStore, lock, sync_folder};
 use crate::ReceiveError;
 use crate::{Blob, ManifestSummary, WriteError};
@@ -88,21 +89,23 @@ impl BlobStore {
                         && !other.retention.is_erased
                 };
                 let versions = Vec::from_iter(records.values().filter(is_version));
-                let mut held = BTreeSet::from_iter(manifest.files().iter().map(Blob::from));
-                held.retain(|blob| versions.iter().any(|other| other.holds(blob)));
-                Kept {
+                let mut kept = Kept {
                     set: set.clone(),
                     retention: Retention {
                         purpose,
                         is_erased: false,
                         audience: Audience::Everybody,
                     },
-                    received: held.iter().map(Blob::size).sum(),
+                    received: 0,
                     manifest_bytes: manifest.encode().len() as u64,
                     valid: None,
                     claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
-                    held: held.into_iter().collect(),
-                }
+                    held: Arc::default(),
+                };
+                kept.hold(manifest, |blob| {
+                    versions.iter().any(|other| other.holds(blob))
+                });
+                kept
             }
         };
         kept.retention.purpose = purpose;
@@ -129,14 +132,14 @@ impl BlobStore {
         if kept.retention == next {
             return Ok(());
         }
-        self.update(&mut records, id, |kept| kept.retention = next)
+        self.update(&mut records, id, |kept, _| kept.retention = next)
     }
 
     /// Records that all bytes of `blobs` were received for a file set.
     pub fn hold(&self, id: &Digest, blobs: &[Blob]) -> Result<(), WriteError> {
-        self.update(&mut lock(&self.kept), id, |kept| {
-            kept.held = sorted(kept.held.iter().chain(blobs).copied());
-            kept.received = kept.received.max(kept.held.iter().map(Blob::size).sum());
+        let blobs = BTreeSet::from_iter(blobs);
+        self.update(&mut lock(&self.kept), id, |kept, manifest| {
+            kept.hold(manifest, |blob| blobs.contains(blob));
         })
     }
 
@@ -164,7 +167,7 @@ impl BlobStore {
     /// Records whether the SHA-256 sums in a manifest are correct. If not, the files are released,
     /// and the record remains so that they are not fetched again.
     pub fn set_valid(&self, id: &Digest, is_valid: bool) -> Result<(), WriteError> {
-        self.update(&mut lock(&self.kept), id, |kept| {
+        self.update(&mut lock(&self.kept), id, |kept, _| {
             kept.valid = Some(is_valid);
             if !is_valid {
                 (kept.held, kept.received) = (Arc::default(), 0);
@@ -256,7 +259,7 @@ impl BlobStore {
 
     fn collect(&self, records: &Records) -> Result<usize, WriteError> {
         // One vector each, because a set of names for every file would fragment the heap for good.
-        let (mut held, mut awaited) = (Vec::new(), Vec::new());
+        let (mut held, mut awaited) = (Vec::<u64>::new(), Vec::new());
         for (id, kept) in records {
             held.extend(kept.held.iter());
             // An erased set is no longer downloaded.
@@ -272,7 +275,7 @@ impl BlobStore {
         }
         held.sort_unstable();
         awaited.sort_unstable();
-        let is_held = |blob: &Blob| held.binary_search(&blob).is_ok();
+        let is_held = |blob: &Blob| held.binary_search(&fingerprint(blob)).is_ok();
         let is_listed = |blob: &Blob| is_held(blob) || awaited.binary_search(blob).is_ok();
         lock(&self.partials).retain(|blob, _| is_listed(blob));
         // A crash can leave a temporary record behind, which contains file names.
@@ -336,7 +339,7 @@ impl BlobStore {
         &self,
         records: &mut Records,
         id: &Digest,
-        change: impl FnOnce(&mut Kept),
+        change: impl FnOnce(&mut Kept, &Manifest),
     ) -> Result<(), WriteError> {
         let Some((mut kept, (_, manifest))) = records
             .get(id)
@@ -345,7 +348,7 @@ impl BlobStore {
         else {
             return Ok(());
         };
-        change(&mut kept);
+        change(&mut kept, &manifest);
         self.save(records, kept, &manifest)
     }
 
