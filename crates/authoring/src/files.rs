@@ -10,7 +10,9 @@ use file_format::FileFormat;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_blobs::{ScanError, open_beneath};
-use kreisnetz_entries::draft::{Draft, ListedFile, contains_secret, is_excluded, is_secret_name};
+use kreisnetz_entries::draft::{
+    Draft, ListedFile, assigns_password, contains_secret, is_excluded, is_secret_name,
+};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::schema;
 use kreisnetz_home::{
@@ -24,8 +26,6 @@ pub mod pictures;
 
 /// Number of bytes at the start of each file that are scanned for secrets.
 const SECRET_SCAN_BYTES: u64 = 64 * 1024;
-/// Number of bytes after the word "password" that are scanned for its value.
-const PASSWORD_SCAN_BYTES: usize = 128;
 /// Maximum size of a file that is loaded to find its metadata.
 const INSPECTED_BYTES_MAX: u64 = 64 << 20;
 /// Maximum number of file names in one message.
@@ -201,30 +201,6 @@ pub(crate) fn admit(
     Ok(admitted)
 }
 
-/// Whether `bytes` assign a value with a digit to a password key. Examples match too, so this only
-/// causes the warning `file_password`.
-fn assigns_password(bytes: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
-    let words = ["password", "passwort", "kennwort"].into_iter();
-    words
-        .flat_map(|word| text.match_indices(word))
-        .any(|(start, word)| {
-            let rest = &text[start + word.len()..];
-            let rest = &rest[..rest.floor_char_boundary(PASSWORD_SCAN_BYTES)];
-            let value = rest
-                .trim_start_matches([' ', '\t', '"', '\'', ']'])
-                .strip_prefix(['=', ':', ',']);
-            let value = value
-                .unwrap_or_default()
-                .trim_start_matches([' ', '\t', '"', '\'', '>']);
-            let word = value
-                .split([' ', '"', '\'', ';', '\r', '\n'])
-                .next()
-                .unwrap_or_default();
-            word.starts_with(char::is_alphanumeric) && word.contains(|c: char| c.is_ascii_digit())
-        })
-}
-
 /// Cleans one file in place, and returns whether to list it. Doing so again changes nothing.
 fn inspect(
     path: &Path,
@@ -283,30 +259,4 @@ fn inspect(
         None => report(ProblemLevel::Warning, "file_unchecked", ""),
     }
     Ok(true)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn passwords_in_settings_are_noticed() {
-        for text in [
-            "db_password=Sommer2026!",
-            "$config['password'] = 'geheim1';",
-            "define('DB_PASSWORD', 'x9y8');",
-            "Server=db;Password=abc123;",
-            "Kennwort: Start123",
-            "password\t= Password1",
-        ] {
-            assert!(assigns_password(text.as_bytes()), "{text}");
-        }
-        for text in [
-            "password=",
-            "password: ${DB_1}",
-            "Das Kennwort hat 12 Zeichen",
-        ] {
-            assert!(!assigns_password(text.as_bytes()), "{text}");
-        }
-    }
 }

@@ -14,7 +14,7 @@ mod source;
 use std::collections::BTreeMap;
 
 pub use context::{Context, RefError};
-pub use exclude::{contains_secret, is_excluded, is_secret_name};
+pub use exclude::{assigns_password, contains_secret, is_excluded, is_secret_name};
 pub use files::ListedFile;
 use jiff::civil::Date;
 pub use order::order;

@@ -70,6 +70,8 @@ const TOKEN_PREFIXES: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"]
 /// Minimum length of an access token after its prefix. A shorter string is taken to be a mere
 /// mention of the prefix.
 const TOKEN_CHARS_MIN: usize = 16;
+/// Number of bytes after the word "password" that are scanned for its value.
+const PASSWORD_SCAN_BYTES: usize = 128;
 
 /// Returns whether `name` is a hidden, system or tool file. Such files are left out when their
 /// folder is published.
@@ -107,6 +109,30 @@ pub fn contains_secret(bytes: &[u8]) -> bool {
     is_own_key || has(b"PRIVATE KEY-----") || TOKEN_PREFIXES.iter().any(is_token)
 }
 
+/// Returns whether `bytes` assign a value with a digit to a password key. Examples match too, so
+/// this justifies only a warning.
+pub fn assigns_password(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
+    let words = ["password", "passwort", "kennwort"].into_iter();
+    words
+        .flat_map(|word| text.match_indices(word))
+        .any(|(start, word)| {
+            let rest = &text[start + word.len()..];
+            let rest = &rest[..rest.floor_char_boundary(PASSWORD_SCAN_BYTES)];
+            let value = rest
+                .trim_start_matches([' ', '\t', '"', '\'', ']'])
+                .strip_prefix(['=', ':', ',']);
+            let value = value
+                .unwrap_or_default()
+                .trim_start_matches([' ', '\t', '"', '\'', '>']);
+            let word = value
+                .split([' ', '"', '\'', ';', '\r', '\n'])
+                .next()
+                .unwrap_or_default();
+            word.starts_with(char::is_alphanumeric) && word.contains(|c: char| c.is_ascii_digit())
+        })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -131,6 +157,27 @@ mod tests {
         }
         for name in ["plan.docx", "README", "env.example", "a.git.txt"] {
             assert!(!is_excluded(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn passwords_in_settings_are_noticed() {
+        for text in [
+            "db_password=Sommer2026!",
+            "$config['password'] = 'geheim1';",
+            "define('DB_PASSWORD', 'x9y8');",
+            "Server=db;Password=abc123;",
+            "Kennwort: Start123",
+            "password\t= Password1",
+        ] {
+            assert!(assigns_password(text.as_bytes()), "{text}");
+        }
+        for text in [
+            "password=",
+            "password: ${DB_1}",
+            "Das Kennwort hat 12 Zeichen",
+        ] {
+            assert!(!assigns_password(text.as_bytes()), "{text}");
         }
     }
 
