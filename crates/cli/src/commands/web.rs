@@ -196,11 +196,12 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
 }
 
 fn url(web: &Web) -> String {
-    match (web.listen.parse::<SocketAddr>(), web.allowed_hosts.first()) {
+    let hosts = Hosts::new(&web.allowed_hosts);
+    match (web.listen.parse::<SocketAddr>(), hosts.first()) {
         (Ok(address), _) if address.ip().is_unspecified() => {
             format!("http://localhost:{}/", address.port())
         }
-        (Ok(address), Some(name)) if !Hosts::new(&web.allowed_hosts).accepts(&web.listen) => {
+        (Ok(address), Some(name)) if !hosts.accepts(&web.listen) => {
             format!("http://{name}:{}/", address.port())
         }
         _ => format!("http://{}/", web.listen),

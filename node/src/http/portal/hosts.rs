@@ -12,15 +12,20 @@ use crate::http::reply::{self, Reply};
 pub struct Hosts(Vec<String>);
 
 impl Hosts {
-    /// Creates an allowlist of host names. It accepts loopback names and those in `allowed`, which
-    /// must not include ports.
+    /// Creates an allowlist of host names. It accepts loopback names and those in `allowed`, on any
+    /// port.
     pub fn new(allowed: &[String]) -> Self {
         Self(
             allowed
                 .iter()
-                .map(|name| name.to_ascii_lowercase())
+                .map(|name| without_port(name).to_ascii_lowercase())
                 .collect(),
         )
+    }
+
+    /// Returns the first configured name, without a port.
+    pub fn first(&self) -> Option<&str> {
+        self.0.first().map(String::as_str)
     }
 
     /// Whether `host` is an accepted name, ignoring the port.
@@ -76,6 +81,12 @@ fn without_port(host: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn configured_port_is_ignored() {
+        let hosts = Hosts::new(&["intranet.example:8480".to_owned()]);
+        assert!(hosts.accepts("intranet.example:8480") && hosts.accepts("intranet.example"));
+    }
 
     #[test]
     fn accepts_only_known_hosts() {
