@@ -176,6 +176,7 @@ mod tests {
             "bauamt.nord@kreis.example",
             "amt61@kreis.example",
             "fd.32@kreis.example",
+            "e.government@kreis.example",
             "abt2.ref3@kreis.example",
             "kfz.zulassung@kreis.example",
             "bauen.wohnen@kreis.example",

@@ -67,6 +67,7 @@ const ROLE_WORDS: &[&str] = &[
     "gewerbe",
     "gis",
     "gleichstellung",
+    "government",
     "hallo",
     "hello",
     "help",
