@@ -1,5 +1,6 @@
 //! Renders planned or signed changes, with every value that they make public.
 
+use crate::shell::shell_quote;
 use std::collections::BTreeMap;
 
 use kreisnetz_api::i18n::{Args, args, size};
@@ -207,7 +208,7 @@ fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String
             } else {
                 "table-listed"
             };
-            let args = args!["known" => solution::known(language, known), "row" => row.number.to_string(), "ref" => &known.reference];
+            let args = args!["known" => solution::known(language, known), "row" => row.number.to_string(), "ref" => shell_quote(&known.reference)];
             text += &hanging(screen, "      ", 8, &language.text(key, &args), None);
         }
     }
