@@ -11,7 +11,7 @@ nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-r
 version-change = { $before } → { $after }
 
 admission-self = Ihr Kreis
-admission-founding = Gründer
+admission-founding = laut Satzung
 admission-admitted = aufgenommen
 admission-pending = wartet auf Aufnahme
 admission-disputed = AGS umstritten

@@ -11,7 +11,7 @@ nothing-written = Nothing was written. To do it, run the command without --dry-r
 version-change = { $before } → { $after }
 
 admission-self = own
-admission-founding = founding
+admission-founding = by charter
 admission-admitted = admitted
 admission-pending = pending
 admission-disputed = AGS disputed
