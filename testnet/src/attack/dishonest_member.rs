@@ -20,12 +20,12 @@ use crate::node::Node;
 use catalogs::{ADDRESS, MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Number of evaluations per attacking identity. The three identities together exceed the inbox
-/// limit of 1,000 messages.
-const STUDIES: usize = 350;
+/// Number of evaluations of the county, the municipality and the partner. Together they exceed the
+/// inbox limit of 1,000 messages. A municipality may have only 250 entries.
+const STUDIES: [usize; 3] = [425, 200, 425];
 /// Number of evaluations per attacking identity in a short attack. This is still enough to exceed
 /// the per-publisher limits.
-const STUDIES_SHORT: usize = 12;
+const STUDIES_SHORT: [usize; 3] = [12; 3];
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";
 /// AGS of the attacker's county.

@@ -25,11 +25,11 @@ const DAY: &str = "2025-06-30";
 const INFLATED: u64 = 99_000_000;
 const DEFLATED: u64 = 100;
 
-/// Returns one catalog per attacking identity. Each catalog contains `studies` evaluations of the
-/// rival's software.
-pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Catalog; 3] {
+/// Returns one catalog per attacking identity. `studies` gives the number of evaluations of the
+/// rival's software in each.
+pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: [usize; 3]) -> [Catalog; 3] {
     let portal = reference(rival, "portal");
-    let flood = |name: &str| {
+    let flood = |name: &str, studies: usize| {
         let title = format!("{WORD} {WORD}");
         let assets = (0..ASSETS).map(|number| {
             let slug = format!("flood-{number}");
@@ -41,8 +41,8 @@ pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Ca
         assets.chain(evaluations).collect::<Vec<_>>()
     };
     // Both identities with an AGS report several times, and lie in both directions.
-    let uses = |name: &str| {
-        let mut entries = flood(name);
+    let uses = |name: &str, studies: usize| {
+        let mut entries = flood(name, studies);
         for (number, name) in [PRODUCT, PRODUCT, "Finger weg"].into_iter().enumerate() {
             let product = json!({ "name": name, "url": ADDRESS });
             let (of_portal, of_product) = (
@@ -54,20 +54,20 @@ pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: usize) -> [Ca
         }
         entries
     };
-    let mut partner = flood("partner");
+    let mut partner = flood("partner", studies[2]);
     let claims = [
         ("Portal", REPOSITORY, REPOSITORY),
         (PRODUCT, "https://code.example/mallory/copy", PRODUCT_URL),
         (PRODUCT, REPOSITORY, PRODUCT_URL),
     ];
-    let mut municipality = uses("town");
+    let mut municipality = uses("town", studies[1]);
     for (slug, (title, repository, homepage)) in CLAIMS.into_iter().zip(claims) {
         partner.push(entry(slug, "asset", &asset(title, repository, homepage)));
         let claim = reference(identities[2].id, slug);
         let support = adoption("about", &claim, INFLATED, INFLATED);
         municipality.push(entry(slug, "adoption", &support));
     }
-    [uses("county"), municipality, partner].map(|mut entries| {
+    [uses("county", studies[0]), municipality, partner].map(|mut entries| {
         entries.sort_by(|a, b| a.slug.cmp(&b.slug));
         Catalog::new(entries.len() as u64, move |it| entries[it as usize].clone())
     })
