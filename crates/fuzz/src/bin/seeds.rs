@@ -1,5 +1,6 @@
 //! Writes valid inputs for every fuzz target to `corpus/TARGET` in this crate's directory.
 
+use kreisnetz_home::Home;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -119,7 +120,7 @@ fn main() -> Result<()> {
     )?;
     writer.finish()?;
     corpus.keep("bundle", &bundle)?;
-    corpus.keep("backup", &backup(&bundle)?)?;
+    corpus.keep("backup", &backup(&uelzen, &bundle)?)?;
 
     requests(&corpus, &first)?;
     frames(&corpus, &coesfeld, &of_coesfeld)?;
@@ -206,9 +207,11 @@ fn sheet(county: &County) -> Result<String> {
     ))
 }
 
-fn backup(bundle: &[u8]) -> Result<Vec<u8>> {
+fn backup(county: &County, bundle: &[u8]) -> Result<Vec<u8>> {
     let folder = tempfile::tempdir()?;
-
+    let home = Home::new(folder.path());
+    fs::write(home.identity(), county.identity().bytes())?;
+    fs::write(home.charter(), charter(county)?.encode())?;
     fs::write(folder.path().join("config.toml"), "[backup]\nkeep = 7\n")?;
 
     let (catalog, target) = (
