@@ -1,6 +1,5 @@
 //! Renders planned or signed changes, with every value that they make public.
 
-use crate::shell::shell_quote;
 use std::collections::BTreeMap;
 
 use kreisnetz_api::i18n::{Args, args, size};
@@ -14,6 +13,7 @@ use super::layout::{hanging, marked_line, message_line, padded};
 use super::members::lapsing;
 use super::problem;
 use super::screen::{Layout, Mark, Screen};
+use crate::shell::shell_quote;
 
 /// Maximum number of files listed per asset in a plan. The rest are only counted.
 const FILES_SHOWN_MAX: usize = 20;

@@ -1,6 +1,5 @@
 //! Writes valid inputs for every fuzz target to `corpus/TARGET` in this crate's directory.
 
-use kreisnetz_home::Home;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -14,6 +13,7 @@ use kreisnetz_catalog::{Chain, Conflict, Ranked, Since, Terms, Trustee};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_fuzz::{Author, founder};
+use kreisnetz_home::Home;
 use kreisnetz_home::config::{HomeLocation, Sources, load};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::{Announcement, DeltaFrames, Hello, Request, Response, SmallDelta};
