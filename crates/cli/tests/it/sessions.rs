@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::io::Write;
 
 use kreisnetz_cli::Terminals;
-use regex::Regex;
+use regex::{Captures, Regex};
 
 use crate::town::{Node, Town, service, wait_for};
 
@@ -110,6 +110,11 @@ impl Session {
     fn finish(self) {
         let transcript = String::from_utf8(self.transcript.take()).unwrap();
         let transcript = transcript.replace(self.town.folder().to_str().unwrap(), "/srv");
+        // The line breaks of a problem that names a file depend on the length of the real path.
+        let problem = Regex::new(r"· /srv.*(\n {4}\S.*)+").unwrap();
+        let transcript = problem.replace_all(&transcript, |found: &Captures<'_>| {
+            found[0].replace("\n    ", " ")
+        });
         let varying = Regex::new(r"\d[\d.,]* ms|(data as of ).*").unwrap();
         let transcript = varying.replace_all(&transcript, "$1[time]");
         insta::with_settings!({ omit_expression => true, prepend_module_to_snapshot => false }, {
