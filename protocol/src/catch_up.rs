@@ -1,11 +1,9 @@
 //! Catch-up mode for a node that lacks the catalogs of many members, e.g. in a new network.
 //!
 //! With plain gossip, every node would receive each head several times and pull each catalog
-//! separately. Instead, when new catalogs arrive in a burst, the node relays only the first and
-//! last head. It reconciles with one peer at a time and pulls in batches. The relayed heads prompt
-//! its neighbours to do the same.
-
-use kreisnetz_identity::PublisherId;
+//! separately. Instead, when new catalogs arrive in a burst, the node relays only the first head.
+//! It reconciles with one peer at a time and pulls in batches. After the burst it greets its
+//! neighbours, so that they fetch the rest.
 
 use crate::limits::{CATCH_UP_MS_MAX, CATCH_UP_MS_MIN, GATHER_MS};
 
@@ -19,8 +17,8 @@ pub(crate) struct CatchUp {
     postponed: Option<u64>,
     /// Time at which the current burst of new catalogs ends.
     burst_end: Option<u64>,
-    /// The publisher whose catalog will be announced when the burst ends.
-    withheld: Option<PublisherId>,
+    /// Whether a head of the current burst was not announced.
+    has_withheld: bool,
 }
 
 impl CatchUp {
@@ -35,24 +33,22 @@ impl CatchUp {
 
     /// Records that we have stored a publisher's catalog for the first time. Returns whether to
     /// announce the catalog now.
-    pub(crate) fn stored(&mut self, publisher: PublisherId, now: u64) -> bool {
+    pub(crate) fn stored(&mut self, now: u64) -> bool {
         self.pause = CATCH_UP_MS_MIN;
         self.due = Some(self.due.unwrap_or(u64::MAX).min(now + self.pause));
-        self.withheld = self.is_gathering().then_some(publisher);
+        self.has_withheld = self.is_gathering();
         self.burst_end = Some(now + GATHER_MS);
-        self.withheld.is_none()
+        !self.has_withheld
     }
 
     pub(crate) const fn end(&mut self) {
         (self.due, self.postponed) = (None, None);
     }
 
-    /// Takes the publisher whose announcement was held back during a burst of new catalogs. Returns
-    /// `None` until the burst has ended.
-    pub(crate) fn take_withheld(&mut self, now: u64) -> Option<PublisherId> {
-        self.burst_end
-            .take_if(|end| *end <= now || self.due.is_none())?;
-        self.withheld.take()
+    /// Ends a burst that is over. Returns whether any of its heads was not announced.
+    pub(crate) fn end_burst(&mut self, now: u64) -> bool {
+        let is_over = |end: &mut u64| *end <= now || self.due.is_none();
+        self.burst_end.take_if(is_over).is_some() && self.has_withheld
     }
 
     /// Returns whether a reconciliation should start now, and schedules the next one.
@@ -85,7 +81,7 @@ mod tests {
     #[test]
     fn busy_node_still_reconciles() {
         let mut catch_up = CatchUp::default();
-        catch_up.stored(PublisherId::from_bytes([1; 32]), 0);
+        catch_up.stored(0);
         assert!(!catch_up.take_due(CATCH_UP_MS_MIN, true));
         assert!(catch_up.take_due(CATCH_UP_MS_MIN + CATCH_UP_MS_MAX, true));
     }

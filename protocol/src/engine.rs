@@ -85,6 +85,8 @@ pub struct Engine<P> {
     sessions: Sessions<P>,
     backoff: Backoff<P>,
     reconciles: Reconciles<P>,
+    /// Peers whose next reconciliation must start with a handshake.
+    to_notify: BTreeSet<P>,
     fetches: Fetches<P>,
     /// Timers for switching slow catalog downloads to another peer.
     fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
@@ -136,6 +138,7 @@ impl<P: Clone + Ord> Engine<P> {
             sessions: Sessions::new(),
             backoff: Backoff::new(PEERS_MAX),
             reconciles: Reconciles::new(now.millis + config.reconcile_every_ms),
+            to_notify: BTreeSet::new(),
             fetches: Fetches::new(),
             fallbacks: BTreeMap::new(),
             next_fallback_comparison: 0,
@@ -311,6 +314,12 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
+    /// Like [`Self::greet_all`], but no other reconciliation step replaces the handshake.
+    fn notify_all(&mut self) {
+        self.to_notify = self.sessions.peers().cloned().collect();
+        self.greet_all();
+    }
+
     /// Sets the publishers that this node follows, and reconciles with their nodes.
     fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
         self.followed.set(nodes);
@@ -325,6 +334,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.syncing.dialled.remove(peer);
         self.syncing.failed(peer);
         self.reconciles.forget(peer);
+        self.to_notify.remove(peer);
         self.fetches.forget(peer);
         self.unknown_identities.forget(peer);
         self.clocks.forget(peer);

@@ -22,9 +22,9 @@ use crate::{
 
 impl<P: Clone + Ord> Engine<P> {
     /// Records that a publisher's first catalog was stored. Returns whether to announce it now.
-    pub(super) fn first_catalog_stored(&mut self, publisher: PublisherId) -> bool {
+    pub(super) fn first_catalog_stored(&mut self) -> bool {
         let is_behind = self.catch_up.is_active() || self.missing_catalogs() > CATCH_UP_AFTER;
-        !is_behind || self.catch_up.stored(publisher, self.now.millis)
+        !is_behind || self.catch_up.stored(self.now.millis)
     }
 
     /// Schedules the next reconciliation while the node is catching up.
@@ -32,10 +32,8 @@ impl<P: Clone + Ord> Engine<P> {
         if self.missing_catalogs() == 0 {
             self.catch_up.end();
         }
-        if let Some(publisher) = self.catch_up.take_withheld(self.now.millis)
-            && let Some(head) = self.knowledge.head(&publisher).cloned()
-        {
-            self.announce(&head);
+        if self.catch_up.end_burst(self.now.millis) {
+            self.notify_all();
         }
         let is_busy = self.fetches.has_bytes_in_flight()
             || !self.requests.is_idle(Pool::Batch)

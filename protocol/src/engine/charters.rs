@@ -1,6 +1,6 @@
 //! Exchanges charter versions with peers whose greeting advertises a different charter.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Charter, CharterError};
@@ -23,8 +23,6 @@ const GUESTS: usize = 1;
 #[derive(Debug)]
 pub(super) struct Charters<P> {
     chain: Option<Arc<Chain>>,
-    /// Peers that have not been told our charter version yet.
-    pub(super) to_greet: BTreeSet<P>,
     queues: [Queue<P>; 2],
 }
 
@@ -44,7 +42,6 @@ impl<P: Ord> Charters<P> {
         };
         Self {
             chain: None,
-            to_greet: BTreeSet::new(),
             queues: [queue(), queue()],
         }
     }
@@ -91,7 +88,6 @@ impl<P: Ord> Charters<P> {
     }
 
     pub(super) fn forget(&mut self, peer: &P) {
-        self.to_greet.remove(peer);
         for queue in &mut self.queues {
             queue.waiting.retain(|waiting| waiting != peer);
         }
@@ -103,8 +99,7 @@ impl<P: Clone + Ord> Engine<P> {
         let previous = self.charters.prefix();
         self.charters.chain = Some(chain);
         if self.charters.prefix() != previous {
-            self.charters.to_greet = self.sessions.peers().cloned().collect();
-            self.greet_all();
+            self.notify_all();
             self.request_offered_charters();
         }
     }

@@ -29,8 +29,7 @@ impl<P: Clone + Ord> Engine<P> {
         for (peer, step) in ready {
             // A pending greeting overrides the planned step: only a greeting makes the peer
             // reconcile in return.
-            let step = if self.charters.to_greet.remove(&peer) || self.sessions.owes_greeting(&peer)
-            {
+            let step = if self.to_notify.remove(&peer) || self.sessions.owes_greeting(&peer) {
                 ReconcileStep::Greet
             } else {
                 step

@@ -51,8 +51,7 @@ impl<P: Clone + Ord> Engine<P> {
             publisher,
             seq: head.seq,
         }));
-        let may_announce =
-            self.knowledge.head(&publisher).is_some() || self.first_catalog_stored(publisher);
+        let may_announce = self.knowledge.head(&publisher).is_some() || self.first_catalog_stored();
         if is_locally_signed || announce && may_announce && self.is_member(&publisher) {
             self.announce(&head);
         }

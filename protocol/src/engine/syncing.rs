@@ -152,7 +152,7 @@ impl<P: Clone + Ord> Engine<P> {
         let peers: Vec<P> = peers.take(SYNC_PEERS_MAX).cloned().collect();
         for peer in peers {
             // Only a greeting reveals the peer's charter.
-            self.charters.to_greet.insert(peer.clone());
+            self.to_notify.insert(peer.clone());
             self.reconciles.plan(&peer, ReconcileStep::Greet);
         }
     }

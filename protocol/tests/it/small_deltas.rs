@@ -207,6 +207,13 @@ fn announced(all: &Outputs) -> Vec<&[u8]> {
         .collect()
 }
 
+fn greeted(all: &Outputs) -> Vec<usize> {
+    let greetings = requests(all)
+        .into_iter()
+        .filter(|(_, it)| matches!(it, Request::Hello(_)));
+    greetings.map(|(peer, _)| peer).collect()
+}
+
 fn stores(all: &Outputs) -> usize {
     all.iter()
         .filter(|output| matches!(output, Output::Store { .. }))
@@ -581,7 +588,7 @@ fn handles_gossip_while_batch_request_is_pending() {
 }
 
 #[test]
-fn burst_of_updates_causes_a_single_announcement() {
+fn burst_of_catalogs_ends_with_greeting_all_peers() {
     let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(4, "first"));
     let asked = compare(&mut uelzen, COESFELD, &all);
     answer(
@@ -593,7 +600,7 @@ fn burst_of_updates_causes_a_single_announcement() {
         outputs(&mut uelzen, published.stored());
     }
     let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
-    assert_eq!(announced(&ended), [all[2].head.bytes()]);
+    assert_eq!(greeted(&ended), [COESFELD, LOERRACH]);
     assert_eq!(
         announced(&outputs(&mut uelzen, all[3].stored())),
         [all[3].head.bytes()]
@@ -616,7 +623,7 @@ fn relaying_is_delayed_while_node_catches_up() {
         if !is_relayed {
             outputs(&mut uelzen, all[1].stored());
             let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
-            assert_eq!(announced(&ended), [all[1].head.bytes()]);
+            assert_eq!(greeted(&ended), [COESFELD, LOERRACH]);
         }
     }
 }
