@@ -12,8 +12,9 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
+pub use holder::find_county;
 pub use journal::Journal;
-pub use plan::no_network;
+pub use plan::{check_contact, check_proxy, no_network};
 pub use request::{InitRequest, RootKeys, RootKeysError};
 #[cfg(test)]
 pub(crate) use tests::test_home;

@@ -177,17 +177,18 @@ impl<'a> Output<'a> {
 
     /// Writes an error in the selected format.
     pub(super) fn failure(&mut self, failure: &Failure) {
-        let written = match self.format {
-            OutputFormat::Text => {
-                let text = failure_text(failure, self.language, self.accessible);
-                let text = fit::lines(&self.with_home_flag(&text), self.widths.stderr);
-                let text = kreisnetz_node::daemon::as_journal_error(&text).unwrap_or(text);
-                let _ = self.stderr.write_all(text.as_bytes());
-                return;
-            }
-            OutputFormat::Json => self.json(failure),
-        };
-        drop(written);
+        match self.format {
+            OutputFormat::Text => self.explain_failure(failure),
+            OutputFormat::Json => drop(self.json(failure)),
+        }
+    }
+
+    /// Writes an error as text to stderr.
+    pub(super) fn explain_failure(&mut self, failure: &Failure) {
+        let text = failure_text(failure, self.language, self.accessible);
+        let text = fit::lines(&self.with_home_flag(&text), self.widths.stderr);
+        let text = kreisnetz_node::daemon::as_journal_error(&text).unwrap_or(text);
+        let _ = self.stderr.write_all(text.as_bytes());
     }
 
     pub(super) fn print_warnings(&mut self, source: Source, as_of: Moment, warnings: &[Warning]) {

@@ -68,25 +68,41 @@ impl Session<'_> {
         }
     }
 
-    /// Returns the value of `flag`, or prompts for it if it is missing.
+    /// Returns the value of `flag`, or prompts for it until `check` accepts the answer.
     pub(crate) fn flag_or_prompt(
         &mut self,
         value: Option<String>,
         flag: &str,
         prompt_key: &str,
+        check: impl Fn(&str) -> Result<(), Failure>,
     ) -> Result<String, Failure> {
-        if let Some(value) = value {
-            return Ok(value);
+        let is_given = |answer: &str| match answer {
+            "" => Err(missing(flag)),
+            _ => check(answer),
+        };
+        match value {
+            Some(value) => Ok(value),
+            None if self.is_interactive() => self.prompt_checked(prompt_key, is_given),
+            None => Err(missing(flag)),
         }
-        if self.is_interactive() {
-            for _ in 0..ATTEMPTS_MAX {
-                let line = self.prompt(prompt_key)?;
-                if !line.is_empty() {
-                    return Ok(line);
-                }
+    }
+
+    /// Prompts until `check` accepts the answer, and explains each refusal.
+    pub(crate) fn prompt_checked(
+        &mut self,
+        prompt_key: &str,
+        check: impl Fn(&str) -> Result<(), Failure>,
+    ) -> Result<String, Failure> {
+        for _ in 1..ATTEMPTS_MAX {
+            let answer = self.prompt(prompt_key)?;
+            match check(&answer) {
+                Ok(()) => return Ok(answer),
+                Err(_) if answer.is_empty() => {}
+                Err(failure) => self.output.explain_failure(&failure),
             }
         }
-        Err(missing(flag))
+        let answer = self.prompt(prompt_key)?;
+        check(&answer).map(|()| answer)
     }
 
     /// Prints the message `key` as context for a prompt, even with `--quiet`.

@@ -702,3 +702,12 @@ fn withdraw_examples_in_the_manual_have_a_reason() {
         assert!(found.as_str().contains("--reason"), "{}", found.as_str());
     }
 }
+
+#[test]
+fn init_repeats_a_question_after_a_wrong_answer() {
+    let answers = "Uelsen\nUelzen\nerika.mustermann@uelzen.example\nit@uelzen.example\n\n:\nnone\n";
+    let run = invoke(&["init", "--found", "--dry-run"], &[], answers, true);
+    assert_eq!(run.exit, 0, "{run:?}");
+    assert!(run.out.contains("Uelzen"), "{run:?}");
+    assert!(run.err.contains("Uelsen"), "{run:?}");
+}

@@ -84,7 +84,8 @@ fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
         .with("value", confusable::escape_non_latin(&name)))
 }
 
-fn find_county(text: &str) -> Result<&'static County, Failure> {
+/// Looks up a county by its name or AGS. Fails with `not_found` or `ambiguous`.
+pub fn find_county(text: &str) -> Result<&'static County, Failure> {
     county::find_strict(text).map_err(|error| match error {
         CountyError::NotFound { nearest } => {
             let failure = Failure::new(ErrorCode::NotFound).with("county", text);

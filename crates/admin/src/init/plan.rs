@@ -32,12 +32,7 @@ impl Plan {
     pub(super) fn from_request(request: &InitRequest) -> Result<Self, Failure> {
         let holder = super::holder::from_request(request)?;
         check_contact(&request.contact)?;
-        let proxy = request.proxy.as_str();
-        if !matches!(proxy, "env" | "none" | "") && proxy_authority(proxy).is_none() {
-            return Err(Failure::new(ErrorCode::Usage)
-                .detail("wrong_proxy")
-                .with("value", proxy));
-        }
+        check_proxy(&request.proxy)?;
         let home = Home::new(&request.home);
         let given = request
             .network
@@ -92,7 +87,18 @@ fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     Ok(chain)
 }
 
-fn check_contact(contact: &str) -> Result<(), Failure> {
+/// Accepts `env`, `none`, an empty text or the URL of a proxy.
+pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
+    if !matches!(proxy, "env" | "none" | "") && proxy_authority(proxy).is_none() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("wrong_proxy")
+            .with("value", proxy));
+    }
+    Ok(())
+}
+
+/// Accepts an e-mail address that names no person.
+pub fn check_contact(contact: &str) -> Result<(), Failure> {
     if contact.is_empty() {
         return Err(Failure::new(ErrorCode::MissingInput).with("flag", "--contact"));
     }

@@ -163,21 +163,33 @@ fn request(
         }
     }
     let start = if args.found { "init --found" } else { "init" };
-    let with_example = |failure: Failure| failure.hint("init").with("start", start);
+    let with_example = |failure: Failure| match failure.code() {
+        ErrorCode::MissingInput => failure.hint("init").with("start", start),
+        _ => failure,
+    };
+    let is_municipality = |code: &str| parse_ags(code).is_some_and(|ags| ags.is_municipality());
+    let check_county = |answer: &str| match is_municipality(answer) {
+        true => Ok(()),
+        false => init::find_county(answer).map(drop),
+    };
     let county = match &args.partner {
         Some(_) => String::new(),
-        None => (session.flag_or_prompt(args.county.clone(), "--county", "init-county"))
+        None => session
+            .flag_or_prompt(args.county.clone(), "--county", "init-county", check_county)
             .map_err(with_example)?,
     };
     if home.is_reader() && !args.new_identity {
         require_no_member(session, &county)?;
     }
-    let name = if parse_ags(&county).is_some_and(|ags| ags.is_municipality()) {
-        Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name")?)
+    let name = if is_municipality(&county) {
+        Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name", |_| Ok(()))?)
     } else {
         args.name.clone()
     };
-    let contact = (session.flag_or_prompt(args.contact.clone(), "--contact", "init-contact"))
+    let contact = session
+        .flag_or_prompt(args.contact.clone(), "--contact", "init-contact", |it| {
+            init::check_contact(&it.to_lowercase())
+        })
         .map_err(with_example)?;
     let host = if is_prompting && args.found && args.address.is_empty() {
         Some(session.prompt("found-address")?).filter(|host| !host.is_empty())
@@ -187,7 +199,8 @@ fn request(
     // The proxy has a default, so only prompt for it along with other values. A reader's works.
     let proxy = match &args.proxy {
         None if is_prompting && !home.is_reader() => {
-            Some(session.prompt("init-proxy")?).filter(|url| !url.is_empty())
+            Some(session.prompt_checked("init-proxy", init::check_proxy)?)
+                .filter(|url| !url.is_empty())
         }
         proxy => proxy.clone(),
     };
