@@ -29,6 +29,7 @@ paper-decision-in-use = Der [Kreistag] beauftragt die Verwaltung, { $name } nach
 paper-decision-choice = Der [Kreistag] beauftragt die Verwaltung, nach Klärung der offenen Punkte künftig { $name } einzusetzen. Dafür werden einmalig { $once } und jährlich { $year } unter [Produktkonto] veranschlagt.
 paper-in-use = Bei uns bereits im Einsatz: { $names }.
 paper-budget = [Vorgeschlagen wird ein Betrag nur, wenn mindestens drei Kreise Kosten nennen. Er ist weder ein Angebot noch eine Obergrenze.]
+paper-budget-own = [Der Betrag entspricht den jährlichen Kosten, die unser Kreis eingetragen hat.]
 paper-amount = [Betrag]
 paper-sources = Quellen
 paper-retrieved = Signierte Einträge in kreisnetz, abgerufen am { $day }: { $sources }.

@@ -29,6 +29,7 @@ paper-decision-in-use = The [county council] instructs the administration to con
 paper-decision-choice = The [county council] instructs the administration to use { $name } once the open points are settled. A one-off sum of { $once } and { $year } a year are budgeted under [budget item].
 paper-in-use = We already use { $names }.
 paper-budget = [An amount is proposed only if it is the median of at least three counties. It is neither a quote nor an upper limit.]
+paper-budget-own = [The amount is what our county has entered as its yearly cost.]
 paper-amount = [amount]
 paper-sources = Sources
 paper-retrieved = Signed entries in kreisnetz, retrieved on { $day }: { $sources }.

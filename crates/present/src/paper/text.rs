@@ -193,14 +193,14 @@ fn has_product(solutions: &[(&str, &ShowData)]) -> bool {
     solutions.iter().any(|(_, it)| it.entry.is_product())
 }
 
-/// Whether our county already operates the solution.
-fn is_in_use(solution: &ShowData) -> bool {
+/// Returns our county's use of the solution, if it already operates it.
+fn own_use(solution: &ShowData) -> Option<&Adopter> {
     let mut adopters = solution.adopters_list.iter();
-    adopters.any(|it| it.stage == Stage::Operation && it.publisher.admission == Admission::Own)
+    adopters.find(|it| it.stage == Stage::Operation && it.publisher.admission == Admission::Own)
 }
 
 fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (String, Vec<Block>) {
-    let in_use = solutions.iter().filter(|(_, it)| is_in_use(it));
+    let in_use = solutions.iter().filter(|(_, it)| own_use(it).is_some());
     let in_use: Vec<String> = in_use.map(|(name, _)| (*name).to_owned()).collect();
     let (name, only) = if let [(_, solution)] = solutions {
         let name = language.text(
@@ -220,8 +220,10 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         (None, false) => "paper-title",
     };
     let title = language.text(title, &args!["name" => &name]);
+    let own_year = only.and_then(|it| own_use(it)?.costs.year_cents);
     let budget = only.map_or([None; 2], |it| {
-        [&it.costs.once, &it.costs.year].map(|price| price.as_ref()?.median())
+        let [once, year] = [&it.costs.once, &it.costs.year].map(|price| price.as_ref()?.median());
+        [once, own_year.or(year)]
     });
     let [once, year] = budget.map(|cents| match cents {
         Some(cents) => labels::euros(language, cents),
@@ -240,7 +242,8 @@ fn title_and_decision(language: Language, solutions: &[(&str, &ShowData)]) -> (S
         blocks.push(Block::Note(language.text("paper-in-use", &names)));
     }
     if only.is_some_and(|it| !it.costs.is_free) {
-        blocks.push(Block::Note(language.say("paper-budget")));
+        let note = own_year.map_or("paper-budget", |_| "paper-budget-own");
+        blocks.push(Block::Note(language.say(note)));
     }
     (title, blocks)
 }

@@ -320,6 +320,17 @@ fn bought_product_is_not_described_as_reused() {
 }
 
 #[test]
+fn paper_budgets_what_we_already_pay() {
+    let mut world = with_products();
+    world.publish(
+        COESFELD,
+        vec![product_use("rat", "Session", "Somacos", Some(400))],
+    );
+    let text = paper_text(&world, &["session"]);
+    assert!(text.contains("jährlich 400 € unter"), "{text}");
+}
+
+#[test]
 fn renamed_entry_takes_no_uses_or_reports_to_a_product() {
     for bait in [asset("koeder", "Vorlage", "1"), mirror("koeder", "Kasse")] {
         let mut world = world();
