@@ -180,7 +180,7 @@ fn erased_text_is_removed_from_queued_messages() {
     schedule.outbox.redact("outdated", |_, _| Some(Vec::new()));
     assert!(!json!(schedule).to_string().contains("Secret"));
     schedule.outbox.redact("outdated", |_, _| None);
-    assert!(drain(&mut schedule)[0].contains("that we use\n  | outdated\n"));
+    assert!(drain(&mut schedule)[0].contains("that we use or consider\n  | outdated\n"));
 }
 
 #[test]

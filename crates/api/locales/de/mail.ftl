@@ -89,20 +89,20 @@ searches-remove = Entfernen
 searches-link = Neue Treffer per E-Mail erhalten
 mail-heading =
     { $what ->
-        [recall] { $county } warnt vor einer Lösung, die wir nutzen
-        [recall_other] { $county } warnt vor anderen Versionen einer Lösung, die wir nutzen
+        [recall] { $county } warnt vor einer Lösung, die wir nutzen oder erwägen
+        [recall_other] { $county } warnt vor anderen Versionen einer Lösung, die wir nutzen oder erwägen
         [all_clear] { $county } gibt Entwarnung
-        [blocked] Eine Lösung, die wir nutzen, wurde gesperrt
+        [blocked] Eine Lösung, die wir nutzen oder erwägen, wurde gesperrt
         [publisher_returned] { $county } ist nach langer Pause wieder aktiv
         [files_changed] { $county } hat Dateien ohne neue Version geändert
         [refused] Einer unserer Einträge ist fehlerhaft
-        [withdrawn] { $county } hat eine Lösung zurückgezogen, die wir nutzen
-        [discontinued] { $county } hat eine Lösung eingestellt, die wir nutzen
-        [unavailable] Eine Lösung, die wir nutzen, ist nicht mehr verfügbar
-        [maintenance_ended] Eine Lösung, die wir nutzen, wird nicht mehr gewartet
-        [maintenance_ending] Die Wartung einer Lösung, die wir nutzen, endet bald
+        [withdrawn] { $county } hat eine Lösung zurückgezogen, die wir nutzen oder erwägen
+        [discontinued] { $county } hat eine Lösung eingestellt, die wir nutzen oder erwägen
+        [unavailable] Eine Lösung, die wir nutzen oder erwägen, ist nicht mehr verfügbar
+        [maintenance_ended] Eine Lösung, die wir nutzen oder erwägen, wird nicht mehr gewartet
+        [maintenance_ending] Die Wartung einer Lösung, die wir nutzen oder erwägen, endet bald
         [publisher_silent] { $county } war längere Zeit nicht aktiv
-        [continued] { $county } führt eine Lösung fort, die wir nutzen
+        [continued] { $county } führt eine Lösung fort, die wir nutzen oder erwägen
         [new_identity] { $county } ist dem Netz neu beigetreten
         [contract_ending] Einer unserer Verträge läuft aus
         [confirm_due] Bitte bestätigen Sie, dass wir eine Lösung weiter nutzen

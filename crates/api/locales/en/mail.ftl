@@ -89,20 +89,20 @@ searches-remove = Remove
 searches-link = Get new hits by e-mail
 mail-heading =
     { $what ->
-        [recall] { $county } warns of a solution that we use
-        [recall_other] { $county } warns of other versions of a solution that we use
+        [recall] { $county } warns of a solution that we use or consider
+        [recall_other] { $county } warns of other versions of a solution that we use or consider
         [all_clear] { $county } has lifted a warning
-        [blocked] A solution that we use has been blocked
+        [blocked] A solution that we use or consider has been blocked
         [publisher_returned] { $county } is active again after a long pause
         [files_changed] { $county } has changed files without a new version
         [refused] One of our entries has errors
-        [withdrawn] { $county } has withdrawn a solution that we use
-        [discontinued] { $county } has discontinued a solution that we use
-        [unavailable] A solution that we use is no longer available
-        [maintenance_ended] A solution that we use is no longer maintained
-        [maintenance_ending] Maintenance of a solution that we use ends soon
+        [withdrawn] { $county } has withdrawn a solution that we use or consider
+        [discontinued] { $county } has discontinued a solution that we use or consider
+        [unavailable] A solution that we use or consider is no longer available
+        [maintenance_ended] A solution that we use or consider is no longer maintained
+        [maintenance_ending] Maintenance of a solution that we use or consider ends soon
         [publisher_silent] { $county } has not been active for some time
-        [continued] { $county } continues a solution that we use
+        [continued] { $county } continues a solution that we use or consider
         [new_identity] { $county } has joined the network anew
         [contract_ending] One of our contracts ends
         [confirm_due] Please confirm that we still use a solution
