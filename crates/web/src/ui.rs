@@ -5,7 +5,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, Value, args, instant, integer, utc_day};
 use kreisnetz_api::{
     ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, SearchRequest, ShowData,
-    ShowRequest,
+    ShowRequest, StatusRequest,
 };
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema::licence;
@@ -367,6 +367,13 @@ impl Ui<'_> {
     /// Whether pages may link to the forms below `/edit/`.
     pub(crate) const fn can_edit(&self) -> bool {
         self.settings.editing && !self.is_public() && self.has_county()
+    }
+
+    /// Warns an author if no other node can receive a publication now.
+    pub(crate) fn no_peers_warning(&self) -> Option<String> {
+        let request = StatusRequest { lang: self.lang() };
+        let peers = self.source.status(&request).ok()?.data.peers;
+        (peers.connected == 0).then(|| self.say("edit-no-peers"))
     }
 
     pub(crate) const fn can_save_searches(&self) -> bool {

@@ -28,6 +28,7 @@ struct Start<'a> {
     /// A message that confirms the user's last action, such as an approval.
     done: Option<String>,
     published: Vec<Link>,
+    warning: Option<String>,
     /// Whether the last action was an import.
     can_undo: bool,
     /// Links for starting the three main tasks.
@@ -92,6 +93,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         ui,
         user: editor.user_name(),
         done: done.and_then(|done| wording::optional(ui, &format!("edit-done-{done}"))),
+        warning: ui.parameter("ref").and_then(|_| ui.no_peers_warning()),
         can_undo: done == Some("imported"),
         published: published
             .filter_map(|entry| published_link(ui, &entry))

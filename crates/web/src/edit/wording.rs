@@ -147,7 +147,9 @@ pub(super) fn intro(ui: &Ui<'_>, action: &Action, is_short: bool) -> Option<Stri
 }
 
 pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {
-    if terminal::is_blank(&summary.title) {
+    if summary.action == Action::Undo {
+        ui.say("edit-last-publication")
+    } else if terminal::is_blank(&summary.title) {
         ui.say("edit-untitled")
     } else {
         terminal::line(&summary.title)

@@ -7,7 +7,7 @@ mod usage;
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, utc_day};
-use kreisnetz_api::{ApiResponse, Freshness, InboxKind, ShowData};
+use kreisnetz_api::{Admission, ApiResponse, Freshness, InboxKind, ShowData};
 use kreisnetz_present::wording::entry::age_warnings;
 use kreisnetz_present::wording::recalls;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
@@ -175,11 +175,14 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
     let done = ui
         .parameter("done")
-        .filter(|_| entry.publisher.admission == kreisnetz_api::Admission::Own);
+        .filter(|_| ui.can_edit() && entry.publisher.admission == Admission::Own);
     if let Some(text) =
         done.filter(|it| matches!(*it, "created" | "released" | "reported" | "published"))
     {
         add("plain", ui.say(&format!("edit-done-{text}")), None);
+        if let Some(warning) = ui.no_peers_warning() {
+            add("warn", warning, None);
+        }
     }
     if entry.freshness == Freshness::Withdrawn {
         add("bad", ui.say("web-recalled"), None);

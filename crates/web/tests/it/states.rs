@@ -242,3 +242,17 @@ fn limits_reference_lookups_per_page() {
         );
     }
 }
+
+#[test]
+fn publishing_without_peers_says_so() {
+    let mut world = World::new(COESFELD, &[COESFELD]);
+    world.publish(COESFELD, vec![kuubu("1")]);
+    assert_page_contains(
+        &Site::new(&world, 0).with_forms(),
+        "/entries/coesfeld/kuubu?done=created",
+        [
+            "kein anderer Kreis verbunden",
+            "No other county is connected",
+        ],
+    );
+}
