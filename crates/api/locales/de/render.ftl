@@ -45,7 +45,6 @@ column-confirm-by = Bestätigen bis
 column-summary = Zusammenfassung
 sheet-ags = Amtlicher Schlüssel
 column-freshness = Aktualität
-column-effort = Aufwand
 column-digits = Prüfziffern
 column-seq = Nr.
 column-epoch = Epoche

@@ -45,7 +45,6 @@ column-confirm-by = Confirm by
 column-summary = Summary
 sheet-ags = Official key
 column-freshness = Freshness
-column-effort = Effort
 column-digits = Check digits
 column-seq = Seq
 column-epoch = Epoch

@@ -1,7 +1,7 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, ago, args};
+use kreisnetz_api::i18n::{Args, args, utc_day};
 use kreisnetz_api::{
     ApiResponse, InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
     terminal,
@@ -145,7 +145,8 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
     let when = match item.what {
         // These have no timestamp.
         InboxKind::Blocked | InboxKind::VouchRequest => String::new(),
-        _ => ago(language, item.at, screen.now),
+        // Some have only a day.
+        _ => utc_day(language, item.at),
     };
     vec![
         Cell::literal(&item.id),

@@ -351,7 +351,7 @@ pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
         Column::text(screen, "column-updated"),
         Column::text(screen, "column-standing"),
         Column::text(screen, "column-title"),
-        Column::text(screen, "column-effort").accessible_only(),
+        Column::text(screen, "heading-costs").accessible_only(),
         Column::text(screen, "mirror-column").accessible_only(),
     ];
     let mut table = Table::new(screen, columns);

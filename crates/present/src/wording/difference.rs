@@ -11,7 +11,7 @@ use super::fields;
 use super::text::join_nonempty;
 
 /// Fields of a reference that are hidden from users.
-const REFERENCE_INTERNALS: [&str; 4] = ["publisher", "slug", "digest", "product"];
+const REFERENCE_INTERNALS: [&str; 5] = ["publisher", "ags", "slug", "digest", "product"];
 /// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;
 const TEXT: Shape = Shape::Line { max: 0 };
@@ -207,15 +207,10 @@ mod tests {
 
     #[test]
     fn describes_changes_to_references_and_unknown_fields() {
-        assert_eq!(
-            describe(
-                "asset",
-                "about[0].digest",
-                Some(json!("aa")),
-                Some(json!("bb"))
-            ),
-            None
-        );
+        for internal in ["about[0].digest", "about[0].ags"] {
+            let text = describe("asset", internal, Some(json!("aa")), Some(json!("bb")));
+            assert_eq!(text, None);
+        }
         assert!(
             describe("asset", "about[0].seq", Some(json!(17)), Some(json!(21)))
                 .is_some_and(|text| text.ends_with(": 17 → 21"))
