@@ -297,8 +297,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
         if outbound {
             self.syncing.dialled.insert(peer.clone());
-            self.sessions.set_owes_greeting(peer, true, self.now.millis);
-            self.reconciles.plan(peer, ReconcileStep::Greet);
+            self.notify(peer);
             // A node that runs for one command ends before its next announcement is due.
             if let Some(own) = self.own().filter(|own| !self.is_member(own)) {
                 self.inquire(peer, own, InquiryKind::Introduce);
@@ -314,10 +313,16 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Like [`Self::greet_all`], but no other reconciliation step replaces the handshake.
+    /// Schedules a handshake that no other reconciliation step replaces.
+    fn notify(&mut self, peer: &P) {
+        self.to_notify.insert(peer.clone());
+        self.reconciles.plan(peer, ReconcileStep::Greet);
+    }
+
     fn notify_all(&mut self) {
-        self.to_notify = self.sessions.peers().cloned().collect();
-        self.greet_all();
+        for peer in Vec::from_iter(self.sessions.peers().cloned()) {
+            self.notify(&peer);
+        }
     }
 
     /// Sets the publishers that this node follows, and reconciles with their nodes.

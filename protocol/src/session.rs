@@ -48,8 +48,6 @@ pub(crate) struct Sessions<P> {
 #[derive(Debug)]
 struct Session {
     connected: bool,
-    /// Whether we have dialled the peer but not yet exchanged handshake messages with it.
-    owes_greeting: bool,
     /// The peer's IP address block, or 0 if unknown.
     block: u64,
     requests: [Bucket; RATES.len()],
@@ -69,7 +67,6 @@ impl Session {
             |(count, period): (u32, u64)| Bucket::full(count, period / u64::from(count), now);
         Self {
             connected: false,
-            owes_greeting: false,
             block: 0,
             requests: RATES.map(bucket),
             examinations: bucket((EXAMINATIONS_PER_MINUTE, 60_000)),
@@ -93,16 +90,6 @@ impl<P: Ord + Clone> Sessions<P> {
 
     pub(crate) fn disconnected(&mut self, peer: &P, now: u64) {
         self.session(peer, now).connected = false;
-    }
-
-    pub(crate) fn set_owes_greeting(&mut self, peer: &P, owes: bool, now: u64) {
-        self.session(peer, now).owes_greeting = owes;
-    }
-
-    pub(crate) fn owes_greeting(&self, peer: &P) -> bool {
-        self.peers
-            .get(peer)
-            .is_some_and(|session| session.owes_greeting)
     }
 
     pub(crate) fn located(&mut self, peer: &P, block: u64, now: u64) {

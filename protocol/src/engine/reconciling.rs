@@ -29,7 +29,7 @@ impl<P: Clone + Ord> Engine<P> {
         for (peer, step) in ready {
             // A pending greeting overrides the planned step: only a greeting makes the peer
             // reconcile in return.
-            let step = if self.to_notify.remove(&peer) || self.sessions.owes_greeting(&peer) {
+            let step = if self.to_notify.remove(&peer) {
                 ReconcileStep::Greet
             } else {
                 step
@@ -67,7 +67,7 @@ impl<P: Clone + Ord> Engine<P> {
             }
             Response::Busy(millis) => {
                 self.backoff.defer(peer, busy_until(now, millis));
-                self.reconciles.plan(peer, ReconcileStep::Greet);
+                self.notify(peer);
                 return Ok(Flow::Ended);
             }
             _ => return Err(Reason::UnexpectedResponse),
@@ -80,7 +80,6 @@ impl<P: Clone + Ord> Engine<P> {
         if hello.network != ours.network {
             return Err(Reason::WrongNetwork);
         }
-        self.sessions.set_owes_greeting(peer, false, now);
         self.compare_charter(peer, hello);
         if hello.fingerprint != ours.fingerprint {
             return Ok(Flow::Continue(now + IDLE_MS_MAX));

@@ -3,7 +3,6 @@
 
 use super::Engine;
 use crate::limits::BROKEN_MS;
-use crate::reconcile::ReconcileStep;
 use crate::requests::{DeltaPull, Pending, Purpose, Sent};
 use crate::{Failure, MessageError, Notice, Output, Reason, Request, RequestId, Response};
 
@@ -163,7 +162,7 @@ impl<P: Clone + Ord> Engine<P> {
                 } else {
                     self.back_off(peer);
                 }
-                self.reconciles.plan(peer, ReconcileStep::Greet);
+                self.notify(peer);
             }
             (Purpose::Identity(publisher) | Purpose::Delta(DeltaPull { publisher, .. }), _) => {
                 self.fetches.failed(publisher, now);

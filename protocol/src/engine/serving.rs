@@ -118,8 +118,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.refused(peer, None, Reason::WrongNetwork);
             return self.respond(stream, ResponseFrames::absent());
         }
-        self.sessions
-            .set_owes_greeting(peer, false, self.now.millis);
+        self.to_notify.remove(peer);
         self.compare_charter(peer, hello);
         let is_equal = hello.fingerprint == ours.fingerprint;
         let rest = if is_equal {

@@ -12,7 +12,6 @@ use kreisnetz_identity::{Digest, PublisherId};
 use super::Engine;
 use crate::SyncCommand;
 use crate::limits::{SYNC_PEERS_MAX, SYNC_TRIES_MAX};
-use crate::reconcile::ReconcileStep;
 use crate::requests::{Pool, Purpose};
 
 /// A snapshot of the current sync.
@@ -152,8 +151,7 @@ impl<P: Clone + Ord> Engine<P> {
         let peers: Vec<P> = peers.take(SYNC_PEERS_MAX).cloned().collect();
         for peer in peers {
             // Only a greeting reveals the peer's charter.
-            self.to_notify.insert(peer.clone());
-            self.reconciles.plan(&peer, ReconcileStep::Greet);
+            self.notify(&peer);
         }
     }
 

@@ -525,9 +525,12 @@ fn node_limits_its_announcements_while_catching_up() {
         let mut compared = 0;
         for round in 1..290 {
             let due = outputs_at(&mut uelzen, round * CATCH_UP_MS_MIN, Input::DeadlineReached);
-            if let [(_, Request::Frontier)] = requests(&due)[..] {
-                answer(&mut uelzen, &due, &Response::End);
-                compared += 1;
+            for output in due {
+                let output = vec![output];
+                if let [(_, request)] = &requests(&output)[..] {
+                    answer(&mut uelzen, &output, &Response::End);
+                    compared += usize::from(matches!(request, Request::Frontier));
+                }
             }
         }
         assert_eq!((compared, uelzen.is_catching_up()), (comparisons, false));
@@ -633,6 +636,26 @@ fn announcement_is_relayed_even_if_storage_hangs() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());
     assert_head_alone(&mut uelzen, &change, LATE_MS);
+}
+
+#[test]
+fn greeting_after_a_burst_survives_a_busy_response() {
+    let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(2, "first"));
+    let asked = compare(&mut uelzen, COESFELD, &all);
+    answer(
+        &mut uelzen,
+        &asked,
+        &Response::Batch(all.iter().map(Published::part).collect()),
+    );
+    for published in &all {
+        outputs(&mut uelzen, published.stored());
+    }
+    let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
+    answer(&mut uelzen, &ended, &Response::Busy(100));
+    let peer = greeted(&ended)[0];
+    outputs(&mut uelzen, Input::ReconcileNow { peer });
+    let again = outputs_at(&mut uelzen, GATHER_MS + 100, Input::DeadlineReached);
+    assert_eq!(greeted(&again), [peer]);
 }
 
 #[test]
