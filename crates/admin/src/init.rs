@@ -12,7 +12,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
-pub use holder::find_county;
+pub use holder::{find_county, validate_name};
 pub use journal::Journal;
 pub use plan::{check_contact, check_proxy, no_network};
 pub use request::{InitRequest, RootKeys, RootKeysError};
@@ -374,7 +374,7 @@ fn next_steps(plan: &Plan, home: &Home, publisher: &PublisherId) -> Vec<String> 
         &[
             "kreisnetz publish software.xlsx --starter",
             start,
-            "kreisnetz web",
+            "kreisnetz web --edit",
         ]
     } else if start == "kreisnetz run" {
         // A home without a service needs no running node.

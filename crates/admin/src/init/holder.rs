@@ -69,7 +69,7 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
 }
 
 /// Normalises a name and checks that it is one line of Latin script.
-fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
+pub fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
     let name = text::normalise(name);
     let is_valid = NAME_CLUSTERS.contains(&text::grapheme_count(&name))
         && text::check(&name, TextFormat::Line).is_ok()

@@ -12,8 +12,6 @@ use crate::init::InitRequest;
 use kreisnetz_authoring::owner::IdentityOwner;
 use kreisnetz_home::{Home, charter_file};
 
-/// Examples of non-personal e-mail addresses, for use in error messages.
-const ROLE_MAILBOXES: &str = "digital@…, it@…, poststelle@…";
 /// Default name of the production network.
 const NETWORK_NAME: &str = "kreisnetz";
 
@@ -102,16 +100,12 @@ pub fn check_contact(contact: &str) -> Result<(), Failure> {
     if contact.is_empty() {
         return Err(Failure::new(ErrorCode::MissingInput).with("flag", "--contact"));
     }
-    let failure = Failure::new(ErrorCode::Usage)
-        .detail("values")
-        .with("flag", "--contact")
-        .with("value", contact);
-    let is_role = person::is_email(contact) && person::check_mailbox(contact).is_ok();
-    if is_role {
-        Ok(())
-    } else {
-        Err(failure.with("allowed", ROLE_MAILBOXES))
+    if !person::is_email(contact) || person::check_mailbox(contact).is_err() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("contact")
+            .with("value", contact));
     }
+    Ok(())
 }
 
 /// Returns the API representation of the new publisher.

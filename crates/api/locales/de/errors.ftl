@@ -49,6 +49,7 @@ error-usage-row = Eine Zeile { $row } gibt es in der letzten Liste nicht
 error-usage-row_pipe = Zeilennummern gibt es nur am Terminal; nennen Sie den Eintrag
 error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
 error-usage-reason = { $reason }
+error-usage-contact = „{ $value }“ ist keine gültige Adresse eines Funktionspostfachs. Die Adresse wird öffentlich und darf keine Person nennen; geeignet sind digital@…, it@… oder poststelle@…
 error-usage-wrong_proxy = --proxy { $value } ist keine Adresse eines Proxys
 error-usage-flag = „{ $value }“ ist kein gültiger Wert für { $flag }
 error-usage-address =

@@ -17,8 +17,8 @@ sheet-screen =
     wieder angezeigt. Nach Verlust des Rechners oder einem Einbruch benötigen Sie
     ihn und die Satzung für: kreisnetz recover
 
-    Für ein gedrucktes Blatt samt Satzung drücken Sie Strg+C und starten
-    kreisnetz init --sheet DATEI.html
+    Für ein gedrucktes Blatt samt Satzung drücken Sie Strg+C und ergänzen
+    den Befehl um --sheet DATEI.html
 sheet-purpose =
     Dies ist Ihr Wiederherstellungsschlüssel. Wer ihn besitzt, kann in Ihrem Namen
     veröffentlichen. Drucken Sie dieses Blatt, legen Sie es in den Tresor und

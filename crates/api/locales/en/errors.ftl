@@ -32,6 +32,7 @@ error-usage-row = there is no row { $row } in the last list
 error-usage-row_pipe = row numbers are for terminals; give the reference
 error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
 error-usage-reason = { $reason }
+error-usage-contact = "{ $value }" is not a valid address of a shared mailbox. The address becomes public and must name no person; use digital@…, it@… or poststelle@…
 error-usage-wrong_proxy = --proxy { $value } is not an address of a proxy
 error-usage-flag = "{ $value }" is not a valid value for { $flag }
 error-usage-address =

@@ -16,8 +16,8 @@ sheet-screen =
     It is stored nowhere and cannot be shown again. If the machine is lost or
     broken into, you need it and the charter for: kreisnetz recover
 
-    For a printed sheet that includes the charter, press Ctrl-C and run
-    kreisnetz init --sheet FILE.html
+    For a printed sheet that includes the charter, press Ctrl-C and add
+    --sheet FILE.html to the command
 sheet-purpose =
     This is your recovery key. Whoever has it can publish in your name. Print this
     sheet, put it in the safe, and delete the file. The key is stored nowhere else

@@ -182,7 +182,11 @@ fn request(
         require_no_member(session, &county)?;
     }
     let name = if is_municipality(&county) {
-        Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name", |_| Ok(()))?)
+        Some(
+            session.flag_or_prompt(args.name.clone(), "--name", "init-name", |it| {
+                init::validate_name(it, "--name").map(drop)
+            })?,
+        )
     } else {
         args.name.clone()
     };
@@ -192,7 +196,12 @@ fn request(
         })
         .map_err(with_example)?;
     let host = if is_prompting && args.found && args.address.is_empty() {
-        Some(session.prompt("found-address")?).filter(|host| !host.is_empty())
+        let loaded = session.loaded;
+        let check = |host: &str| match host {
+            "" => Ok(()),
+            _ => Founder::new(&[host.to_owned()], &loaded.config).map(drop),
+        };
+        Some(session.prompt_checked("found-address", check)?).filter(|host| !host.is_empty())
     } else {
         None
     };
