@@ -207,10 +207,24 @@ impl Entry {
         self.is_product() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether the entry belongs to another publisher and can currently be adopted.
+    /// Whether this is a product or a mirror, and so not the work of `publisher`.
+    pub fn is_outside(&self) -> bool {
+        self.is_product() || self.mirror.is_some()
+    }
+
+    /// Returns the vendor of a product or a mirror, or else the name of the publisher.
+    pub fn maker(&self) -> Option<&UntrustedText> {
+        if self.is_outside() {
+            self.product.as_ref()?.vendor.as_ref()
+        } else {
+            Some(&self.publisher.name)
+        }
+    }
+
+    /// Whether the entry is somebody else's work and can currently be adopted.
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
-            && (self.is_product() || self.publisher.admission != Admission::Own)
+            && (self.is_outside() || self.publisher.admission != Admission::Own)
             && self.freshness != Freshness::Withdrawn
             && !self.recalled
             && self.state != Some(State::Discontinued)

@@ -471,7 +471,7 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     pub table: Option<TableInput>,
     pub mirror: Option<MirrorInput>,
-    /// Whether to mirror the directory of products that is built into the program.
+    /// Whether to mirror the solutions and products that are built into the program.
     pub starter: bool,
     /// Whether to confirm that all entries are still accurate.
     pub confirm: bool,

@@ -1,23 +1,54 @@
-//! `publish --starter`: mirrors the directory that is built into the program.
+//! `publish --starter`: mirrors the solutions and products that are built into the program.
+//!
+//! `data/SOURCE.md` describes the two tables. An entry depends on them alone, so the copies of all
+//! counties are equal, and readers show them as one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use serde::Deserialize;
-use toml::{Table, toml};
+use toml::{Table, Value, toml};
 
 use crate::planner::{Planner, stem};
 
-const DIRECTORY: &str = include_str!("../data/reported-uses.csv");
-/// The sources of the directory and their licences.
+const SOLUTIONS: &str = include_str!("../data/solutions.tsv");
+/// The day of the newest copy with which `SOLUTIONS` was compared.
+const SOLUTIONS_AS_OF: &str = "2026-08-22";
+const REPORTED_USES: &str = include_str!("../data/reported-uses.csv");
+/// The sources of the starter content and their licences.
 pub const NOTICE: &str = include_str!("../data/SOURCE.md");
+
+/// A row of `solutions.tsv`. An empty text means unknown.
+#[derive(Deserialize)]
+struct Solution {
+    name: String,
+    maker: String,
+    /// Task ids, separated by semicolons.
+    tasks: String,
+    state: String,
+    summary_de: String,
+    summary_en: String,
+    licence: String,
+    repository: String,
+    website: String,
+    programme: String,
+    /// The users that the source names, separated by semicolons.
+    used_by: String,
+    last_activity: String,
+    /// The short name of the main source.
+    source: String,
+    /// All files and pages that the row rests on, separated by semicolons.
+    evidence: String,
+}
 
 /// A source's statement that a county uses a product.
 #[derive(Deserialize)]
-struct Row {
+struct ReportedUse {
     product: String,
     vendor: String,
     url: String,
@@ -29,73 +60,168 @@ struct Row {
     as_of: String,
 }
 
-/// Adds a mirror for each product. One that the county has withdrawn stays withdrawn.
+/// Adds a mirror for each solution and product. One that the county has withdrawn stays withdrawn.
 pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
-    let mut products = BTreeMap::<_, Vec<Row>>::new();
-    for row in csv::Reader::from_reader(DIRECTORY.as_bytes()).deserialize() {
-        let row: Row = row.map_err(Failure::internal)?;
-        products.entry(row.product.clone()).or_default().push(row);
-    }
-    for (name, rows) in products {
-        // The prefix keeps the product's own name free for the county's use of it.
+    for (name, fields) in mirrors().map_err(Failure::internal)? {
+        // The prefix keeps the solution's own name free for the county's use of it.
         let slug = stem(&format!("verzeichnis {name}"))
             .parse()
             .map_err(Failure::internal)?;
+
         let before = planner.sources.published(&slug)?;
-        if planner.is_retired(&slug)? || before.is_some_and(|it| it.mirror().is_none()) {
-            planner.report(
-                ProblemLevel::Note,
-                &name,
-                "mirror_withdrawn",
-                &[("slug", slug.as_str())],
-            );
+        let is_own_work = before.is_some_and(|entry| entry.mirror().is_none());
+        if is_own_work || planner.is_retired(&slug)? {
+            let args = [("slug", slug.as_str())];
+            planner.report(ProblemLevel::Note, &name, "mirror_withdrawn", &args);
         } else {
-            planner.add_fields(&slug, &fields(&rows), None)?;
+            planner.add_fields(&slug, &fields, None)?;
         }
     }
     Ok(())
 }
 
-/// Returns the fields of the mirror for the rows of one product.
-fn fields(rows: &[Row]) -> Table {
-    let Row {
-        product,
-        vendor,
-        url,
-        task,
-        source,
-        as_of,
-        ..
-    } = &rows[0];
-    let mut users = Vec::from_iter(rows.iter().map(|row| match row.operator.as_str() {
-        "" => row.county.clone(),
-        operator if operator.contains(&row.county) => operator.to_owned(),
-        operator => format!("{} ({operator})", row.county),
-    }));
-    users.sort();
-    users.dedup();
-    let label = task::by_id(task).map_or(task.as_str(), |it| it.term.label("de"));
-    let counties = BTreeSet::from_iter(rows.iter().map(|row| row.county.as_str()));
+/// Returns the fields of each mirror, by name.
+fn mirrors() -> Result<BTreeMap<String, Table>, csv::Error> {
+    let mut uses: BTreeMap<String, Vec<ReportedUse>> = BTreeMap::new();
+    for row in csv::Reader::from_reader(REPORTED_USES.as_bytes()).deserialize() {
+        let row: ReportedUse = row?;
+        uses.entry(row.product.clone()).or_default().push(row);
+    }
+
+    let mut mirrors = BTreeMap::new();
+    let mut solutions = csv::ReaderBuilder::new()
+        .delimiter(b'\t')
+        .quoting(false)
+        .from_reader(SOLUTIONS.as_bytes());
+    for row in solutions.deserialize() {
+        let solution: Solution = row?;
+        let reported = uses.remove(&solution.name).unwrap_or_default();
+        mirrors.insert(solution.name.clone(), solution.fields(&reported));
+    }
+
+    for (name, reported) in uses {
+        mirrors.insert(name, product_fields(&reported));
+    }
+    Ok(mirrors)
+}
+
+impl Solution {
+    fn fields(&self, reported: &[ReportedUse]) -> Table {
+        let mut users: BTreeSet<String> = items(&self.used_by).map(str::to_owned).collect();
+        users.extend(reported.iter().map(ReportedUse::user));
+        let mut sources = vec![self.source.as_str()];
+        sources.extend(reported.first().map(|row| row.source.as_str()));
+        sources.dedup();
+        let mirror = mirror(&sources.join(", "), SOLUTIONS_AS_OF, &self.maker, users);
+
+        let tasks: Vec<&str> = items(&self.tasks).collect();
+        let mut fields = toml! {
+            kind = (Kind::Asset.name())
+            type = "software"
+            title = (self.name.as_str())
+            summary = { de = (self.summary_de.as_str()), en = (self.summary_en.as_str()) }
+            tasks = tasks
+            mirror = mirror
+        };
+        insert_known(&mut fields, "state", &self.state);
+        insert_known(&mut fields, "licence", &self.licence);
+        insert_known(&mut fields, "repository", &self.repository);
+
+        let mut description = Table::new();
+        for language in [Language::German, Language::English] {
+            insert_known(&mut description, language.tag(), &self.background(language));
+        }
+        if !description.is_empty() {
+            fields.insert("description".into(), description.into());
+        }
+
+        let mut links = Vec::new();
+        if !self.website.is_empty() {
+            links.push(toml! { rel = "homepage" url = (self.website.as_str()) });
+        }
+        for page in items(&self.evidence).filter(|item| item.starts_with("https://")) {
+            links.push(toml! { rel = "other" url = page label = { de = "Quelle", en = "source" } });
+        }
+        if !links.is_empty() {
+            fields.insert("links".into(), links.into());
+        }
+        fields
+    }
+
+    /// Says which programme the solution comes from, and when it was last worked on.
+    fn background(&self, language: Language) -> String {
+        let mut sentences = Vec::new();
+        if !self.programme.is_empty() {
+            let args = args!["programme" => self.programme.as_str()];
+            sentences.push(language.text("starter-programme", &args));
+        }
+        if let Ok(date) = self.last_activity.parse::<Date>() {
+            let args = args!["day" => day(language, date.into())];
+            sentences.push(language.text("starter-last-activity", &args));
+        }
+        sentences.join(" ")
+    }
+}
+
+impl ReportedUse {
+    /// Returns the user as the source names it.
+    fn user(&self) -> String {
+        match self.operator.as_str() {
+            "" => self.county.clone(),
+            operator if operator.contains(&self.county) => operator.to_owned(),
+            operator => format!("{} ({operator})", self.county),
+        }
+    }
+}
+
+/// Returns the fields of a product that is known only from its reported uses.
+fn product_fields(uses: &[ReportedUse]) -> Table {
+    let first = &uses[0];
+    let users = uses.iter().map(ReportedUse::user).collect();
+    let mirror = mirror(&first.source, &first.as_of, &first.vendor, users);
+
+    let label = task::label(&first.task, "de");
+    let counties: BTreeSet<&str> = uses.iter().map(|row| row.county.as_str()).collect();
     let summary = match counties.len() {
-        1 => format!("{label}. Laut Quelle im Einsatz bei: {}.", rows[0].county),
+        1 => format!("{label}. Laut Quelle im Einsatz bei: {}.", first.county),
         count => format!("{label}. Laut Quelle in {count} Kreisen und Städten im Einsatz."),
     };
-    let mut mirror = toml! {
-        source = (source.as_str())
-        as_of = (as_of.as_str())
-        used_by = users
-    };
-    mirror.extend((!vendor.is_empty()).then(|| ("vendor".into(), vendor.as_str().into())));
+
     let mut fields = toml! {
         kind = (Kind::Asset.name())
         type = "software"
-        title = (product.as_str())
+        title = (first.product.as_str())
         summary = summary
-        tasks = [(task.as_str())]
+        tasks = [(first.task.as_str())]
         mirror = mirror
     };
-    if !url.is_empty() {
-        fields.extend(toml! { links = [{ rel = "homepage", url = (url.as_str()) }] });
+    if !first.url.is_empty() {
+        fields.extend(toml! { links = [{ rel = "homepage", url = (first.url.as_str()) }] });
     }
     fields
+}
+
+/// Returns the value of the field `mirror`.
+fn mirror(source: &str, as_of: &str, vendor: &str, users: BTreeSet<String>) -> Table {
+    let mut mirror = toml! {
+        source = source
+        as_of = as_of
+    };
+    insert_known(&mut mirror, "vendor", vendor);
+    if !users.is_empty() {
+        let users = users.into_iter().map(Value::from).collect();
+        mirror.insert("used_by".into(), Value::Array(users));
+    }
+    mirror
+}
+
+fn insert_known(table: &mut Table, key: &str, text: &str) {
+    if !text.is_empty() {
+        table.insert(key.into(), text.into());
+    }
+}
+
+/// Splits a cell at its semicolons.
+fn items(cell: &str) -> impl Iterator<Item = &str> {
+    cell.split(';').map(str::trim).filter(|item| !item.is_empty())
 }

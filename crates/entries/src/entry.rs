@@ -271,6 +271,22 @@ impl Entry {
         self.body()?.map(schema::mirror::KEY).map(MirrorView)
     }
 
+    /// Returns a digest of what a mirror says, without its slug and its dates. It is equal for all
+    /// publishers that have copied the same description.
+    pub fn mirrored_content(&self) -> Option<Digest> {
+        let mut body = self.body()?.clone();
+        let mut mirror = body.map(schema::mirror::KEY)?.clone();
+        mirror.remove("as_of");
+        body.insert(schema::mirror::KEY, Tree::Map(mirror));
+
+        let mut root = self.root.clone();
+        root.insert("body", Tree::Map(body));
+        for key in ["slug", "issued", "modified"] {
+            root.remove(key);
+        }
+        Some(Digest::of(&Tree::Map(root).encode()))
+    }
+
     /// Returns the digest, total size and number of the entry's files. This works even if the
     /// entry's kind or format version is unknown.
     pub fn manifest(&self) -> Option<ManifestSummary> {

@@ -376,14 +376,7 @@ impl<'a> Report<'a> {
     }
 
     fn limits(&self) -> String {
-        let limits = self.language.say("ours-report-limits-text");
-        join_nonempty([Some(limits), self.mirrors()], " ")
-    }
-
-    /// Returns a sentence with the number of mirrored entries, or `None` if there are none.
-    pub fn mirrors(&self) -> Option<String> {
-        let count = self.entries.mirrors;
-        (count > 0).then(|| self.language.text("ours-mirrors", &args!["count" => count]))
+        self.language.say("ours-report-limits-text")
     }
 }
 

@@ -176,7 +176,10 @@ impl QueryView {
         let asset_type = asset.and_then(|asset| asset.asset_type());
         Ok(vec![
             ("title", Some(text(&item.title))),
-            ("publisher", offered.map(|it| text(&it.publisher.name))),
+            (
+                "publisher",
+                (!item.is_outside()).then(|| text(&item.publisher.name)),
+            ),
             (
                 "vendor",
                 item.product

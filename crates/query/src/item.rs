@@ -143,7 +143,7 @@ impl QueryView {
             state: entry.state(),
             stage: entry.adoption().map(|adoption| adoption.stage()),
             freshness: self.freshness(found, updated),
-            silent_since: found.known.silent_since(self.now).map(moment_of),
+            silent_since: self.silent_since(found).map(moment_of),
             recalled: self.is_recalled(found),
             mirror: super::mirrors::mirror(entry),
             product: entry.product().map(|product| Product {
@@ -186,7 +186,7 @@ impl QueryView {
     ) -> kreisnetz_api::Entry {
         let mut statements = self.statements(subject, language).flatten();
         let summary = statements.find_map(|statement| {
-            let args = args!["text" => &statement.summary?, "name" => &statement.name];
+            let args = args!["text" => statement.summary.as_ref()?, "name" => statement.author()];
             Some(text_language(language).text("according-to", &args).into())
         });
         // Nobody is named with these tasks, so they are only those that most counties agree on.
@@ -219,13 +219,22 @@ impl QueryView {
             .is_some_and(|last| last < self.today())
     }
 
+    /// Returns since when the entry's publisher has been silent. That says nothing about the
+    /// solution that a mirror describes.
+    fn silent_since(&self, found: &ResolvedEntry<'_>) -> Option<Timestamp> {
+        match found.entry.mirror() {
+            Some(_) => None,
+            None => found.known.silent_since(self.now),
+        }
+    }
+
     fn freshness(&self, found: &ResolvedEntry<'_>, updated: Timestamp) -> Freshness {
         if found.is_recalled() {
             return Freshness::Withdrawn;
         }
         if self.is_expired(found) {
             Freshness::Expired
-        } else if found.known.is_silent(self.now) {
+        } else if self.silent_since(found).is_some() {
             Freshness::Silent
         } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS
             && (found.known.last_confirmed())

@@ -39,7 +39,6 @@ impl QueryView {
                 continue;
             };
             if found.entry.mirror().is_some() {
-                all.mirrors += 1;
                 continue;
             }
             let mut counted =

@@ -31,10 +31,7 @@ impl QueryView {
                 .detail("ref")
                 .with("ref", key.to_string())
         })?;
-        Ok(ResolvedEntry {
-            is_product: true,
-            ..lead
-        })
+        Ok(self.as_solution(lead))
     }
 
     /// Returns the products called `name`, whoever their vendor is.
@@ -44,13 +41,13 @@ impl QueryView {
         keys.filter(|key| key.name() == wanted.name()).collect()
     }
 
-    /// Returns the product if `found` is an adoption of one, or a mirror that is not alone in naming
-    /// it. Otherwise returns `found`.
+    /// Returns the product that `found` names, unless only copies of one mirror name it. Otherwise
+    /// returns `found`.
     pub(super) fn as_solution<'a>(&'a self, found: ResolvedEntry<'a>) -> ResolvedEntry<'a> {
+        let products = &self.derived.products;
         let subject = found.subject();
-        let is_shared = self.derived.products.entries(&subject).len() > 1;
         ResolvedEntry {
-            is_product: found.is_product || is_shared || self.derived.is_product_use(&subject),
+            is_product: products.key(&subject).is_some() && !products.has_only_copies(&subject),
             ..found
         }
     }
@@ -64,13 +61,15 @@ impl QueryView {
     }
 
     /// Lazily reads what is said about the product of `subject`: for each county, the first entry
-    /// that has a summary or an address.
+    /// that has a summary or an address. Of equal mirrors, only the first is returned.
     pub(super) fn statements<'a>(
         &'a self,
         subject: &'a Subject,
         lang: &'a str,
     ) -> impl Iterator<Item = Result<Statement, Failure>> {
-        let (mut reads, mut quoted) = (Shares::new(LONE_MAX), BTreeSet::new());
+        let mut reads = Shares::new(LONE_MAX);
+        let mut quoted = BTreeSet::new();
+        let mut mirrored = BTreeSet::new();
         self.derived
             .products
             .entries(subject)
@@ -85,12 +84,21 @@ impl QueryView {
                     Ok(found) => found?,
                     Err(failure) => return Some(Err(failure)),
                 };
+                if let Some(content) = found.entry.mirrored_content()
+                    && !mirrored.insert(content)
+                {
+                    return None;
+                }
+
+                let licence = found.entry.asset().and_then(|asset| asset.licence());
                 let statement = Statement {
                     reference: found.reference(),
                     name: found.known.name().as_ref().into(),
                     summary: best_text(found.entry.summary(), lang),
                     url: found.entry.product()?.url.map(Into::into),
                     mirror: super::mirrors::mirror(&found.entry),
+                    licence: licence.map(Into::into),
+                    state: found.entry.state(),
                 };
                 let has_content = statement.summary.is_some()
                     || statement.url.is_some()

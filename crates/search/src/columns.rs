@@ -17,6 +17,7 @@ pub(crate) struct Row {
     pub(crate) is_evaluated: bool,
     pub(crate) was_in_use: bool,
     pub(crate) is_author_counted: bool,
+    pub(crate) is_unready: bool,
     /// Sort key that orders the documents of a segment by their entry reference.
     pub(crate) reference: u32,
     /// A small numeric ID of the publisher, valid within this snapshot.
@@ -42,6 +43,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
         let evaluated = columns.bool(column::EVALUATED)?;
         let was_in_use = columns.bool(column::WAS_IN_USE)?;
         let author_counted = columns.bool(column::AUTHOR_COUNTED)?;
+        let unready = columns.bool(column::UNREADY)?;
         let references = columns.str(column::REFERENCE)?;
         let publishers = columns.bytes(column::PUBLISHER)?;
         let mut by_ordinal = Vec::new();
@@ -65,6 +67,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
                 is_evaluated: evaluated.first(document).unwrap_or_default(),
                 was_in_use: was_in_use.first(document).unwrap_or_default(),
                 is_author_counted: author_counted.first(document).unwrap_or_default(),
+                is_unready: unready.first(document).unwrap_or_default(),
                 publisher: publisher(document).unwrap_or_default(),
                 reference: narrow(
                     references

@@ -53,6 +53,8 @@ pub struct Document {
     pub is_evaluated: bool,
     /// Whether a county has reported using the entry but has not reconfirmed this for a year.
     pub has_unconfirmed_use: bool,
+    /// Whether the entry is unfinished or discontinued. It ranks below all other hits.
+    pub is_unready: bool,
 }
 
 /// A document's links to related documents, used to group hits.

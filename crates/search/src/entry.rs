@@ -32,6 +32,7 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     doc.add_bool(fields.evaluated, document.is_evaluated);
     doc.add_bool(fields.author_counted, document.is_author_counted);
     doc.add_bool(fields.was_in_use, document.has_unconfirmed_use);
+    doc.add_bool(fields.unready, document.is_unready);
     for name in names::document_terms(document) {
         doc.add_u64(fields.name, name);
     }

@@ -1,4 +1,5 @@
-//! Ranks hits by relevance, boosted by adoption, evaluation and recency.
+//! Ranks hits by relevance, boosted by adoption, evaluation and recency. Unfinished and
+//! discontinued entries come last.
 
 use std::cmp::Reverse;
 
@@ -39,6 +40,7 @@ struct SortKey {
     /// The value of the requested sort field, or 0 when sorting by relevance.
     sort_value: i64,
     tier: Tier,
+    is_ready: bool,
     score: i64,
 }
 
@@ -179,6 +181,7 @@ pub(crate) fn page(
                     Sort::Adopters => i64::from(row.adopters),
                 },
                 tier: found.tier,
+                is_ready: !row.is_unready,
                 score: (f64::from(found.score) * boost * SCORE_STEPS + 0.5) as i64,
             };
             best.push((Reverse(key), row.reference, document));

@@ -9,7 +9,7 @@ use crate::document::PublisherKey;
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 11;
+pub(crate) const INDEX_VERSION: u32 = 12;
 
 /// Separates a facet's name from its value.
 pub(crate) const FACET_SEPARATOR: char = '\u{1f}';
@@ -49,6 +49,7 @@ pub(crate) struct Fields {
     pub(crate) evaluated: Field,
     pub(crate) was_in_use: Field,
     pub(crate) author_counted: Field,
+    pub(crate) unready: Field,
     /// Hashes for looking up a document by publisher and slug, or by publisher and title.
     pub(crate) name: Field,
     pub(crate) anchor: Field,
@@ -85,6 +86,7 @@ pub(crate) mod column {
     pub(crate) const EVALUATED: &str = "evaluated";
     pub(crate) const AUTHOR_COUNTED: &str = "author_counted";
     pub(crate) const WAS_IN_USE: &str = "was_in_use";
+    pub(crate) const UNREADY: &str = "unready";
     pub(crate) const ANCHOR: &str = "anchor";
     pub(crate) const PART_OF: &str = "part_of";
     pub(crate) const REPORT_ON: &str = "report_on";
@@ -135,6 +137,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         updated: builder.add_i64_field(column::UPDATED, FAST),
         expires: builder.add_i64_field(column::EXPIRES, FAST),
         adopters: builder.add_u64_field(column::ADOPTERS, FAST),
+        unready: builder.add_bool_field(column::UNREADY, FAST),
         evaluated: builder.add_bool_field(column::EVALUATED, FAST),
         author_counted: builder.add_bool_field(column::AUTHOR_COUNTED, FAST),
         was_in_use: builder.add_bool_field(column::WAS_IN_USE, FAST),

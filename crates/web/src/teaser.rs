@@ -41,10 +41,7 @@ impl Teaser {
         };
         let mut facts = vec![
             Span::plain(&labels::kind(language, &entry.kind)),
-            Span::plain(&match entry.is_product() || entry.mirror.is_some() {
-                true => solution::vendor(language, entry),
-                false => line(&entry.publisher.name),
-            }),
+            Span::plain(&solution::origin(language, entry)),
         ];
         facts.extend(notices::badges(language, hit).map(strong));
         facts.push(Span::plain(&costs::brief(language, hit)));

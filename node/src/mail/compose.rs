@@ -149,7 +149,7 @@ impl Composer {
     pub(super) fn hit(&self, words: &str, entry: &Entry) -> Section {
         let values = args!["words" => words];
         let title = quoted(self.language, &entry.title, SUMMARY_CHARS);
-        let title = format!("{title}, {}", line(&entry.publisher.name));
+        let title = join_nonempty([Some(title), entry.maker().map(line)], ", ");
         let summary = (entry.summary.iter()).map(|it| truncate_words(&line(it), SUMMARY_CHARS));
         let details = std::iter::once(title).chain(summary);
         Section {

@@ -1,9 +1,10 @@
 ## Mirrored entries
 
-mirror-mark = Angaben aus { $source }, nicht vom Hersteller bestätigt
+mirror-mark = Angaben aus { $source }, ungeprüft
+publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
 mirror-column = Herkunft
-compare-mirrored_from = Gespiegelt aus
-warning-mirrored = Dieser Eintrag ist aus { $where } gespiegelt. Der Hersteller hat ihn nicht signiert.
+compare-mirrored_from = Quelle
+warning-mirrored = Aus einer öffentlichen Liste übernommen, ungeprüft. Quelle: { $where }
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
 warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft: kreisnetz zeige { $where }
 error-usage-publiccode_mirrored = { $ref } ist nur gespiegelt und hat keine eigene publiccode.yml
@@ -30,7 +31,7 @@ problem-mirror_incomplete = { $lacking ->
 problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernommene Datei { $other }
 problem-mirror_ambiguous = nennt denselben Quelltext (url) wie { $other }; welche Datei das Original ist, lässt sich nicht erkennen. Entfernen Sie die Kopie
 error-not_found-mirror = Aus { $source } ist kein gespiegelter Eintrag veröffentlicht
-hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: kreisnetz liste meine
+hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: kreisnetz zeige NAME
 problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
 error-missing_input-mirror_source = Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
 hint-missing_input-mirror_source =
@@ -51,10 +52,14 @@ hint-too_large-collection =
 ## Solutions
 
 solution-product = Produkt
+badge-unfinished = noch nicht fertig
 solution-vendor = Hersteller: { $vendor }
 solution-mirror = { $source }, übernommen von { $name }
+solution-licence = Lizenz { $licence }
 solution-quoted-users = dort als Nutzer genannt: { $names }
 solution-used-by = genutzt von { $names }
+starter-programme = Entstanden im Rahmen von „{ $programme }“.
+starter-last-activity = Letzte bekannte Änderung am Quelltext: { $day }.
 compare-vendor = Hersteller
 compare-address = Adresse
 

@@ -18,11 +18,6 @@ ours-export-docx = für Word oder LibreOffice
 ours-export-xlsx = als Tabelle
 ours-file = bericht
 ours-show-all = Alle { $value } anzeigen
-ours-mirrors =
-    { $count ->
-        [one] Ein Eintrag, den wir nur aus einem öffentlichen Verzeichnis spiegeln, ist
-       *[other] { $count } Einträge, die wir nur aus öffentlichen Verzeichnissen spiegeln, sind
-    } nicht aufgeführt.
 
 ours-count-offers = Lösungen und Materialien, die wir anbieten
 ours-count-running = Andere Kreise, die davon etwas betreiben

@@ -184,7 +184,7 @@ web-signature = { $name } hat diesen Eintrag am { $day } elektronisch signiert. 
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
 web-json = Alle Angaben als JSON
-web-links = Verweise des Herausgebers
+web-links = Verweise
 
 ## Comparison and paper
 

@@ -24,6 +24,7 @@ heading-funded = Results
 heading-purpose = Purpose
 heading-address = Website
 heading-directory = Directory
+heading-quoted-users = Source names as users
 heading-task = Task
 heading-task-solutions = Also used for it
 heading-task-planned = Planned by

@@ -1,9 +1,10 @@
 ## Mirrored entries
 
-mirror-mark = mirrored from { $source }, not signed by its maker
+mirror-mark = copied from { $source }, unverified
+publish-mirrors = { $count } entries from public lists, each with its source
 mirror-column = Origin
-compare-mirrored_from = Mirrored from
-warning-mirrored = This entry is mirrored from { $where }. Its maker did not sign it.
+compare-mirrored_from = Source
+warning-mirrored = Copied from a public list, unverified. Source: { $where }
 warning-mirror_delisted = { $where } no longer lists this software.
 warning-mirror_superseded = A member publishes this software in its own name; nothing proves that it is the maker: kreisnetz show { $where }
 error-usage-publiccode_mirrored = { $ref } is only mirrored and has no publiccode.yml of its own
@@ -30,7 +31,7 @@ problem-mirror_incomplete = { $lacking ->
 problem-mirror_duplicate = describes the same repository as { $other }, which was used instead
 problem-mirror_ambiguous = names the same repository as { $other }, and nothing shows which file is the original; remove the copy
 error-not_found-mirror = no published entry is mirrored from { $source }
-hint-not_found-mirror = each mirrored entry names its source: kreisnetz list mine
+hint-not_found-mirror = each mirrored entry names its source: kreisnetz show NAME
 problem-mirror_other_source = already mirrored from { $source } as { $slug }
 error-missing_input-mirror_source = archives are mirrored, and that needs the name of the source
 hint-missing_input-mirror_source =
@@ -51,10 +52,14 @@ hint-too_large-collection =
 ## Solutions
 
 solution-product = product
+badge-unfinished = unfinished
 solution-vendor = Vendor: { $vendor }
 solution-mirror = { $source }, copied by { $name }
+solution-licence = licence { $licence }
 solution-quoted-users = which names as users: { $names }
 solution-used-by = used by { $names }
+starter-programme = Developed as part of "{ $programme }".
+starter-last-activity = Last known change to the source code: { $day }.
 compare-vendor = Vendor
 compare-address = Address
 

@@ -18,11 +18,6 @@ ours-export-docx = for Word or LibreOffice
 ours-export-xlsx = as a spreadsheet
 ours-file = report
 ours-show-all = Show all { $value }
-ours-mirrors =
-    { $count ->
-        [one] One entry that we only mirror from a public directory is
-       *[other] { $count } entries that we only mirror from public directories are
-    } not listed.
 
 ours-count-offers = Solutions and materials that we offer
 ours-count-running = Other counties that operate any of them

@@ -188,7 +188,7 @@ web-signature = { $name } signed this entry electronically on { $day }. The sign
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
 web-json = All data as JSON
-web-links = Links of the publisher
+web-links = Links
 
 ## Comparison and paper
 

@@ -17,8 +17,6 @@ pub struct OwnEntries {
     pub others: Vec<OwnEntry>,
     /// References of the recalled entries whose recalls are limited to certain versions.
     pub partly_recalled: BTreeSet<String>,
-    /// Number of entries copied from public directories.
-    pub mirrors: u64,
     /// Number of other counties that adopted any of this county's entries, by adoption stage. Each
     /// county is counted once, under the stage of its most advanced adoption.
     pub counties: AdoptionCounts,

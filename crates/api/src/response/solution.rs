@@ -1,5 +1,6 @@
 //! Products and other solutions, as they are listed beside an entry.
 
+use kreisnetz_entries::vocabulary::State;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -36,6 +37,19 @@ pub struct Statement {
     /// The product's page or repository. The node never fetches it.
     pub url: Option<UntrustedText>,
     pub mirror: Option<crate::Mirror>,
+    /// The licence that a mirror states.
+    pub licence: Option<UntrustedText>,
+    /// The state that a mirror states.
+    pub state: Option<State>,
+}
+
+impl Statement {
+    /// Returns who says this: the source of a mirror, or else the publisher.
+    pub fn author(&self) -> &UntrustedText {
+        self.mirror
+            .as_ref()
+            .map_or(&self.name, |mirror| &mirror.source)
+    }
 }
 
 /// A task of an entry or a product, and what else there is for it.

@@ -17,6 +17,8 @@ use crate::shell::shell_quote;
 
 /// Maximum number of files listed per asset in a plan. The rest are only counted.
 const FILES_SHOWN_MAX: usize = 20;
+/// Maximum number of new mirrors that are listed. More are only counted.
+const MIRRORS_SHOWN_MAX: usize = 20;
 /// Maximum folder depth shown when a long file list is summarised by folder.
 const FOLDER_DEPTH: usize = 2;
 /// The fields of an adoption that are the columns of a table's preview.
@@ -69,6 +71,14 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
             String::new()
         };
     }
+
+    // The texts of new mirrors are public already, and would bury the county's own.
+    let mirrors = changes.values().filter(|change| is_new_mirror(change)).count();
+    let has_many_mirrors = mirrors > MIRRORS_SHOWN_MAX;
+    if has_many_mirrors {
+        changes.retain(|_, change| !is_new_mirror(change));
+    }
+
     let headlines = changes.values().map(|it| {
         vec![
             operation(it, screen),
@@ -78,13 +88,16 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     });
     for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
         text += &headline;
-        // The texts of a new mirror are public already, and would bury the county's own.
-        let is_new_mirror = change.op == Operation::Add
-            && change.fields.iter().any(|it| it.field == "mirror.source");
-        if has_values && !is_new_mirror {
+        if has_values && !is_new_mirror(change) {
             text += &(values(change, &[], screen) + &render_files(change, screen));
         }
     }
+    if has_many_mirrors {
+        let count = args!["count" => mirrors];
+        let summary = screen.language.text("publish-mirrors", &count);
+        text += &hanging(screen, "  +  ", 5, &summary, None);
+    }
+
     if has_values {
         text.extend(data.profile_contact.iter().map(|it| {
             message_line(
@@ -101,6 +114,11 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
             .map(|table| render_table(table, data, has_values, screen)),
     );
     text + &lapsing(&data.lapsing, screen)
+}
+
+fn is_new_mirror(change: &Change) -> bool {
+    let mut fields = change.fields.iter();
+    change.op == Operation::Add && fields.any(|field| field.field == "mirror.source")
 }
 
 fn slug(change: &Change) -> &str {

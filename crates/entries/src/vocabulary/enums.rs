@@ -73,7 +73,7 @@ impl Stage {
 term_enum! {
     /// The state of an asset, a service or a request.
     State, STATE = "state" {
-        Planned = "planned", "in Vorbereitung", "planned";
+        Planned = "planned", "in Vorbereitung", "in preparation";
         Operation = "operation", "Betrieb", "operation";
         Discontinued = "discontinued", "eingestellt", "discontinued";
         Open = "open", "offen", "open";

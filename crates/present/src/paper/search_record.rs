@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::{Block, Paper, Section, TableCell};
 use crate::wording::text::{join_nonempty, line};
-use crate::wording::{labels, notices};
+use crate::wording::{labels, notices, solution};
 
 /// Maximum number of hits listed in the printed record of a search.
 pub const RECORD_HITS_MAX: u64 = 20;
@@ -229,7 +229,7 @@ fn row(language: Language, hit: &SearchHit) -> Vec<TableCell> {
             join_nonempty(notices::badges(language, hit), ", "),
         ),
         cell(
-            line(&entry.publisher.name),
+            solution::origin(language, entry),
             terminal::line(&entry.reference),
         ),
         cell(utc_day(language, entry.updated), String::new()),

@@ -175,18 +175,15 @@ fn short_names(data: &PaperData) -> Vec<String> {
 
 /// Returns the origin of an entry: its publisher, vendor or source directory.
 fn origin(language: Language, entry: &Entry) -> UntrustedText {
-    let name = &entry.publisher.name;
-    if entry.is_product() {
-        let vendor = entry.product.as_ref().and_then(|it| it.vendor.clone());
-        return vendor.unwrap_or_else(|| language.say("paper-vendor-open").into());
-    }
-    entry.mirror.as_ref().map_or_else(
-        || name.clone(),
-        |mirror| {
-            let args = args!["source" => &mirror.source, "name" => name];
-            language.text("paper-origin-mirror", &args).into()
-        },
-    )
+    let maker = match entry.maker() {
+        Some(maker) => maker.clone(),
+        None => language.say("paper-vendor-open").into(),
+    };
+    let Some(mirror) = &entry.mirror else {
+        return maker;
+    };
+    let source = language.text("paper-origin-mirror", &args!["source" => &mirror.source]);
+    format!("{} ({source})", maker.as_untrusted()).into()
 }
 
 fn has_product(solutions: &[(&str, &ShowData)]) -> bool {

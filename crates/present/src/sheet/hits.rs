@@ -17,7 +17,7 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
         &[
             ("compare-title", &|hit| Cell::title(language, &hit.entry)),
             ("column-county", &|hit| {
-                let is_offered = !hit.entry.is_product();
+                let is_offered = !hit.entry.is_outside();
                 Cell::foreign(is_offered.then_some(&hit.entry.publisher.name))
             }),
             ("compare-tasks", &|hit| {
@@ -60,7 +60,7 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
                         .publisher
                         .ags
                         .clone()
-                        .filter(|_| !hit.entry.is_product()),
+                        .filter(|_| !hit.entry.is_outside()),
                 )
             }),
             ("compare-mirrored_from", &|hit| {

@@ -19,13 +19,18 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     if entry.is_product() {
         return join_nonempty([kind, solution::vendor(language, entry)], ", ");
     }
-    let key = if entry.mirror.is_some() || schema.is_some_and(|schema| schema.third_party) {
+
+    let key = if schema.is_some_and(|schema| schema.third_party) {
         "origin-listed"
     } else {
         "origin-by"
     };
+    let origin = match entry.maker() {
+        Some(maker) => language.text(key, &args!["kind" => kind, "name" => maker]),
+        None => kind,
+    };
     let parts = [
-        Some(language.text(key, &args!["kind" => kind, "name" => &entry.publisher.name])),
+        Some(origin),
         state(language, entry),
         Some(labels::updated(language, entry.updated.day())),
     ];
@@ -111,6 +116,11 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
     let names = schema::by_name(kind).map_or(&[][..], |schema| schema.overview);
     let mut facts = solution::statements(language, data, items);
     facts.extend(fields::selected(language, kind, &fields::body(data), names));
+    if data.entry.mirror.is_some() {
+        // No county can be asked for the terms.
+        let terms = ["licence"];
+        facts.extend(fields::selected(language, kind, &fields::body(data), &terms));
+    }
     facts.extend(fields::fields_of_use(language, &data.body));
     facts.extend(usage_and_costs(language, data));
     facts.extend(sourcing::facts(language, data, items));

@@ -139,6 +139,7 @@ pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = Strin
         (entry.freshness != Freshness::Current || entry.recalled)
             .then(|| labels::freshness(language, entry)),
         unsupported_badge(language, hit),
+        (entry.state == Some(State::Planned)).then(|| language.say("badge-unfinished")),
         is_adopted.then(|| adopters::usage_summary(language, entry.adopters, &[])),
     ];
     badges.into_iter().flatten()

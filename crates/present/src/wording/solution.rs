@@ -3,8 +3,8 @@
 use super::text::{format_list, join_nonempty, line};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Entry, ShowData};
-use kreisnetz_api::{KnownSolution, UntrustedText};
+use kreisnetz_api::{Entry, KnownSolution, ShowData, Statement, UntrustedText};
+use kreisnetz_entries::vocabulary::STATE;
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
@@ -20,85 +20,96 @@ pub fn vendor(language: Language, entry: &Entry) -> String {
         .unwrap_or_default()
 }
 
+/// Formats the vendor of a product or a mirror, or else the name of the publisher.
+pub fn origin(language: Language, entry: &Entry) -> String {
+    if entry.is_outside() {
+        vendor(language, entry)
+    } else {
+        line(&entry.publisher.name)
+    }
+}
+
+/// Formats a title with its maker, such as "kuubu (Fraunhofer IESE)".
+pub fn with_maker(title: &UntrustedText, maker: Option<&UntrustedText>) -> String {
+    match maker {
+        Some(maker) => format!("{} ({})", line(title), line(maker)),
+        None => line(title),
+    }
+}
+
 /// Formats a solution with its users, such as "TEVIS (Kommunix), genutzt von Uelzen".
 pub fn known(language: Language, solution: &KnownSolution) -> String {
-    let maker = solution
-        .maker
-        .as_ref()
-        .map(|maker| format!("({})", line(maker)));
+    let title = with_maker(&solution.title, solution.maker.as_ref());
     let names = format_list(language, solution.used_by.iter().map(line), NAMES_MAX);
     let users =
         (!names.is_empty()).then(|| language.text("solution-used-by", &args!["names" => names]));
-    join_nonempty(
-        [
-            Some(join_nonempty([Some(line(&solution.title)), maker], " ")),
-            users,
-        ],
-        ", ",
-    )
+    join_nonempty([Some(title), users], ", ")
 }
 
-/// Returns what the counties say about a product, each text with its authors. For an adoption or a
-/// mirror, returns the link to its product.
+/// Returns what the counties and directories say about a product, each text with its authors. For
+/// an adoption, returns the link to its product, and for a mirror, the users that its source names.
 pub fn statements(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
+    let entry = &data.entry;
     let mut facts = Vec::new();
-    if let Some(product) = data
-        .entry
-        .product
-        .as_ref()
-        .filter(|_| !data.entry.is_product())
+    if let Some(product) = &entry.product
+        && !entry.is_outside()
     {
-        let text = join_nonempty([line(&product.name), vendor(language, &data.entry)], ", ");
+        let text = join_nonempty([line(&product.name), vendor(language, entry)], ", ");
         facts.push(Fact::new(language, "column-product", text).see(&product.reference));
     }
+
     let summaries = data
         .statements
         .iter()
-        .filter_map(|it| Some((line(it.summary.as_ref()?), &it.name)));
+        .filter_map(|statement| Some((line(statement.summary.as_ref()?), statement.author())));
+    let summaries = attributed(language, "heading-purpose", summaries);
+    // A single text is already the summary of the product.
+    if summaries.len() > 1 {
+        facts.extend(summaries.into_iter().take(max));
+    }
+
     let urls = data
         .statements
         .iter()
-        .filter_map(|it| Some((line(it.url.as_ref()?), &it.name)));
-    let mut summaries = attributed(language, "heading-purpose", summaries);
-    // A single text is already the summary of the product.
-    summaries.truncate(if summaries.len() == 1 { 0 } else { max });
-    facts.extend(summaries);
-    facts.extend(
-        attributed(language, "heading-address", urls)
-            .into_iter()
-            .take(max),
-    );
-    let mirrors = data
+        .filter_map(|statement| Some((line(statement.url.as_ref()?), statement.author())));
+    let urls = attributed(language, "heading-address", urls);
+    facts.extend(urls.into_iter().take(max));
+
+    let names_max = max.saturating_mul(NAMES_MAX);
+    if let Some(mirror) = &entry.mirror
+        && !mirror.used_by.is_empty()
+    {
+        let users = format_list(language, mirror.used_by.iter().map(line), names_max);
+        facts.push(Fact::new(language, "heading-quoted-users", users));
+    }
+    let directories = data
         .statements
         .iter()
-        .filter_map(|it| Some((it.mirror.as_ref()?, &it.name, Some(&it.reference))));
-    let own = data
-        .entry
-        .mirror
-        .iter()
-        .filter(|it| !it.used_by.is_empty())
-        .map(|it| (it, &data.entry.publisher.name, None));
-    for (mirror, name, see) in own.chain(mirrors).take(max) {
-        let users = format_list(
-            language,
-            mirror.used_by.iter().map(line),
-            max.saturating_mul(NAMES_MAX),
-        );
-        let parts = [
-            Some(language.text(
-                "solution-mirror",
-                &args!["source" => &mirror.source, "name" => name],
-            )),
-            mirror.as_of.map(|on| labels::updated(language, on)),
-            (!users.is_empty())
-                .then(|| language.text("solution-quoted-users", &args!["names" => users])),
-        ];
-        facts.push(Fact {
-            see: see.cloned(),
-            ..Fact::new(language, "heading-directory", join_nonempty(parts, ", "))
-        });
-    }
+        .filter_map(|statement| directory(language, statement, names_max));
+    facts.extend(directories.take(max));
     facts
+}
+
+/// Summarises what a mirror says about a product. Returns `None` for other statements.
+fn directory(language: Language, statement: &Statement, names_max: usize) -> Option<Fact> {
+    let mirror = statement.mirror.as_ref()?;
+    let origin = args!["source" => &mirror.source, "name" => &statement.name];
+    let mut parts = vec![language.text("solution-mirror", &origin)];
+    if let Some(day) = mirror.as_of {
+        parts.push(labels::updated(language, day));
+    }
+    if let Some(state) = statement.state {
+        parts.push(labels::inline(&STATE, language, state.value()));
+    }
+    if let Some(licence) = &statement.licence {
+        let licence = labels::licence(language, licence.as_untrusted());
+        parts.push(language.text("solution-licence", &args!["licence" => licence]));
+    }
+    if !mirror.used_by.is_empty() {
+        let users = format_list(language, mirror.used_by.iter().map(line), names_max);
+        parts.push(language.text("solution-quoted-users", &args!["names" => users]));
+    }
+    Some(Fact::new(language, "heading-directory", parts.join(", ")).see(&statement.reference))
 }
 
 /// Returns one fact for each distinct text, with the names of its authors. The most common is first.

@@ -36,7 +36,7 @@ pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String
     let names = format_list(
         language,
         data.offered()
-            .map(|it| format!("{} ({})", line(&it.title), line(&it.publisher.name))),
+            .map(|entry| solution::with_maker(&entry.title, entry.maker())),
         max,
     );
     (!names.is_empty()).then(|| language.text("task-offered", &args!["names" => names]))

@@ -217,21 +217,27 @@ impl KnownPublisher {
     /// Falls back to the modification date in `entry` if the signing time is unknown, or if a key
     /// replacement has reset `rev`.
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
-        let stated = || {
-            let day = entry?.modified()?.to_zoned(TimeZone::UTC).ok()?;
-            u64::try_from(day.timestamp().as_second())
-                .ok()
-                .map(Timestamp::from_seconds)
+        let start_of = |day: Date| {
+            let midnight = day.to_zoned(TimeZone::UTC).ok()?.timestamp();
+            let seconds = u64::try_from(midnight.as_second()).ok()?;
+            Some(Timestamp::from_seconds(seconds))
         };
+        let stated = || start_of(entry?.modified()?);
         let signed = self.issued.get(&rev).copied();
         let is_recovered = rev == 1 && self.epoch() > Some(FIRST_EPOCH);
-        signed
+        let published = signed
             .filter(|_| !is_recovered)
             .or_else(stated)
             .or(signed)
             .map(|claimed| self.corrected_time(rev, claimed))
             .or_else(|| self.last_signed())
-            .unwrap_or_default()
+            .unwrap_or_default();
+
+        // Copying a description does not make it newer.
+        match entry.and_then(|entry| start_of(entry.mirror()?.as_of()?)) {
+            Some(checked) => checked.min(published),
+            None => published,
+        }
     }
 
     /// Returns the date on which the publisher last confirmed that its entries are up to date. A

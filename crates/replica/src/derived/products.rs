@@ -12,7 +12,7 @@ use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::task::{self, TASKS_MAX, Task};
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::{Digest, Voice};
 
 use super::Subject;
 use super::entry_map::EntryMap;
@@ -36,7 +36,8 @@ struct Mention {
     spelling: u64,
     /// Whether the adoption has ended, or the mirror's source no longer lists it.
     is_over: bool,
-    is_mirror: bool,
+    /// For a mirror, its [`Entry::mirrored_content`]. Most mentions are adoptions, hence the box.
+    mirrored: Option<Box<Digest>>,
     tasks: [Option<&'static Task>; TASKS_MAX],
 }
 
@@ -62,7 +63,7 @@ impl Products {
                     .adoption()
                     .is_some_and(|it| it.stage() == Stage::Ended)
                     || entry.mirror().is_some_and(|it| it.is_delisted()),
-                is_mirror: entry.mirror().is_some(),
+                mirrored: entry.mirrored_content().map(Box::new),
                 tasks: std::array::from_fn(|_| tasks.next()),
             })
         });
@@ -117,6 +118,14 @@ impl Products {
         entries.unwrap_or(std::slice::from_ref(subject))
     }
 
+    /// Whether `subject` is a mirror, and all entries of its product say the same. Any one of them
+    /// can then stand for the others.
+    pub fn has_only_copies(&self, subject: &Subject) -> bool {
+        let content = |entry| self.by_entry.get(entry)?.mirrored.as_deref();
+        let own = content(subject);
+        own.is_some() && self.entries(subject).iter().all(|other| content(other) == own)
+    }
+
     /// Returns the first of [`Self::entries`].
     pub fn lead<'a>(&'a self, subject: &'a Subject) -> &'a Subject {
         &self.entries(subject)[0]
@@ -142,8 +151,9 @@ impl Products {
             for (_, it, voice) in &*group {
                 votes.entry(it.spelling).or_default().insert(*voice);
             }
-            group.sort_by_key(|(_, it, _)| {
-                (it.is_over, Reverse(votes[&it.spelling].len()), it.is_mirror)
+            group.sort_by_key(|(_, mention, _)| {
+                let votes = votes[&mention.spelling].len();
+                (mention.is_over, Reverse(votes), mention.mirrored.is_some())
             });
             let subjects = group.iter().map(|(subject, ..)| subject.clone());
             entries.push((Arc::clone(&group[0].1.key), subjects.collect()));

@@ -13,6 +13,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::{Schema, licence};
+use kreisnetz_entries::vocabulary::State;
 use kreisnetz_identity::Class;
 use kreisnetz_search::{Document, LocalText};
 
@@ -101,6 +102,7 @@ pub(crate) fn document(
         is_author_counted: is_use,
         has_unconfirmed_use: adopters.has_unconfirmed,
         is_evaluated: adopters.is_evaluated,
+        is_unready: matches!(entry.state(), Some(State::Planned | State::Discontinued)),
     }
 }
 
@@ -111,16 +113,13 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
             facets.insert(name.to_owned(), values);
         }
     };
-    add("publisher", vec![publisher.stable_slug()]);
-    add(
-        "land",
-        publisher
-            .identity
-            .ags()
-            .map(|ags| ags.land().to_owned())
-            .into_iter()
-            .collect(),
-    );
+    // A mirror is not its publisher's work, so no list of what a county offers contains it.
+    if entry.mirror().is_none() {
+        let land = publisher.identity.ags().map(|ags| ags.land().to_owned());
+        add("publisher", vec![publisher.stable_slug()]);
+        add("land", land.into_iter().collect());
+        add("level", vec![level(publisher).to_owned()]);
+    }
     add("topic", entry.topics().map(str::to_owned).collect());
     add("task", entry.tasks().map(str::to_owned).collect());
     add(
@@ -131,7 +130,6 @@ fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<Str
             .into_iter()
             .collect(),
     );
-    add("level", vec![level(publisher).to_owned()]);
 
     add(
         "year",

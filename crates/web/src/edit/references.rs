@@ -5,7 +5,7 @@
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Targets;
 use kreisnetz_present::wording::labels;
-use kreisnetz_present::wording::text::line;
+use kreisnetz_present::wording::text::{join_nonempty, line};
 
 use crate::ui::Ui;
 
@@ -44,8 +44,8 @@ pub(super) fn search(ui: &Ui<'_>, targets: Targets, words: &str) -> Vec<(String,
     let entries = response.data.items.into_iter().map(|hit| hit.entry);
     let choices = entries.map(|entry| {
         let kind = labels::kind(ui.language, &entry.kind);
-        let publisher = line(&entry.publisher.name);
-        let label = format!("{} ({kind}, {publisher})", line(&entry.title));
+        let note = join_nonempty([Some(kind), entry.maker().map(line)], ", ");
+        let label = format!("{} ({note})", line(&entry.title));
         (entry.reference, label)
     });
     choices.collect()

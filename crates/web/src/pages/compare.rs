@@ -80,7 +80,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     headings.extend(data.items.iter().map(|item| {
         let origin = join_nonempty(
             [
-                (!item.is_product()).then(|| line(&item.publisher.name)),
+                (!item.is_outside()).then(|| line(&item.publisher.name)),
                 item.version.as_ref().map(line),
             ],
             ", ",
@@ -106,7 +106,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 ),
             )
         });
-    let sources = data.items.iter().filter(|item| !item.is_product()).map(|item| {
+    let sources = data.items.iter().filter(|item| !item.is_outside()).map(|item| {
         ui.text("web-compare-source", &args!["ref" => &item.title, "name" => &item.publisher.name, "day" => utc_day(language, item.updated)])
     });
     Response::html(&Page {

@@ -110,11 +110,19 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         wording::entry::asset_type(language, data),
         Some(labels::tasks(language, entry)),
     ];
-    let meta = [
-        (entry.version.as_ref()).map(|version| ui.fill("web-version", version)),
-        wording::entry::state(language, entry),
-        Some(labels::updated(language, entry.updated.day())),
-    ];
+
+    let mut meta = Vec::new();
+    if entry.is_outside() {
+        meta.push(wording::solution::vendor(language, entry));
+    }
+    if let Some(version) = &entry.version {
+        meta.push(ui.fill("web-version", version));
+    }
+    meta.extend(wording::entry::state(language, entry));
+    if !entry.is_product() {
+        meta.push(labels::updated(language, entry.updated.day()));
+    }
+    meta.retain(|fact| !fact.is_empty());
 
     let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
     let is_grave = |link: &Link| {
@@ -136,10 +144,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             full_name(&entry.publisher),
             ui.publisher_href(&entry.publisher),
         ),
-        meta: match entry.is_product() {
-            true => vec![wording::solution::vendor(language, entry)],
-            false => meta.into_iter().flatten().collect(),
-        },
+        meta,
         writing_actions,
         grave_actions,
         reading_actions: actions::reading(ui, data, files_summary.is_some()),
@@ -199,6 +204,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
             ("mirror_superseded", Some(original)) => {
                 add("warn", ui.say("web-superseded"), ui.entry_link(original))
             }
+            ("mirrored", _) => add("plain", warning.text(ui.language), None),
             _ => add("warn", warning.text(ui.language), None),
         }
     }

@@ -52,7 +52,6 @@ struct Page<'a> {
     is_overview: bool,
     figures: Vec<Figure>,
     lists: Vec<List>,
-    mirrors: Option<String>,
 }
 
 struct List {
@@ -96,7 +95,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         is_overview: chosen.is_none(),
         figures: figures.collect(),
         lists,
-        mirrors: report.mirrors(),
     })
 }
 

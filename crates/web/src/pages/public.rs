@@ -94,10 +94,7 @@ pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
     while omitted > 0 && request.offset < INDEX_HITS_MAX {
         let results = ui.source.search(&request)?.data;
         links.extend(results.items.iter().map(|SearchHit { entry, .. }| {
-            let origin = match entry.is_product() || entry.mirror.is_some() {
-                true => solution::vendor(ui.language, entry),
-                false => line(&entry.publisher.name),
-            };
+            let origin = solution::origin(ui.language, entry);
             let summary = entry
                 .summary
                 .as_ref()

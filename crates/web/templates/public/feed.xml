@@ -9,7 +9,7 @@
   <entry xml:lang="{{ hit.entry.lang }}">
     <id>urn:kreisnetz:entry:{{ hit.entry.publisher.id }}:{{ hit.entry.reference }}</id>
     <title>{{ self::line(hit.entry.title) }}</title>
-    <author><name>{{ self::line(hit.entry.publisher.name) }}</name></author>
+    <author><name>{% if let Some(mirror) = hit.entry.mirror %}{{ self::line(mirror.source) }}{% else %}{{ self::line(hit.entry.publisher.name) }}{% endif %}</name></author>
     <updated>{{ hit.entry.updated }}</updated>
     <link href="{{ ui.origin() }}{{ ui.entry_href(hit.entry.reference) }}"/>
     {%- if let Some(summary) = hit.entry.summary %}

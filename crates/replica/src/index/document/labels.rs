@@ -13,11 +13,16 @@ use crate::derived::KnownPublisher;
 pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
     let (name, slug) = (publisher.claim().name(), publisher.stable_slug());
     let ags = publisher.identity.ags().map(|ags| ags.to_string());
-    let mut labels = vec![&*name, &slug];
-    labels.extend(ags.as_deref());
-    if let Some(county) = publisher.county() {
-        labels.extend([county.land(), land_abbreviation(county.land_code())]);
-        labels.extend((publisher.identity.class() == Class::County).then(|| county.designation()));
+    let mut labels = Vec::new();
+    if entry.mirror().is_none() {
+        labels.extend([&*name, &slug]);
+        labels.extend(ags.as_deref());
+        if let Some(county) = publisher.county() {
+            labels.extend([county.land(), land_abbreviation(county.land_code())]);
+            if publisher.identity.class() == Class::County {
+                labels.push(county.designation());
+            }
+        }
     }
     labels.extend(
         entry

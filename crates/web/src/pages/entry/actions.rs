@@ -28,13 +28,20 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link
 
 /// Returns the buttons that open an editing form, the most likely one first.
 pub(super) fn writing(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    let entry = &data.entry;
+    let mut links = Vec::new();
     if !ui.has_county() {
-        Vec::new()
-    } else if data.entry.publisher.admission == Admission::Own && !data.entry.is_product() {
-        own(ui, data)
-    } else {
-        foreign(ui, data)
+        return links;
     }
+    // We can both adopt and change a mirror that we have published.
+    let is_published_here = entry.publisher.admission == Admission::Own;
+    if !is_published_here || entry.is_outside() {
+        links.extend(foreign(ui, data));
+    }
+    if is_published_here && !entry.is_product() {
+        links.extend(own(ui, data));
+    }
+    links
 }
 
 fn foreign(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
@@ -66,7 +73,7 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let is_recalled = (data.recalls.iter())
         .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
     let is_ours = entry.mirror.is_none();
-    let can_confirm = !is_use || entry.stage == Some(Stage::Operation);
+    let can_confirm = is_ours && !is_use || entry.stage == Some(Stage::Operation);
     // A recall of earlier versions must not prevent one of the current version.
     let can_recall = schema.adoptable && is_ours && !entry.recalled;
     let actions = [
