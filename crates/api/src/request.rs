@@ -504,6 +504,8 @@ pub struct DraftText {
     pub based_on: Vec<String>,
     /// Whether top-level fields that the draft omits keep their published values.
     pub is_partial: bool,
+    /// Whether a program wrote the text, so that a problem has no line.
+    pub is_generated: bool,
     /// Whether to leave the draft out if its entry was withdrawn.
     pub skip_withdrawn: bool,
     /// The folder with the entry's files, relative to `proposals` in the home. A listed file that
@@ -520,6 +522,8 @@ impl crate::Document for DraftText {
 pub struct DraftRequest {
     /// Slug of an own entry, optionally prefixed with the county.
     pub slug: String,
+    /// In place of `slug`, the title or the file name of exactly one shared document.
+    pub document: Option<String>,
 }
 
 /// A spreadsheet with one product in each row.

@@ -14,7 +14,7 @@ use toml::Table;
 use toml_edit::{DocumentMut, InlineTable, Value};
 
 use crate::owner::IdentityOwner;
-use crate::{Announce, Authoring, PlanSources, blocking};
+use crate::{Announce, Authoring, PlanSources, blocking, document};
 
 /// Start of a draft's first line, which continues with `SLUG@DIGEST`, `SLUG` or nothing.
 const HEADER: &str = "# kreisnetz:";
@@ -26,7 +26,13 @@ impl<N: Announce> Authoring<N> {
         let sources = self.sources.clone();
         let draft = blocking(move || {
             let (view, reader) = (sources.view(), &sources.store_view.reader);
-            let slug = view.own_slug(&request.slug)?;
+            let slug = match &request.document {
+                Some(name) => match document::find(&sources, name)? {
+                    Some(entry) => entry.slug().clone(),
+                    None => return Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
+                },
+                None => view.own_slug(&request.slug)?,
+            };
             let entry = sources.published(&slug)?;
             let initial = || initial(&sources, slug.as_str().parse().ok()?);
             let text = match &entry {

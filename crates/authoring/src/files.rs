@@ -42,10 +42,33 @@ pub fn stage(
     target: &Path,
 ) -> Result<Vec<Problem>, Failure> {
     let own = folder.join(draft.slug().as_str());
-    let has_own = home.as_user(&own, || own.is_dir());
-    let (folder, listed) = (if has_own { &own } else { folder }, draft.files());
+    if !home.as_user(&own, || own.is_dir()) {
+        return stage_listed(home, draft, folder, target);
+    }
+
+    let mut problems = stage_listed(home, draft, &own, target)?;
+    let unlisted = home.as_user(&own, || unlisted(&own, Path::new(""), &draft.files()));
+    if !unlisted.is_empty() {
+        let problem = Problem::with_args(
+            ProblemLevel::Warning,
+            "",
+            "files_unnamed",
+            &[("names", &enumerate(&unlisted))],
+        );
+        problems.push(located(draft, &schema::Path::from_key("files"), problem));
+    }
+    Ok(problems)
+}
+
+/// Like [`stage`], for files that are in `folder` itself.
+pub(crate) fn stage_listed(
+    home: &Home,
+    draft: &Draft,
+    folder: &Path,
+    target: &Path,
+) -> Result<Vec<Problem>, Failure> {
     let mut problems = Vec::new();
-    for file in &listed {
+    for file in &draft.files() {
         let mut report = |level, slug, args: &[(&str, &str)]| {
             problems.push(located(
                 draft,
@@ -85,20 +108,6 @@ pub fn stage(
             }
         }
     }
-    let unlisted = if has_own {
-        home.as_user(&own, || unlisted(&own, Path::new(""), &listed))
-    } else {
-        Vec::new()
-    };
-    if !unlisted.is_empty() {
-        let problem = Problem::with_args(
-            ProblemLevel::Warning,
-            "",
-            "files_unnamed",
-            &[("names", &enumerate(&unlisted))],
-        );
-        problems.push(located(draft, &schema::Path::from_key("files"), problem));
-    }
     Ok(problems)
 }
 
@@ -134,7 +143,7 @@ fn unlisted(root: &Path, parent: &Path, listed: &[ListedFile]) -> Vec<String> {
     found
 }
 
-fn enumerate(names: &[String]) -> String {
+pub(crate) fn enumerate(names: &[String]) -> String {
     let rest = (names.len() > NAMED_MAX).then(|| format!(" … (+{})", names.len() - NAMED_MAX));
     names[..names.len().min(NAMED_MAX)].join(", ") + &rest.unwrap_or_default()
 }
@@ -252,6 +261,9 @@ fn inspect(
             None => report(ProblemLevel::Error, "file_picture", ""),
         }
         return Ok(true);
+    }
+    if bytes.as_ref().is_some_and(|bytes| metadata::embeds_workbook(bytes)) {
+        report(ProblemLevel::Warning, "file_workbook", "");
     }
     match bytes.and_then(|bytes| metadata::find(format, &bytes)) {
         Some(found) if found.is_empty() => {}

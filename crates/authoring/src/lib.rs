@@ -11,6 +11,7 @@ mod acknowledge;
 mod adopt;
 mod announce;
 pub mod desk;
+pub mod document;
 pub mod draft_text;
 pub mod files;
 pub mod form_values;

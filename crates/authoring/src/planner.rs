@@ -301,8 +301,11 @@ impl<'a> Planner<'a> {
             self.report_differences(draft, before, entry);
             return Ok(());
         }
-        for problem in checked.problems.iter_mut().filter(|_| input.is_partial) {
-            (problem.line, problem.column) = (None, None);
+        if input.is_generated {
+            for problem in &mut checked.problems {
+                problem.line = None;
+                problem.column = None;
+            }
         }
         let problems = self.accept(checked);
         self.set.problems.extend(problems);

@@ -59,6 +59,7 @@ pub fn convert(
         slug: Some(imported.slug),
         text: imported.draft,
         is_partial: true,
+        is_generated: true,
         ..DraftText::default()
     };
     Ok((

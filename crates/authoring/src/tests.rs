@@ -928,6 +928,7 @@ async fn outdated_draft_is_refused_with_the_difference() {
     let [uelzen, _] = with_bus().await;
     let request = kreisnetz_api::DraftRequest {
         slug: "buergerbus".into(),
+        document: None,
     };
     let copy = draft_text::with_header(&uelzen.authoring.draft(request).await.unwrap().data);
     uelzen.write("buergerbus", &copy.replace("Bürgerbus Wendland", "Dorfbus"));

@@ -1,5 +1,7 @@
 //! Interactive prompts. Each has a flag that replaces it in non-interactive use.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::terminal;
@@ -10,6 +12,21 @@ use crate::session::Session;
 
 /// Maximum number of attempts at a prompt.
 pub(super) const ATTEMPTS_MAX: usize = 3;
+
+/// One answer in the list of [`Session::choose`].
+pub(crate) struct Choice {
+    value: String,
+    label: String,
+}
+
+impl Choice {
+    pub(crate) fn new(value: &str, label: &str) -> Self {
+        Self {
+            value: value.to_owned(),
+            label: terminal::line(label),
+        }
+    }
+}
 
 impl Session<'_> {
     pub(crate) const fn is_interactive(&self) -> bool {
@@ -105,6 +122,46 @@ impl Session<'_> {
         check(&answer).map(|()| answer)
     }
 
+    /// Shows `choices` as a numbered list, and returns the value of the one that the user picks.
+    /// The first is the default, and is taken without a question if the session is not interactive.
+    ///
+    /// An answer that is no number goes to `look_up`. If that finds one choice, it is taken, and if
+    /// it finds several, they become the new list.
+    pub(crate) fn choose(
+        &mut self,
+        question_key: &str,
+        mut choices: Vec<Choice>,
+        look_up: impl Fn(&str) -> Result<Vec<Choice>, Failure>,
+    ) -> Result<String, Failure> {
+        if !self.is_interactive() {
+            return Ok(choices.swap_remove(0).value);
+        }
+        loop {
+            let mut seen = BTreeSet::new();
+            choices.retain(|choice| seen.insert(choice.value.clone()));
+            self.explain(question_key, &Args::default());
+            for (number, choice) in (1..).zip(&choices) {
+                self.show(&format!("  {number}  {}\n", choice.label));
+            }
+
+            let answer = self.prompt("choice-number")?;
+            if answer.is_empty() {
+                return Ok(choices.swap_remove(0).value);
+            }
+            if let Ok(number) = answer.trim_end_matches('.').parse::<usize>() {
+                if (1..=choices.len()).contains(&number) {
+                    return Ok(choices.swap_remove(number - 1).value);
+                }
+                continue;
+            }
+            match look_up(&answer) {
+                Ok(mut found) if found.len() == 1 => return Ok(found.swap_remove(0).value),
+                Ok(found) => choices = found,
+                Err(failure) => self.output.explain_failure(&failure),
+            }
+        }
+    }
+
     /// Prints the message `key` as context for a prompt, even with `--quiet`.
     pub(crate) fn explain(&mut self, key: &str, args: &Args) {
         let text = fit::lines(
@@ -116,8 +173,14 @@ impl Session<'_> {
 
     /// Prints the message `prompt_key` and reads one line.
     pub(crate) fn prompt(&mut self, prompt_key: &str) -> Result<String, Failure> {
+        self.prompt_with(prompt_key, &Args::default())
+    }
+
+    /// Like [`prompt`](Self::prompt), for a message with arguments.
+    pub(crate) fn prompt_with(&mut self, prompt_key: &str, args: &Args) -> Result<String, Failure> {
         let language = self.screen.language;
-        let text = language.text("prompt", &args!["text" => language.say(prompt_key)]);
+        let question = language.text(prompt_key, args);
+        let text = language.text("prompt", &args!["text" => question]);
         let text = fit::lines(&text, self.output.widths.stderr);
         let _ = write!(self.output.stderr, "{text} ").and_then(|()| self.output.stderr.flush());
         let mut line = String::new();
@@ -129,7 +192,7 @@ impl Session<'_> {
     }
 }
 
-fn missing(flag: &str) -> Failure {
+pub(crate) fn missing(flag: &str) -> Failure {
     Failure::new(ErrorCode::MissingInput)
         .with("flag", flag)
         .hint("flag")

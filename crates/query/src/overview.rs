@@ -79,6 +79,8 @@ impl Query for OverviewRequest {
                 && (item.what.needs_decision()
                     || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS)
         });
+
+        let entries = view.listed_entries()?;
         Ok(view.respond(OverviewData {
             own: own.map(|own| view.membership.publisher(own)),
             members,
@@ -87,13 +89,10 @@ impl Query for OverviewRequest {
             is_starting: is_recent_start
                 && catalogs + u64::from(own.is_some_and(|own| own.head.is_none()))
                     < expected_catalogs,
-            entries: view.listed_entries()?,
+            entries,
             compared_at: compared_at.map(moment_of),
             news,
-            needs_inventory: own.is_some()
-                && view
-                    .searched()
-                    .all(|(id, _)| view.derived.adoptions.by_adopter(*id).next().is_none()),
+            needs_first_entry: own.is_some() && entries <= catalogs,
         }))
     }
 }

@@ -229,7 +229,7 @@ impl Source for PublicView {
             entries: self.entries,
             compared_at: (issued.into_iter().filter(|at| *at <= view.now).max()).map(moment_of),
             news: Vec::new(),
-            needs_inventory: false,
+            needs_first_entry: false,
         }))
     }
 

@@ -20,8 +20,8 @@ help-examples-doctor =
     kreisnetz diagnose --pre https://kreisnetz.kreis.example
 
 help-examples-publish =
-    kreisnetz veröffentlichen software.xlsx
-    kreisnetz veröffentlichen katalog/ --dry-run
+    kreisnetz veröffentlichen konzept.pdf
+    kreisnetz veröffentlichen software.xlsx --dry-run
 
 help-examples-withdraw =
     kreisnetz zurückziehen rufbus --reason Irrtum

@@ -98,13 +98,14 @@ help-command-doctor =
 help-command-publish =
     kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
 
-    PFAD ist eine TOML-Datei, ein Ordner davon, eine Tabelle (.xlsx, .ods, .csv)
-    oder eine publiccode.yml. Beim ersten Mal wird Ihr Profil mit veröffentlicht.
+    PFAD: ein Dokument (.pdf, .docx, .odt, .md, .pptx, .odp), eine TOML-Datei, ein
+    Ordner davon, eine Softwareliste (.xlsx, .ods, .csv) oder eine publiccode.yml.
 
+      --title, --type, --task, --licence   die Angaben zu einem Dokument
       --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
                            Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
                            (C17=TEXT), Blatt=NAME, Kopfzeile=3, Kodierung=cp850
-      --starter            das mitgelieferte Verzeichnis (27 Produkte) spiegeln
+      --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            bestätigen, dass Ihre Einträge noch zutreffen

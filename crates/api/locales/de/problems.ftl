@@ -222,4 +222,5 @@ problem-file_windows = Den Namen { $path } lässt Windows nicht zu; bitte benenn
 problem-file_picture = Das Bild { $path } ist beschädigt oder größer als 50 Megapixel; speichern Sie es verkleinert neu
 problem-file_metadata = Mit { $path } werden auch diese Angaben aus den Dateieigenschaften öffentlich: { $detail }
 problem-file_unchecked = Die Dateieigenschaften von { $path } ließen sich nicht lesen; prüfen Sie, ob sie Personen oder Orte nennen
+problem-file_workbook = { $path } enthält eine eingebettete Excel-Arbeitsmappe, etwa hinter einem Diagramm. Alle ihre Blätter werden öffentlich; eine PDF-Datei enthält sie nicht
 problem-file_password = { $path } enthält anscheinend ein Kennwort; veröffentlichen Sie die Datei nur, wenn es sich um ein Beispiel handelt

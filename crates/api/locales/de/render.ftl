@@ -437,5 +437,5 @@ yes = ja
 no = nein
 edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: kreisnetz veröffentlichen { $path }
 edit-again = Erneut bearbeiten? [J/n]
-publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen software.xlsx. Einen Eintrag schreiben: kreisnetz neu ART
+publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen konzept.pdf. Einen Eintrag schreiben: kreisnetz neu ART
 publish-next-alone = Weiter: kreisnetz web · kreisnetz exportieren site ORDNER · kreisnetz einladen

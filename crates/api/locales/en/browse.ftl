@@ -155,4 +155,4 @@ help-topic-all =
     More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 man-topic-all = ALL COMMANDS
-first-step = Begin with your own software list: kreisnetz publish software.xlsx --starter
+first-step = Share a first document, with the starter content: kreisnetz publish konzept.pdf --starter

@@ -20,8 +20,8 @@ help-examples-doctor =
     kreisnetz doctor --pre https://kreisnetz.kreis.example
 
 help-examples-publish =
-    kreisnetz publish software.xlsx
-    kreisnetz publish katalog/ --dry-run
+    kreisnetz publish konzept.pdf
+    kreisnetz publish software.xlsx --dry-run
 
 help-examples-withdraw =
     kreisnetz withdraw rufbus --reason mistake

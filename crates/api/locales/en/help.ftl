@@ -95,13 +95,14 @@ help-command-doctor =
 help-command-publish =
     kreisnetz publish [PATH…]: show what would become public, ask, and sign it
 
-    PATH is a TOML file, a folder of them, a table (.xlsx, .ods, .csv) or a
-    publiccode.yml. The first publication includes your profile.
+    PATH is a document (.pdf, .docx, .odt, .md, .pptx, .odp), a TOML file, a folder
+    of either, a list of software (.xlsx, .ods, .csv) or a publiccode.yml.
 
+      --title, --type, --task, --licence   answer the questions about a document
       --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
                            amount (D=yearly,thousands,net), a row (17=no), a cell
                            (C17=TEXT), sheet=NAME, headings=3 or encoding=cp850
-      --starter            also mirror the built-in directory of 27 products
+      --starter            also publish the built-in list of 165 solutions
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm that your unchanged entries are still accurate

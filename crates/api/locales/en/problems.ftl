@@ -195,4 +195,5 @@ problem-file_windows = Windows refuses the name { $path }; please rename it with
 problem-file_picture = the picture { $path } is damaged or has more than 50 megapixels; save it again, in a smaller size
 problem-file_metadata = the properties of { $path } become public with it: { $detail }
 problem-file_unchecked = the properties of { $path } could not be read; check whether they name persons or places
+problem-file_workbook = { $path } contains an Excel workbook, for example behind a chart. All its sheets become public; a PDF file does not contain them
 problem-file_password = { $path } seems to contain a password; publish it only if that is an example

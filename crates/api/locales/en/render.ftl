@@ -447,5 +447,5 @@ yes = yes
 no = no
 edit-kept = Your text is kept. To publish it later: kreisnetz publish { $path }
 edit-again = Edit it again? [Y/n]
-publish-what = Name what to publish, such as: kreisnetz publish software.xlsx. To write an entry: kreisnetz new KIND
+publish-what = Name what to publish, such as: kreisnetz publish konzept.pdf. To write an entry: kreisnetz new KIND
 publish-next-alone = Next: kreisnetz web · kreisnetz export site FOLDER · kreisnetz invite

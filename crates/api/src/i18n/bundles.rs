@@ -23,7 +23,7 @@ macro_rules! locale {
 }
 
 /// The embedded Fluent files, each as `(name, English text, German text)`.
-pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "approval" "backup" "browse" "bundle" "examples" "charter" "cli" "connect" "doctor" "edit" "entry" "errors" "failures" "fields" "handover" "health" "help" "hints" "mail" "man" "mirror" "office" "paper" "pictures" "problems" "recall" "recovery" "render" "service" "serving" "succession" "table" "task" "web" "typing");
+pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "approval" "backup" "browse" "bundle" "examples" "charter" "cli" "connect" "doctor" "document" "edit" "entry" "errors" "failures" "fields" "handover" "health" "help" "hints" "mail" "man" "mirror" "office" "paper" "pictures" "problems" "recall" "recovery" "render" "service" "serving" "succession" "table" "task" "web" "typing");
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));

@@ -29,8 +29,8 @@ pub struct OverviewData {
     /// Pending decisions and the messages of the last 90 days, most urgent first. Messages that
     /// were already read are included.
     pub news: Vec<InboxItem>,
-    /// Whether this node has a publisher, and no member has published an adoption.
-    pub needs_inventory: bool,
+    /// Whether this node has a publisher, and no member has published more than its profile.
+    pub needs_first_entry: bool,
 }
 
 impl Document for OverviewData {

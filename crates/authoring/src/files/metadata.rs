@@ -63,6 +63,20 @@ pub(super) fn find(format: FileFormat, bytes: &[u8]) -> Option<Vec<String>> {
     )
 }
 
+/// Whether an office document contains a workbook. A chart that was pasted from Excel brings all
+/// sheets of its workbook along.
+pub(super) fn embeds_workbook(bytes: &[u8]) -> bool {
+    let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(bytes)) else {
+        return false;
+    };
+    (0..archive.len()).any(|index| {
+        archive.by_index_raw(index).is_ok_and(|member| {
+            let name = String::from_utf8_lossy(member.name_raw());
+            name.contains("/embeddings/") && name.contains(".xls")
+        })
+    })
+}
+
 fn exif(bytes: &[u8]) -> Vec<String> {
     let exif = exif::Reader::new().read_from_container(&mut Cursor::new(bytes));
     let fields = exif.iter().flat_map(exif::Exif::fields);

@@ -1,4 +1,4 @@
-//! `publish`: signs TOML files, tables and `publiccode.yml` files into the catalog.
+//! `publish`: signs documents, TOML files, tables and `publiccode.yml` files into the catalog.
 //!
 //! Signed entries are public, so every writing command shows its changes and asks first.
 
@@ -10,6 +10,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
 
+use self::document::Answers;
 use self::input::Input;
 use crate::args::parse_number;
 use crate::client::Client;
@@ -21,6 +22,7 @@ use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
+mod document;
 pub(super) mod input;
 
 /// Timeout for the node's response to `publish --wait`.
@@ -33,6 +35,8 @@ const IMPORT_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 pub(super) struct PublishArgs {
     #[arg(value_name = "PATH")]
     paths: Vec<PathBuf>,
+    #[command(flatten)]
+    answers: Answers,
     #[arg(long, value_name = "KEY=VALUE", conflicts_with_all = ["source", "from"], requires = "paths")]
     map: Vec<String>,
     #[arg(long, value_name = "NAME", conflicts_with = "from", requires = "paths")]
@@ -50,6 +54,7 @@ pub(super) struct PublishArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
     let node = handover::connect(session).await?;
     let mut input = Input::new(session)?;
+    let mut documents = Vec::new();
     match (&args.from, &args.source) {
         (Some(_), _) => {
             input.request.slugs = args
@@ -59,11 +64,19 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
                 .collect()
         }
         (None, Some(source)) => input.add_mirror(session, &args.paths, source)?,
-        (None, None) => args
-            .paths
-            .iter()
-            .try_for_each(|path| input.add(session, path))?,
+        (None, None) => {
+            for path in &args.paths {
+                documents.extend(input.add(session, path)?);
+            }
+        }
     }
+
+    args.answers.check_count(documents.len())?;
+    for document in &documents {
+        let draft = document::describe(session, &node, document, &args.answers).await?;
+        input.add_document(document, draft)?;
+    }
+
     args.map
         .iter()
         .try_for_each(|choice| input.choose(choice))?;

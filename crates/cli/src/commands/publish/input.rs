@@ -8,6 +8,7 @@ use kreisnetz_api::{
     ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
     PublishRequest, TableInput,
 };
+use kreisnetz_authoring::document::{self, Document};
 use kreisnetz_authoring::{draft_text, files, mirror, publiccode, table};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft, is_excluded};
@@ -63,22 +64,49 @@ impl Input {
         self.home.resolve(FOLDER).join(&self.staging).join(name)
     }
 
-    /// Adds a TOML file, a folder of them, a table or a `publiccode.yml`.
-    pub(crate) fn add(&mut self, session: &mut Session<'_>, path: &Path) -> Result<(), Failure> {
-        let name = path.display().to_string();
-        if session.as_user(path, || path.is_dir()) {
-            let paths = session
-                .as_user(path, || list_drafts(path))
-                .map_err(|error| io_failure(path, &error))?;
-            if paths.is_empty() {
-                return Err(Failure::new(ErrorCode::ImportInvalid)
-                    .detail("no_drafts")
-                    .with("file", name));
-            }
-            return paths
-                .iter()
-                .try_for_each(|path| self.add_toml(session, path, true));
+    /// Adds a TOML file, a folder of them, a table or a `publiccode.yml`. A document or a folder of
+    /// documents is returned instead, because its author has to describe it first.
+    pub(crate) fn add(
+        &mut self,
+        session: &mut Session<'_>,
+        path: &Path,
+    ) -> Result<Option<Document>, Failure> {
+        let open_document = |session: &Session<'_>| session.as_user(path, || Document::open(path));
+        if document::has_extension(path) {
+            return open_document(session).map(Some);
         }
+        if !session.as_user(path, || path.is_dir()) {
+            return self.add_file(session, path).map(|()| None);
+        }
+
+        let drafts = session
+            .as_user(path, || list_drafts(path))
+            .map_err(|error| io_failure(path, &error))?;
+        if drafts.is_empty() {
+            return open_document(session).map(Some);
+        }
+        for draft in &drafts {
+            self.add_toml(session, draft, true)?;
+        }
+        Ok(None)
+    }
+
+    /// Adds the draft that shares `document`, with a copy of its files.
+    pub(crate) fn add_document(
+        &mut self,
+        document: &Document,
+        mut draft: DraftText,
+    ) -> Result<(), Failure> {
+        let name = self.request.drafts.len().to_string();
+        let problems = document.stage(&self.home, &self.staged(&name))?;
+        self.problems.extend(problems);
+        draft.files = Some(format!("{}/{name}", self.staging));
+        self.request.drafts.push(draft);
+        Ok(())
+    }
+
+    fn add_file(&mut self, session: &mut Session<'_>, path: &Path) -> Result<(), Failure> {
+        let name = path.display().to_string();
         match extension(path).as_str() {
             "yml" | "yaml" => {
                 let (draft, problems) = convert(session, path)?;
@@ -105,7 +133,10 @@ impl Input {
             "zip" | "gz" | "tgz" | "tar" => Err(Failure::new(ErrorCode::MissingInput)
                 .detail("mirror_source")
                 .with("file", name)),
-            _ => self.add_toml(session, path, false),
+            "" | "toml" | "txt" => self.add_toml(session, path, false),
+            _ => Err(Failure::new(ErrorCode::ImportInvalid)
+                .detail("file_format")
+                .with("file", name)),
         }
     }
 
@@ -205,7 +236,7 @@ impl Input {
     /// Records the entries that the files now equal, so that a later `publish` of an unchanged file
     /// cannot revert somebody else's change. Failing only makes that `publish` ask for a fresh copy.
     pub(crate) async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
-        let drafts = self.request.drafts.iter().filter(|it| !it.is_partial);
+        let drafts = self.request.drafts.iter().filter(|draft| !draft.is_generated);
         let slugs = BTreeMap::from_iter(
             drafts.filter_map(|it| Some((it.slug.as_deref()?, absolute(&it.path)))),
         );
