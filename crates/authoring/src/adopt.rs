@@ -15,6 +15,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
+use kreisnetz_replica::derived::update::readable_entry;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject};
 
 use crate::desk::Values;
@@ -306,6 +307,10 @@ pub(crate) fn select(
         Some((_, adoption)) => sources.published(&adoption.slug)?,
         None => None,
     };
+    let before = match before {
+        Some(before) => Some(before),
+        None => adoption_of_predecessor(planner, &subject, values)?,
+    };
     let target = select_version(
         sources,
         view,
@@ -326,8 +331,42 @@ pub(crate) fn select(
     })
 }
 
+/// Returns our adoption of an entry that names `successor` as its successor. Adopting the successor
+/// moves that adoption, with its stage, costs and experience.
+///
+/// Returns `None` if `values` have another stage: the county then tries the successor beside the
+/// entry that it uses.
+fn adoption_of_predecessor(
+    planner: &Planner<'_>,
+    successor: &Subject,
+    values: &Values,
+) -> Result<Option<Entry>, Failure> {
+    let derived = &planner.view.derived;
+    let wanted = values.get("stage").and_then(|label| parse_stage(label));
+    for (subject, adoption) in derived.adoptions.by_adopter(planner.view.own()) {
+        let has_other_stage = wanted.is_some_and(|stage| stage != adoption.stage);
+        if adoption.is_product() || adoption.stage == Stage::Ended || has_other_stage {
+            continue;
+        }
+        let Some(known) = derived.publisher(&subject.0) else {
+            continue;
+        };
+
+        let adopted = readable_entry(known, subject, &planner.sources.store_view.reader)?;
+        let named = adopted.and_then(|(_, entry)| entry.asset()?.successor());
+        if named.is_some_and(|named| derived.resolve(&named) == *successor) {
+            return planner.sources.published(&adoption.slug);
+        }
+    }
+    Ok(None)
+}
+
 fn stage(request: &AdoptRequest) -> Option<Stage> {
-    Stage::from_value(STAGE.by_label(request.stage.as_deref()?)?.value)
+    parse_stage(request.stage.as_deref()?)
+}
+
+fn parse_stage(label: &str) -> Option<Stage> {
+    Stage::from_value(STAGE.by_label(label)?.value)
 }
 
 fn stage_of(entry: &Entry) -> Option<Stage> {
@@ -478,8 +517,13 @@ fn select_version(
             .with("version", version)
     })?;
     let uses_current = pinned.is_some() || request.update;
+    let subject = (publisher, reference.slug().clone());
     let (about, version) = match existing.filter(|_| !uses_current) {
-        // If the successor's entry has the same version and files, the adoption moves to it
+        // The adoption follows a handover. The county still runs the version that it had.
+        Some((about, version)) if view.derived.resolve(&about) != subject => {
+            (current, offered.and(version))
+        }
+        // If a successor county's entry has the same version and files, the adoption moves to it
         // automatically.
         Some((about, version)) if about.publisher() != publisher => {
             let is_copy = load_entry(sources, &about)?.is_some_and(|before| {
@@ -491,7 +535,6 @@ fn select_version(
         Some(existing) => existing,
         None => (current, pinned.unwrap_or(offered).map(str::to_owned)),
     };
-    let subject = (publisher, reference.slug().clone());
     let recalled = (view.derived.recalls_of(&subject, &view.membership))
         .any(|recall| recall.affects(version.as_deref().or(offered)));
     let asset = entry.asset();

@@ -168,14 +168,24 @@ fn resolve_source<'v>(
     if is_earlier(&old) || view.derived.successors(id).any(|id| id == view.own()) {
         return Ok(old);
     }
+
+    // Half a declared succession is a merger of counties in progress. Anything else is most likely
+    // the handover of a solution.
+    let succession = &view.derived.succession;
+    let is_half_declared = |old_ags, own_ags| {
+        succession.successors(&id).contains(&own_ags)
+            || succession.predecessors(&view.own()).any(|ags| ags == old_ags)
+    };
     match old.identity.ags().zip(ags) {
         Some((old, own)) if old == own => Err(failure(ErrorCode::NotFound, "old_catalog")),
-        Some((old, own)) if !old.is_municipality() && !own.is_municipality() => {
+        Some((old, own)) if is_half_declared(old, own) => {
             Err(failure(ErrorCode::Usage, "not_successor")
                 .with("old", old)
                 .with("own", own))
         }
-        _ => Err(failure(ErrorCode::Usage, "no_succession")),
+        _ => Err(failure(ErrorCode::Usage, "no_succession")
+            .with("old", old.slug())
+            .with("own", own.slug())),
     }
 }
 

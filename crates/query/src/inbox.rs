@@ -432,6 +432,7 @@ impl QueryView {
             recall: None,
             text: None,
             contract: None,
+            successor: None,
             stage: None,
             reason: None,
             other_users: Vec::new(),

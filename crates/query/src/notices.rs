@@ -17,7 +17,7 @@ use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{day_of, midnight, moment_of};
-use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher, Subject};
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher, Subject, in_use};
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;
@@ -59,8 +59,26 @@ impl QueryView {
                 ..self.message(kind, &name, Some(live.known), at, &key)
             }
         };
+
+        // With a successor, it no longer matters whether the old entry is supported.
         let losses = self.support_losses(&live, changed);
-        if !losses.is_empty() {
+        if let Some(target) = self.successor(&live)?
+            && let Some(successor) = self.known_solutions([&target].into_iter(), lang)?.pop()
+        {
+            let is_followed = target.0 == self.membership.own
+                || in_use(&self.derived, self.membership.own, &target).is_some();
+            let next = if is_followed {
+                format!("kreisnetz adopt {name} --stage ended")
+            } else {
+                format!("kreisnetz adopt {}", successor.reference)
+            };
+            let item = notice(InboxKind::HandedOver, changed, Some(successor.reference.clone()));
+            items.push(InboxItem {
+                successor: Some(successor),
+                next,
+                ..item
+            });
+        } else if !losses.is_empty() {
             let other_users = self.other_adopter_emails(subject)?;
             items.extend(losses.into_iter().map(|(kind, at, day)| InboxItem {
                 other_users: other_users.clone(),
@@ -83,6 +101,18 @@ impl QueryView {
             items.push(InboxItem { next, ..item });
         }
         Ok(items)
+    }
+
+    /// Returns the entry that `found` names as its successor, if that is on offer.
+    fn successor(&self, found: &ResolvedEntry<'_>) -> Result<Option<Subject>, Failure> {
+        let Some(reference) = found.entry.asset().and_then(|asset| asset.successor()) else {
+            return Ok(None);
+        };
+        let subject = self.derived.resolve(&reference);
+        let is_offered = self.valid_entry(&subject)?.is_some_and(|successor| {
+            !self.is_recalled(&successor)
+        });
+        Ok((is_offered && subject != found.subject()).then_some(subject))
     }
 
     /// Returns a notice if the publisher has recently ended a long silence during our adoption.

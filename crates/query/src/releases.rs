@@ -12,8 +12,9 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
-/// Fields that only describe an entry. Adopters are not notified when these change.
-const WORDING: [&str; 8] = [
+/// Fields whose change is no revision: they only describe an entry, or have a message of their own.
+const WORDING: [&str; 9] = [
+    "successor",
     "modified",
     "title",
     "summary",

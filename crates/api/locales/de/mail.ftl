@@ -102,6 +102,7 @@ mail-heading =
         [maintenance_ended] Eine Lösung, die wir nutzen oder erwägen, wird nicht mehr gewartet
         [maintenance_ending] Die Wartung einer Lösung, die wir nutzen oder erwägen, endet bald
         [publisher_silent] { $county } war längere Zeit nicht aktiv
+        [handed_over] { $county } hat den Nachfolger einer Lösung benannt, die wir nutzen oder erwägen
         [continued] { $county } führt eine Lösung fort, die wir nutzen oder erwägen
         [new_identity] { $county } ist dem Netz neu beigetreten
         [contract_ending] Einer unserer Verträge läuft aus
@@ -120,6 +121,7 @@ mail-contact = Für Rückfragen: { $contact }
 mail-to-do-recall = Bitte lassen Sie die IT prüfen, ob wir eine betroffene Version einsetzen.
 mail-to-do-contract_ending = Bitte prüfen Sie die Kündigungsfrist und ob der Vertrag verlängert oder neu vergeben werden soll.
 mail-to-do-request = Wenn Sie helfen können, antworten Sie bitte auf der Seite der Frage.
+mail-command = Unsere Nachnutzung stellt die IT mit diesem Befehl um: { $command }
 mail-submitted =
     { $count ->
         [one] Ein Vorschlag wartet auf die Freigabe

@@ -12,6 +12,8 @@ notice-maintenance_ended = Die Wartung von { $entry } endete am { $day }.
 notice-maintenance_ending = Die Wartung von { $entry } endet am { $day }.
 notice-publisher_silent = { $name }, der Herausgeber von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
 notice-publisher_returned = { $name }, der Herausgeber von { $entry }, ist wieder im Netz aktiv. Davor stammte die letzte hier bekannte Veröffentlichung vom { $day }. Bitte fragen Sie dort nach, ob neue Fassungen echt sind, bevor Sie sie einsetzen.
+notice-handed_over = { $name } hat für { $entry } einen Nachfolger benannt: { $successor }.
+notice-with-command = { $text } So stellen Sie um: { $command }
 notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-new_identity = { $name } veröffentlicht { $entry } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
 other-users = Weitere Nachnutzer: { $mailboxes }
@@ -24,6 +26,7 @@ inbox-what-maintenance_ended = Wartung beendet
 inbox-what-maintenance_ending = Wartung endet
 inbox-what-publisher_silent = Herausgeber inaktiv
 inbox-what-publisher_returned = Herausgeber nach langer Pause aktiv
+inbox-what-handed_over = Nachfolger benannt
 inbox-what-continued = fortgeführt
 inbox-what-new_identity = neue Identität
 inbox-what-revised = überarbeitet
@@ -34,6 +37,7 @@ web-news-label-maintenance_ended = Wartung beendet
 web-news-label-maintenance_ending = Wartung endet
 web-news-label-publisher_silent = Herausgeber inaktiv
 web-news-label-publisher_returned = Herausgeber nach langer Pause aktiv
+web-news-label-handed_over = Nachfolger benannt
 web-news-label-continued = Vom Rechtsnachfolger fortgeführt
 web-news-label-new_identity = Neue Identität
 web-news-label-revised = Überarbeitet
@@ -60,8 +64,12 @@ error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren I
 hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
 error-usage-not_successor = { $name } und Ihr Kreis nennen einander nicht als Rechtsvorgänger und Rechtsnachfolger, oder einer von beiden ist kein unbestrittenes Mitglied
 hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
-error-usage-no_succession = { $name } ist weder Rechtsvorgänger noch eine frühere Identität Ihres Kreises
-hint-usage-no_succession = Nur Kreise haben Rechtsnachfolger, und Partner haben keine früheren Identitäten.
+error-usage-no_succession = --from gilt nur für Rechtsvorgänger und frühere Identitäten Ihres Kreises; { $name } ist keines von beiden
+hint-usage-no_succession =
+    um eine Lösung zu übernehmen, laden Sie ihre Dateien: kreisnetz herunterladen { $old }/NAME
+    veröffentlichen Sie sie als eigenen Eintrag: kreisnetz neu Lösung
+    danach trägt { $name } mit kreisnetz bearbeiten NAME ein: successor = "{ $own }/NAME"
+    alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
 warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig wären oder ihr Name vergeben ist: { $where }
 warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder Rechtsnachfolger als Sie. Übertragen Sie diese mit kreisnetz bearbeiten county; sonst werden Verweise nicht weitergeleitet
 warning-files_not_taken_over = Veröffentlicht, aber die Dateien konnten noch nicht abgerufen oder gespeichert werden: { $where }. Wiederholen Sie den Befehl später; eine neue Identität muss dafür unter Umständen erst aufgenommen sein

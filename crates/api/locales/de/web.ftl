@@ -118,6 +118,7 @@ web-version = Version { $value }
 web-actions = Aktionen zu diesem Eintrag
 web-action-use = Interesse oder Nutzung melden
 web-action-update = Unsere Nutzung ändern oder beenden
+web-action-follow = Unsere Nutzung auf den Nachfolger übertragen
 web-action-answer = Antworten
 web-action-change = Ändern
 web-action-release = Neue Version veröffentlichen

@@ -102,6 +102,7 @@ mail-heading =
         [maintenance_ended] A solution that we use or consider is no longer maintained
         [maintenance_ending] Maintenance of a solution that we use or consider ends soon
         [publisher_silent] { $county } has not been active for some time
+        [handed_over] { $county } has named the successor of a solution that we use or consider
         [continued] { $county } continues a solution that we use or consider
         [new_identity] { $county } has joined the network anew
         [contract_ending] One of our contracts ends
@@ -120,6 +121,7 @@ mail-contact = For questions: { $contact }
 mail-to-do-recall = Please have IT check whether we run an affected version.
 mail-to-do-contract_ending = Please check the period of notice, and decide whether to extend or to tender.
 mail-to-do-request = If you can help, please answer on the page of the question.
+mail-command = IT can update our adoption with this command: { $command }
 mail-submitted =
     { $count ->
         [one] A proposal awaits approval

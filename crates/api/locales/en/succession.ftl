@@ -12,6 +12,8 @@ notice-maintenance_ended = The maintenance of { $entry } ended on { $day }.
 notice-maintenance_ending = The maintenance of { $entry } ends on { $day }.
 notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
 notice-publisher_returned = { $name }, the publisher of { $entry }, has signed again. Before that, its last signature known here was from { $day }. Ask there whether new versions are genuine before you use them.
+notice-handed_over = { $name } has handed { $entry } over to a successor: { $successor }.
+notice-with-command = { $text } To follow: { $command }
 notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
 notice-new_identity = { $name } now publishes { $entry } under a new identity. Our adoption now counts there.
 other-users = Other users: { $mailboxes }
@@ -24,6 +26,7 @@ inbox-what-maintenance_ended = maintenance ended
 inbox-what-maintenance_ending = maintenance ending
 inbox-what-publisher_silent = publisher silent
 inbox-what-publisher_returned = publisher back after a long silence
+inbox-what-handed_over = handed over
 inbox-what-continued = continued
 inbox-what-new_identity = new identity
 inbox-what-revised = revised
@@ -34,6 +37,7 @@ web-news-label-maintenance_ended = Maintenance ended
 web-news-label-maintenance_ending = Maintenance ending
 web-news-label-publisher_silent = Publisher silent
 web-news-label-publisher_returned = Publisher back after a long silence
+web-news-label-handed_over = Handed over
 web-news-label-continued = Continued by a successor
 web-news-label-new_identity = New identity
 web-news-label-revised = Revised
@@ -60,8 +64,12 @@ error-not_found-old_catalog = this node holds no catalog of an earlier identity 
 hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise import a bundle or a backup that has its catalog.
 error-usage-not_successor = { $name } and your county do not name each other as predecessor and successor, or one of them is not an undisputed member
 hint-usage-not_successor = { $name } publishes successors = ["{ $own }"] in its entry county, and you publish predecessors = ["{ $old }"] in yours
-error-usage-no_succession = { $name } is neither a predecessor of your county nor an earlier identity of it
-hint-usage-no_succession = Only counties have successors, and partners have no earlier identities.
+error-usage-no_succession = --from is only for a legal predecessor or an earlier identity of your county, and { $name } is neither
+hint-usage-no_succession =
+    to take over a solution, get its files: kreisnetz download { $old }/SLUG
+    publish it as your own entry: kreisnetz new asset
+    then { $name } adds this with kreisnetz edit SLUG: successor = "{ $own }/SLUG"
+    all its users get a message with the command that follows it
 warning-not_taken_over = not taken over, because they would be invalid in your catalog or their name is taken: { $where }
 warning-lineage_lost = the old identity named other predecessors or successors than you do; copy them with kreisnetz edit county, or references will not follow
 warning-files_not_taken_over = published, but the files could not be fetched or saved yet: { $where }. Repeat this command later; a new identity may have to be admitted first

@@ -122,6 +122,7 @@ web-version = Version { $value }
 web-actions = Actions for this entry
 web-action-use = Report interest or use
 web-action-update = Update or end our use
+web-action-follow = Move our use to the successor
 web-action-answer = Answer
 web-action-change = Change
 web-action-release = Release a version

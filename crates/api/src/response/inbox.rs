@@ -54,6 +54,9 @@ pub struct InboxItem {
     /// What helps to decide on a contract that ends. `overview` leaves out this, `about_title` and
     /// `contact`.
     pub contract: Option<ContractNotice>,
+    /// The entry that an adopted one was handed over to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor: Option<crate::KnownSolution>,
     /// Stage of an adoption.
     pub stage: Option<Stage>,
     /// Additional detail, such as the reason for a withdrawal. Its meaning depends on `what`:
@@ -121,6 +124,8 @@ pub enum InboxKind {
     MaintenanceEnding,
     /// The publisher of an adopted entry has signed nothing for 30 days.
     PublisherSilent,
+    /// The publisher of an adopted entry has named another entry as its successor.
+    HandedOver,
     /// An adopted entry has moved to the county that succeeded its publisher.
     Continued,
     /// The county behind an adopted entry now publishes under a new identity.
@@ -180,6 +185,7 @@ impl InboxKind {
             Self::MaintenanceEnded => "maintenance_ended",
             Self::MaintenanceEnding => "maintenance_ending",
             Self::PublisherSilent => "publisher_silent",
+            Self::HandedOver => "handed_over",
             Self::Continued => "continued",
             Self::NewIdentity => "new_identity",
             Self::Revised => "revised",

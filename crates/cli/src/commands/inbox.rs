@@ -127,6 +127,13 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
             ],
         )),
         InboxKind::NewVersion => recalls::release_notes(screen.language, item),
+        InboxKind::HandedOver => {
+            let values = args![
+                "text" => notices::text(screen.language, item)?,
+                "command" => translate(screen.language, &item.next),
+            ];
+            Some(screen.language.text("notice-with-command", &values))
+        }
         _ => notices::text(screen.language, item),
     });
     let held_back = (items.iter()).filter_map(|item| notices::held_back(screen.language, item));

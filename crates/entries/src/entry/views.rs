@@ -251,6 +251,8 @@ impl<'a> AssetView<'a> {
         features: langs;
         standards: texts;
         maintained_until: date;
+        /// Returns the asset that takes the place of this one.
+        successor: reference;
         /// Returns the prerequisites for adopting the asset.
         requirements: lang;
 

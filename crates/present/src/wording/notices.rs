@@ -41,6 +41,14 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if item.what == InboxKind::ContractEnding {
         return Some(contract(language, item));
     }
+    if let (Some(successor), Some(publisher)) = (&item.successor, &item.publisher) {
+        let values = args![
+            "name" => &publisher.name,
+            "entry" => entry_name(language, item.title.as_ref(), &item.reference),
+            "successor" => solution::with_maker(&successor.title, successor.maker.as_ref()),
+        ];
+        return Some(language.text("notice-handed_over", &values));
+    }
     if let (Some(text), Some(publisher)) = (&item.text, &item.publisher) {
         let values =
             args!["name" => &publisher.name, "text" => quoted(language, text, QUOTE_CHARS_MAX)];

@@ -132,6 +132,15 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
             ui.href("/edit/answer", [("ref", item.reference.as_str())]),
         ));
     }
+    if let Some(successor) = &item.successor
+        && item.next.ends_with(&successor.reference)
+        && ui.can_edit()
+    {
+        return Some(Link::new(
+            ui.say("web-action-follow"),
+            ui.href("/edit/use", [("ref", successor.reference.as_str())]),
+        ));
+    }
     let is_about_use = match item.what {
         InboxKind::Refused => false,
         what => what.needs_decision(),
@@ -173,6 +182,10 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
         InboxKind::ConfirmDue | InboxKind::Continued | InboxKind::NewIdentity => {
             Some(vec![command("web-command-adopt")])
         }
+        InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
+            ui.say("web-news-command"),
+            [item.next.clone()],
+        )]),
         _ => None,
     }
 }
