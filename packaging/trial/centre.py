@@ -30,7 +30,7 @@ def statuses(options=""):
 
 def all_have_the_catalogs():
     for name in COUNTIES:
-        expect("celle/kuubu", f"kreisnetz --home @{name} search ehrenamt", seconds=120)
+        expect("celle/heidehelfer", f"kreisnetz --home @{name} search ehrenamt", seconds=120)
 
 
 def start():

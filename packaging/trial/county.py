@@ -28,8 +28,8 @@ def prepare():
             {founder(name)} init --found --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
-            cp -r {REPOSITORY}/testnet/content/uelzen/kuubu{{,.toml}} /srv/{name}
-            sed -i '1i repository = "https://git.example.org/{name}/kuubu"' /srv/{name}/kuubu.toml
+            cp -r {REPOSITORY}/testnet/content/uelzen/heidehelfer{{,.toml}} /srv/{name}
+            sed -i '1i repository = "https://git.example.org/{name}/heidehelfer"' /srv/{name}/heidehelfer.toml
         """)
         peer = sh(rf"EDITOR=cat {founder(name)} edit node 2>/dev/null | grep -om1 '12D3\w*'")
         addresses += f" --trustee /srv/{name}/home/identity.cbor --address {name}=/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"
@@ -38,4 +38,4 @@ def prepare():
     for name in FOUNDERS:
         sh(f"{founder(name)} charter take charter.cbor; systemd-run --unit {name} --service-type notify {founder(name)} run")
     for name in FOUNDERS:
-        expect("success", f"{founder(name)} publish /srv/{name}/kuubu.toml; echo success")
+        expect("success", f"{founder(name)} publish /srv/{name}/heidehelfer.toml; echo success")

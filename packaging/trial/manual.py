@@ -14,7 +14,7 @@ PARTS = re.compile(
     r"^#+ (?P<heading>[^\n]+)|^ *```(?P<language>\w*)\n(?P<block>.*?)```|`(?P<inline>[^`]+)`", re.MULTILINE | re.DOTALL
 )
 PLACEHOLDERS = {
-    "REF REF": "coesfeld/kuubu celle/kuubu", "REF…": "coesfeld/kuubu", "REF": "coesfeld/kuubu",
+    "REF REF": "coesfeld/heidehelfer celle/heidehelfer", "REF…": "coesfeld/heidehelfer", "REF": "coesfeld/heidehelfer",
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
 # Sections that are not about the package. The process tests in crates/cli cover them.

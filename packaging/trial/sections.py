@@ -27,9 +27,9 @@ def section(*headings):
 def publishes():
     """Checks that another county receives this node's next publication."""
     title = f"Portal {time.monotonic_ns() % 10000}"
-    sh(f"""sed -i 's/^title = .*/title = "{title}"/' kuubu.toml""")
-    expect("success", "kreisnetz publish kuubu.toml --yes; echo success")
-    expect(title, f"{founder('celle')} show uelzen/kuubu")
+    sh(f"""sed -i 's/^title = .*/title = "{title}"/' heidehelfer.toml""")
+    expect("success", "kreisnetz publish heidehelfer.toml --yes; echo success")
+    expect(title, f"{founder('celle')} show uelzen/heidehelfer")
 
 @contextmanager
 def settings_put_back():
@@ -79,10 +79,10 @@ def joining(text):
     sh("""echo 'network.private_ranges = ["127.0.0.0/8"]' >/etc/kreisnetz/conf.d/trial.toml""")
     text.commands[:0] = [f"sudo {command}" for command in text.recipe]
     text.run(INVITATION=invitation())
-    expect("kuubu", "kreisnetz search ehrenamt")
+    expect("heidehelfer", "kreisnetz search ehrenamt")
     for name in FOUNDERS:
         expect("success", f"{founder(name)} vouch uelzen; echo success")
-    sh("cp -r /srv/celle/kuubu* .")
+    sh("cp -r /srv/celle/heidehelfer* .")
     publishes()
 
 @section("Users, files and settings", "Firewall and proxy")
@@ -167,8 +167,8 @@ def several_counties(text):
 @section("Everyday work")
 def everyday(text):
     text.commands.remove("sudo kreisnetz new asset")  # It would wait in the editor.
-    sh("sed '/^files = /,/^]/d' /srv/celle/kuubu.toml >termine.toml; kreisnetz publish termine.toml --yes")
-    text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="kuubu")
+    sh("sed '/^files = /,/^]/d' /srv/celle/heidehelfer.toml >termine.toml; kreisnetz publish termine.toml --yes")
+    text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer")
     sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
 
 @section("Importing your inventory")
@@ -196,7 +196,7 @@ def web_server(text):
     edit = f"https://{HOST}/edit/ -H 'Remote-User: landrat'"
     try:
         text.run()
-        expect("kuubu", f"{CURL} --fail --location 'https://{HOST}/entries?q=ehrenamt'")
+        expect("heidehelfer", f"{CURL} --fail --location 'https://{HOST}/entries?q=ehrenamt'")
         expect("HTTP/1.1 401", f"{CURL} {edit}")
         expect("m.muster", f"{CURL} --fail {edit} --user m.muster:geheim", seconds=0)
         sh("systemctl stop kreisnetz")
@@ -220,7 +220,7 @@ def static_site(text):
         expect("kept", f"{CURL} {address}/katalog/other.txt", seconds=0)
         reader = "kreisnetz --home /srv/reader"
         sh(f"{reader} connect {address}/katalog/ --yes")
-        expect("celle/kuubu", f"{reader} search ehrenamt", seconds=0)
+        expect("celle/heidehelfer", f"{reader} search ehrenamt", seconds=0)
 
 @section("A live page")
 def public_page(text):
@@ -271,7 +271,7 @@ def machine_lost(text):
     lose()
     text.commands += without_backup
     text.run()
-    expect("celle/kuubu", "kreisnetz search ehrenamt")
+    expect("celle/heidehelfer", "kreisnetz search ehrenamt")
     publishes()
 
 @section("Status reports a foreign head")
@@ -284,7 +284,7 @@ def foreign_head(text):
     expect("Heads signed elsewhere", "kreisnetz status")
     assert "Acknowledged" in text.run()
     # The snapshot does not know what the file was last based on, so `publish` advises this.
-    sh("kreisnetz edit kuubu >kuubu.toml")
+    sh("kreisnetz edit heidehelfer >heidehelfer.toml")
     publishes()
 
 @section("For trustees")

@@ -42,7 +42,7 @@ def a_reload_keeps_the_process_and_changes_the_log_level():
     debug = f"journalctl -q -o json -p debug..debug _PID={before}"
     assert sh(debug) == ""
     sh("umask 077; kreisnetz config set --system log.level trace; systemctl reload kreisnetz")
-    expect("MESSAGE", f"systemctl restart goslar; kreisnetz search kuubu; {debug}")
+    expect("MESSAGE", f"systemctl restart goslar; kreisnetz search heidehelfer; {debug}")
     sh("echo nonsense >/etc/kreisnetz/conf.d/faulty.toml")
     sh("systemctl reload kreisnetz", exits=(1,))
     sh("rm /etc/kreisnetz/conf.d/faulty.toml; kreisnetz config set --system log.level info; systemctl reload kreisnetz")

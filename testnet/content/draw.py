@@ -21,13 +21,13 @@ ICONS = {
     "bulb": "M19 32c0-4-5-6-5-13a10 10 0 0 1 20 0c0 7-5 9-5 13zM20 38h8",
 }
 LOGOS = {
-    "uelzen/kuubu": ("talk", ORANGE),
-    "coesfeld/landraeume-software": ("house", GREEN),
-    "bernkastel-wittlich/planbar-fahrbar-software": ("bus", BLUE),
-    "vorpommern-greifswald/digitallotse-handbuch": ("compass", "#27566b"),
-    "coesfeld/digital-fit-lernmaterial": ("laptop", "#7a3fa0"),
+    "uelzen/heidehelfer": ("talk", ORANGE),
+    "coesfeld/raumkauz-software": ("house", GREEN),
+    "bernkastel-wittlich/tourenspatz-software": ("bus", BLUE),
+    "vorpommern-greifswald/lotsen-handbuch": ("compass", "#27566b"),
+    "coesfeld/klickmut-lernmaterial": ("laptop", "#7a3fa0"),
     "potsdam-mittelmark/wasser-lernstationen": ("drop", "#1383a8"),
-    "bernkastel-wittlich/maker-mobil-werkstattplan": ("bulb", "#a8730a"),
+    "bernkastel-wittlich/werkstattplan": ("bulb", "#a8730a"),
 }
 
 
@@ -95,13 +95,13 @@ def offers():
         x = 40 + 301 * n
         body += box(x, 216, 278, 318, stroke=LINE) + box(x + 12, 228, 254, 170, tint, 6) + icon(symbol, x + 79, 253, 120, colour)
         body += text(x + 20, 438, title, 22, INK, 700) + text(x + 20, 466, note, 17, SOFT) + box(x + 20, 488, 220, 8, LINE, 4) + box(x + 20, 504, 150, 8, LINE, 4)
-    return window("kuubu", "talk", ORANGE, "Was möchten Sie lernen?", body)
+    return window("Heidehelfer", "talk", ORANGE, "Was möchten Sie lernen?", body)
 
 
 def nearby():
     items = [("Nähkurs", "Dorfgemeinschaftshaus"), ("Obstbäume schneiden", "Streuobstwiese"), ("Plattdeutsch", "Bücherei")]
     pins = "".join(pin(x, y, ORANGE, str(n + 1)) for n, (x, y) in enumerate([(540, 320), (790, 360), (660, 250)]))
-    return window("kuubu", "talk", ORANGE, "Angebote in Ihrer Nähe", rows(items, ORANGE) + landscape(pins))
+    return window("Heidehelfer", "talk", ORANGE, "Angebote in Ihrer Nähe", rows(items, ORANGE) + landscape(pins))
 
 
 def new_offer():
@@ -111,7 +111,7 @@ def new_offer():
         body += text(68, y, label, 17, SOFT, 700) + box(68, y + 10, 504, 46, WASH, 8, LINE) + text(84, y + 40, value, 19)
     body += button(68, 464, 220, "Angebot einstellen", ORANGE) + box(624, 150, 296, 386, "#fbe3d6") + icon("talk", 682, 200, 180, ORANGE)
     body += text(772, 430, "Wer etwas kann,", 22, INK, 700, "middle") + text(772, 460, "bietet es an.", 22, INK, 700, "middle")
-    return window("kuubu", "talk", ORANGE, "Wissen anbieten", body)
+    return window("Heidehelfer", "talk", ORANGE, "Wissen anbieten", body)
 
 
 def calendar():
@@ -121,14 +121,14 @@ def calendar():
     for day, y, height, title in [(0, 214, 90, "Krabbelgruppe"), (0, 420, 96, "Chor"), (1, 300, 130, "Nähkurs"), (2, 214, 170, "Coworking"), (3, 390, 126, "Vorstand")]:
         body += box(50 + 176 * day, y, 156, height, "#dcefe6", 8) + text(64 + 176 * day, y + 30, title, 18, GREEN, 700)
     body += box(754, 270, 156, 150, GREEN, 8) + text(768, 300, "Ihre Buchung", 18, "#fff", 700) + text(768, 326, "14 bis 18 Uhr", 17, "#fff")
-    return window("LandRäume", "house", GREEN, "Saal im Dorfgemeinschaftshaus", body + line("M41 200h878", LINE, 1))
+    return window("Raumkauz", "house", GREEN, "Saal im Dorfgemeinschaftshaus", body + line("M41 200h878", LINE, 1))
 
 
 def tour():
     items = [("8:10 Kirchplatz", "2 Fahrgäste steigen zu"), ("8:25 Ärztehaus", "1 Fahrgast mit Rollator"), ("8:45 Bahnhof", "Anschluss um 8:56")]
     route = line("M540 320 610 450 790 360 660 250", BLUE, 6)
     route += "".join(pin(x, y, BLUE, str(n + 1)) for n, (x, y) in enumerate([(540, 320), (610, 450), (660, 250)]))
-    return window("PlanBar & FahrBar", "bus", BLUE, "Fahrten am Dienstag", rows(items, BLUE) + landscape(route))
+    return window("Tourenspatz", "bus", BLUE, "Fahrten am Dienstag", rows(items, BLUE) + landscape(route))
 
 
 def render(path, width, height, drawing):
@@ -143,10 +143,10 @@ def render(path, width, height, drawing):
 for asset, (symbol, colour) in LOGOS.items():
     render(f"{asset}/logo.png", 192, 192, box(0, 0, 192, 192, colour, 0) + icon(symbol, 12, 12, 168))
 for path, draw in {
-    "uelzen/kuubu/angebote.png": offers,
-    "uelzen/kuubu/karte.png": nearby,
-    "uelzen/kuubu/anbieten.png": new_offer,
-    "coesfeld/landraeume-software/belegung.png": calendar,
-    "bernkastel-wittlich/planbar-fahrbar-software/fahrten.png": tour,
+    "uelzen/heidehelfer/angebote.png": offers,
+    "uelzen/heidehelfer/karte.png": nearby,
+    "uelzen/heidehelfer/anbieten.png": new_offer,
+    "coesfeld/raumkauz-software/belegung.png": calendar,
+    "bernkastel-wittlich/tourenspatz-software/fahrten.png": tour,
 }.items():
     render(path, 960, 600, draw())

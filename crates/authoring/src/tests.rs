@@ -542,11 +542,11 @@ async fn publishing_an_asset_includes_its_files() {
     let [uelzen] = network(["uelzen"]);
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content/uelzen");
     fs::copy(
-        content.join("kuubu.toml"),
-        uelzen.drafts().join("kuubu.toml"),
+        content.join("heidehelfer.toml"),
+        uelzen.drafts().join("heidehelfer.toml"),
     )
     .unwrap();
-    let named = uelzen.stage("kuubu").0;
+    let named = uelzen.stage("heidehelfer").0;
     let none = uelzen.authoring.publish(named).await.unwrap_err();
     assert!(
         none.problems()
@@ -555,14 +555,14 @@ async fn publishing_an_asset_includes_its_files() {
         "{:?}",
         none.problems()
     );
-    fs::create_dir(uelzen.drafts().join("kuubu")).unwrap();
+    fs::create_dir(uelzen.drafts().join("heidehelfer")).unwrap();
 
-    for file in fs::read_dir(content.join("kuubu")).unwrap() {
+    for file in fs::read_dir(content.join("heidehelfer")).unwrap() {
         let file = file.unwrap();
 
         fs::copy(
             file.path(),
-            uelzen.drafts().join("kuubu").join(file.file_name()),
+            uelzen.drafts().join("heidehelfer").join(file.file_name()),
         )
         .unwrap();
     }
@@ -572,16 +572,16 @@ async fn publishing_an_asset_includes_its_files() {
         .await
         .unwrap()
         .data;
-    let kuubu = response
+    let heidehelfer = response
         .changes
         .iter()
-        .find(|change| change.reference == "uelzen/kuubu")
+        .find(|change| change.reference == "uelzen/heidehelfer")
         .unwrap();
-    assert!(kuubu.files.len() == fs::read_dir(content.join("kuubu")).unwrap().count());
+    assert!(heidehelfer.files.len() == fs::read_dir(content.join("heidehelfer")).unwrap().count());
     uelzen.undo().await.unwrap();
     assert_eq!(
         uelzen.undo().await.unwrap().changes[0].files,
-        kuubu.files,
+        heidehelfer.files,
         "undo names the files that come back"
     );
 }

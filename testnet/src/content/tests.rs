@@ -177,11 +177,11 @@ fn detects_drafts_that_refer_to_other_counties() {
     assert_eq!(
         waiting,
         [
-            "coesfeld/evaluation-kuubu",
-            "bernkastel-wittlich/landraeume",
-            "bernkastel-wittlich/nachnutzung-landraeume",
-            "vorpommern-greifswald/kuubu",
-            "vorpommern-greifswald/nachnutzung-kuubu",
+            "coesfeld/evaluation-heidehelfer",
+            "bernkastel-wittlich/nachnutzung-raumkauz",
+            "bernkastel-wittlich/raumkauz",
+            "vorpommern-greifswald/heidehelfer",
+            "vorpommern-greifswald/nachnutzung-heidehelfer",
         ]
     );
 }
@@ -192,12 +192,13 @@ fn copying_a_draft_includes_its_asset_files() {
     load_drafts("uelzen")
         .unwrap()
         .iter()
-        .find(|draft| draft.slug == "kuubu")
+        .find(|draft| draft.slug == "heidehelfer")
         .unwrap()
         .copy_to(drafts.path())
         .unwrap();
     let copied: Table =
-        toml::from_str(&fs::read_to_string(drafts.path().join("kuubu.toml")).unwrap()).unwrap();
-    assert_eq!(copied["title"].as_str(), Some("kuubu"));
-    assert!(drafts.path().join("kuubu/einfuehrung.md").is_file());
+        toml::from_str(&fs::read_to_string(drafts.path().join("heidehelfer.toml")).unwrap())
+            .unwrap();
+    assert_eq!(copied["title"].as_str(), Some("Heidehelfer"));
+    assert!(drafts.path().join("heidehelfer/einfuehrung.md").is_file());
 }

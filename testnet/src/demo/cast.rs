@@ -2,8 +2,8 @@
 
 /// The county that publishes the demo's main entry.
 pub(super) const AUTHOR: &str = "uelzen";
-pub(super) const SLUG: &str = "kuubu";
-pub(super) const REFERENCE: &str = "uelzen/kuubu";
+pub(super) const SLUG: &str = "heidehelfer";
+pub(super) const REFERENCE: &str = "uelzen/heidehelfer";
 pub(super) const VERSION: &str = "2.1.0";
 /// The county that finds and adopts the demo's main entry.
 pub(super) const READER: &str = "luechow-dannenberg";

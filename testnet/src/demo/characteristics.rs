@@ -39,7 +39,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
     Characteristic {
         name: "2 people",
-        command: &["show", "bernkastel-wittlich/planbar-fahrbar"],
+        command: &["show", "bernkastel-wittlich/tourenspatz"],
         check: |output| {
             expect_listed(
                 &output["reports_list"],
@@ -50,20 +50,20 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     Characteristic {
         name: "3 strategy",
         command: &["show", "vorpommern-greifswald/digitalstrategie"],
-        check: |output| expect_listed(&output["tasks_list"][0]["solutions"], "uelzen/kuubu"),
+        check: |output| expect_listed(&output["tasks_list"][0]["solutions"], "uelzen/heidehelfer"),
     },
     Characteristic {
         name: "4 skills",
-        command: &["show", "coesfeld/digital-fit-lernmaterial"],
-        check: |output| expect_listed(&output["related_list"], "coesfeld/digital-fit-werkstatt"),
+        command: &["show", "coesfeld/klickmut-lernmaterial"],
+        check: |output| expect_listed(&output["related_list"], "coesfeld/klickmut-werkstatt"),
     },
     Characteristic {
         name: "5 trials",
-        command: &["show", "uelzen/kuubu"],
+        command: &["show", "uelzen/heidehelfer"],
         check: |output| {
             expect_listed(
                 &output["reports_list"],
-                "vorpommern-greifswald/kuubu-erprobung",
+                "vorpommern-greifswald/heidehelfer-erprobung",
             )
         },
     },
@@ -76,27 +76,27 @@ const CHARACTERISTICS: [Characteristic; 10] = [
             "--kind",
             "service,asset",
         ],
-        check: |output| expect_hit(output, "bernkastel-wittlich/planbar-fahrbar"),
+        check: |output| expect_hit(output, "bernkastel-wittlich/tourenspatz"),
     },
     Characteristic {
         name: "7 transfer",
-        command: &["show", "coesfeld/landraeume-software"],
+        command: &["show", "coesfeld/raumkauz-software"],
         check: |output| expect_non_empty(output, "adopters_list"),
     },
     Characteristic {
         name: "8 support",
-        command: &["show", "luechow-dannenberg/suche-planbar-fahrbar"],
+        command: &["show", "luechow-dannenberg/suche-tourenspatz"],
         check: |output| {
             expect_listed(
                 &output["tasks_list"][0]["solutions"],
-                "bernkastel-wittlich/planbar-fahrbar-software",
+                "bernkastel-wittlich/tourenspatz-software",
             )
         },
     },
     Characteristic {
         name: "9 findings",
         command: &["search", "--kind", "report", "--where", "type=evaluation"],
-        check: |output| expect_hit(output, "coesfeld/evaluation-kuubu"),
+        check: |output| expect_hit(output, "coesfeld/evaluation-heidehelfer"),
     },
     Characteristic {
         name: "10 funding",

@@ -21,7 +21,9 @@ const IMPORTERS: [&str; 2] = ["bernkastel-wittlich", "coesfeld"];
 pub(super) fn start_alone(story: &mut Story) -> Result<String, StepError> {
     let publish = [story.text("publish", "veroeffentlichen"), "--yes"];
     story.show_lines(AUTHOR, &[&publish[..], &[&inventory(AUTHOR)]].concat(), 1)?;
-    let found = story.node(AUTHOR)?.json(&["show", "enaio"], STALL_MAX)?;
+    let found = story
+        .node(AUTHOR)?
+        .json(&["show", "aktenwerk"], STALL_MAX)?;
     if pluck_strings(&found["adopters_list"], "stage") != ["operation"] {
         return Err(unexpected("a product in operation", found.to_string()));
     }

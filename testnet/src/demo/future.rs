@@ -58,8 +58,8 @@ fn visit(story: &mut Story) -> Result<String, StepError> {
     network.start(&all)?;
     Ok(story
         .text(
-            "kuubu is still there, byte for byte. Other counties have kept the catalog and the files.",
-            "kuubu ist noch da, Byte für Byte. Andere Kreise haben den Katalog und die Dateien aufbewahrt.",
+            "Heidehelfer is still there, byte for byte. Other counties have kept the catalog and the files.",
+            "Heidehelfer ist noch da, Byte für Byte. Andere Kreise haben den Katalog und die Dateien aufbewahrt.",
         )
         .to_owned())
 }
@@ -94,9 +94,12 @@ fn look(story: &mut Story) -> Result<(), StepError> {
     let found = story.node(LATECOMER)?.json(&search, STALL_MAX)?;
     let hit = &found["items"][0];
     if hit["ref"] != REFERENCE || !hit["silent_since"].is_string() {
-        return Err(unexpected("kuubu of a silent county", hit.to_string()));
+        return Err(unexpected(
+            "Heidehelfer of a silent county",
+            hit.to_string(),
+        ));
     }
-    let target = tempfile::Builder::new().prefix("kuubu-").tempdir();
+    let target = tempfile::Builder::new().prefix("heidehelfer-").tempdir();
     let target = target.map_err(Failure::at_file(std::env::temp_dir()))?;
     let download = [story.text("download", "herunterladen"), REFERENCE];
     let to = ["--to", &target.path().to_string_lossy()];

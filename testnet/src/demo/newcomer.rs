@@ -10,7 +10,7 @@ use crate::wait::STALL_MAX;
 use crate::{content, join};
 
 /// The products that the spreadsheets name for electronic records.
-const E_AKTE_PRODUCTS: [&str; 3] = ["VIS-Suite", "d.velop documents", "enaio"];
+const E_AKTE_PRODUCTS: [&str; 3] = ["Aktenwerk", "Registra", "Vorgang Plus"];
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
@@ -29,8 +29,8 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     )?;
     story.step(
         [
-            "5. Lüchow-Dannenberg joins, adopts kuubu with its files, and tells the others what it pays.",
-            "5. Lüchow-Dannenberg tritt bei, übernimmt kuubu samt Dateien und teilt den anderen die Kosten mit.",
+            "5. Lüchow-Dannenberg joins, adopts Heidehelfer with its files, and tells the others what it pays.",
+            "5. Lüchow-Dannenberg tritt bei, übernimmt Heidehelfer samt Dateien und teilt den anderen die Kosten mit.",
         ],
         adopt,
     )
@@ -66,7 +66,7 @@ fn see_costs(story: &mut Story) -> Result<String, StepError> {
     story.show(READER, &search)?;
     let (node, language) = (story.node(READER)?, story.text("en", "de"));
     let found = node.json(&[&search[..], &["--lang", language]].concat(), STALL_MAX)?;
-    expect_hit(&found, REFERENCE).map_err(|actual| unexpected("kuubu as a hit", actual))?;
+    expect_hit(&found, REFERENCE).map_err(|actual| unexpected("Heidehelfer as a hit", actual))?;
     story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 13)?;
     let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
     let users = pluck_strings(&shown["adopters_list"], "stage");
@@ -122,8 +122,8 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
         })?;
     Ok(story
         .text(
-            "Uelzen now counts two counties that use kuubu.",
-            "Uelzen zählt jetzt zwei Kreise, die kuubu nachnutzen.",
+            "Uelzen now counts two counties that use Heidehelfer.",
+            "Uelzen zählt jetzt zwei Kreise, die Heidehelfer nachnutzen.",
         )
         .to_owned())
 }

@@ -87,7 +87,7 @@ fn search(url: &str) -> io::Result<String> {
     stream.set_read_timeout(Some(STALL_MAX))?;
     write!(
         stream,
-        "GET /entries?q=kuubu HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
+        "GET /entries?q=heidehelfer HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
     )?;
     let mut page = String::new();
     stream.read_to_string(&mut page)?;

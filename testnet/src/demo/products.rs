@@ -10,7 +10,7 @@ use crate::wait::STALL_MAX;
 /// The county that offers to run the product for others.
 const OPERATOR: &str = "coesfeld";
 /// A product that all three spreadsheets name.
-const PRODUCT: &str = "nextcloud";
+const PRODUCT: &str = "dateihafen";
 
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     let drafts = story.member(OPERATOR)?.home.join(crate::node::DRAFTS);
@@ -23,7 +23,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
         READER,
         &[
             "adopt",
-            "product/nextcloud/nextcloud",
+            "product/hafenwerk/dateihafen",
             "--stage",
             "operation",
             "--yes",
@@ -40,8 +40,8 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             let expected = (
                 users,
                 vec![
-                    "coesfeld/betrieb-nextcloud",
-                    "coesfeld/unterlagen-nextcloud",
+                    "coesfeld/betrieb-dateihafen",
+                    "coesfeld/unterlagen-dateihafen",
                 ],
             );
             if found == expected {
@@ -53,7 +53,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
 
     story.show(READER, &["show", PRODUCT])?;
     Ok(story.text(
-        format!("Nextcloud is one solution with {users} users, their prices, an operator and papers to copy."),
-        format!("Nextcloud ist eine Lösung mit {users} Kreisen, ihren Preisen, einem Betreiber und Unterlagen."),
+        format!("Dateihafen is one solution with {users} users, their prices, an operator and papers to copy."),
+        format!("Dateihafen ist eine Lösung mit {users} Kreisen, ihren Preisen, einem Betreiber und Unterlagen."),
     ))
 }

@@ -44,8 +44,8 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     )?;
     story.step(
         [
-            "11. Uelzen recalls the old version of kuubu. Only Lüchow-Dannenberg knows that it runs that version.",
-            "11. Uelzen ruft die alte Version von kuubu zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
+            "11. Uelzen recalls the old version of Heidehelfer. Only Lüchow-Dannenberg knows that it runs that version.",
+            "11. Uelzen ruft die alte Version von Heidehelfer zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
         ],
         recall,
     )?;
@@ -96,11 +96,11 @@ fn recall(story: &mut Story) -> Result<String, StepError> {
     let [reason, all_clear] = story.text(
         [
             "Example: the login can be bypassed.",
-            "Example: the fault was not in kuubu.",
+            "Example: the fault was not in Heidehelfer.",
         ],
         [
             "Beispiel: Die Anmeldung lässt sich umgehen.",
-            "Beispiel: Der Fehler lag nicht in kuubu.",
+            "Beispiel: Der Fehler lag nicht in Heidehelfer.",
         ],
     );
     let command = ["recall", SLUG, "--versions", VERSION, "--yes"];
@@ -109,9 +109,9 @@ fn recall(story: &mut Story) -> Result<String, StepError> {
     let command = [&command[..], &["--all-clear", all_clear]].concat();
     story.node(AUTHOR)?.json_retrying(&command, STALL_MAX)?;
     Ok(story.text(
-        format!("Lüchow-Dannenberg is warned of kuubu {VERSION}. Uelzen then gives the all-clear."),
+        format!("Lüchow-Dannenberg is warned of Heidehelfer {VERSION}. Uelzen then gives the all-clear."),
         format!(
-            "Lüchow-Dannenberg ist vor kuubu {VERSION} gewarnt. Danach gibt Uelzen Entwarnung."
+            "Lüchow-Dannenberg ist vor Heidehelfer {VERSION} gewarnt. Danach gibt Uelzen Entwarnung."
         ),
     ))
 }

@@ -21,8 +21,8 @@ use crate::node::{CallError, Node};
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::{STALL_MAX, STALLS_MAX, retry};
 
-const SLUG: &str = "kuubu-schulung";
-const REFERENCE: &str = "uelzen/kuubu-schulung";
+const SLUG: &str = "heidehelfer-schulung";
+const REFERENCE: &str = "uelzen/heidehelfer-schulung";
 /// Directory of the draft, relative to the content directory.
 const FOLDER: &str = "carry/uelzen";
 /// Directory of the asset's files, as named in the draft.

@@ -18,7 +18,7 @@ use crate::terminal::Terminal;
 
 /// The asset's draft. Its files are generated in the `MATERIAL` directory.
 const DRAFT: &str = "carry/uelzen";
-const SLUG: &str = "kuubu-schulung";
+const SLUG: &str = "heidehelfer-schulung";
 const MATERIAL: &str = "material";
 const BYTES: u64 = 50_000_000;
 const LARGE_BYTES: u64 = 200_000_000;

@@ -5,11 +5,10 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::assets::{adopt, wait_known};
 use crate::portals::get;
-use crate::town::{COUNTIES, Node, Town, copy_home, free_port, wait_for};
+use crate::town::{COUNTIES, CommandOutput, Node, Town, copy_home, free_port, wait_for};
 
-const KUUBU: &str = "uelzen/kuubu";
+const HEIDEHELFER: &str = "uelzen/heidehelfer";
 
 /// Copies a county's self-contained demo drafts to a node.
 fn copy_demo_content(node: &Node, county: &str) {
@@ -37,8 +36,14 @@ fn set(node: &Node, key: &str, value: &str) {
     node.run(&["config", "set", key, value]).ok();
 }
 
+fn adopt(node: &Node, extra: &[&str]) -> CommandOutput {
+    let mut arguments = vec!["adopt", HEIDEHELFER, "--yes", "--no-input", "--json"];
+    arguments.extend(extra);
+    node.run(&arguments)
+}
+
 fn copies(node: &Node) -> Value {
-    node.run(&["show", KUUBU, "--json"]).json()["data"]["copies"]["confirmed"].take()
+    node.run(&["show", HEIDEHELFER, "--json"]).json()["data"]["copies"]["confirmed"].take()
 }
 
 fn wait_copies(node: &Node, count: u64) {
@@ -50,14 +55,18 @@ fn wait_copies(node: &Node, count: u64) {
 #[track_caller]
 fn assert_found_as_silent(node: &Node) {
     // The index lags behind `show`, and recounts the adopters in the background.
-    wait_for(&format!("kuubu as a top hit at {}", node.slug), || {
-        let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
-        let hits = found["data"]["items"].as_array().unwrap();
-        let is_silent_kuubu = |hit: &Value| hit["ref"] == KUUBU && hit["silent_since"].is_string();
-        hits.len() > 6 && hits[..3].iter().any(is_silent_kuubu)
-    });
+    wait_for(
+        &format!("Heidehelfer as a top hit at {}", node.slug),
+        || {
+            let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
+            let hits = found["data"]["items"].as_array().unwrap();
+            let is_silent_entry =
+                |hit: &Value| hit["ref"] == HEIDEHELFER && hit["silent_since"].is_string();
+            hits.len() > 6 && hits[..3].iter().any(is_silent_entry)
+        },
+    );
     assert!(
-        node.run(&["show", KUUBU])
+        node.run(&["show", HEIDEHELFER])
             .ok()
             .stdout
             .contains("silent since")
@@ -69,9 +78,9 @@ fn assert_listed_as_silent(port: u16) {
     let (_, _, page) = get(port, "/entries?q=ehrenamt", &["-H", "Accept-Language: de"]);
     let (_, hits) = page.split_once("class=\"list hits\"").unwrap();
     let mut first = hits.split("<li").skip(1).take(3);
-    let is_silent_kuubu =
-        |hit: &str| hit.contains("/uelzen/kuubu\"") && hit.contains("inaktiv seit");
-    assert!(first.any(is_silent_kuubu), "{hits}");
+    let is_silent_entry =
+        |hit: &str| hit.contains("/uelzen/heidehelfer\"") && hit.contains("inaktiv seit");
+    assert!(first.any(is_silent_entry), "{hits}");
 }
 
 #[test]
@@ -96,7 +105,9 @@ fn content_remains_available_after_original_hosts_go_offline() {
         node.wait_ready();
         node.publish();
     }
-    wait_known(&[&town.nodes[adopter]]);
+    wait_for("the entry at the adopter", || {
+        town.nodes[adopter].run(&["show", HEIDEHELFER]).code == 0
+    });
     adopt(
         &town.nodes[adopter],
         &["--stage", "operation", "--operating-model", "self-hosted"],
@@ -135,7 +146,9 @@ fn content_remains_available_after_original_hosts_go_offline() {
         if days == 30 {
             town.nodes[adopter].start();
             wait_for("the new steward to hold the files", || {
-                let shown = town.nodes[survivor].run(&["show", KUUBU, "--json"]).json();
+                let shown = town.nodes[survivor]
+                    .run(&["show", HEIDEHELFER, "--json"])
+                    .json();
                 let files = &shown["data"]["files"];
                 files["bytes"].is_u64() && files["held_bytes"] == files["bytes"]
             });
@@ -158,7 +171,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
         });
         let mut newcomer = town.nodes.pop().unwrap();
         wait_for("all catalogs at the new node", || {
-            let shown = newcomer.run(&["show", KUUBU, "--json"]).json();
+            let shown = newcomer.run(&["show", HEIDEHELFER, "--json"]).json();
             let counts = &shown["data"]["adopters"];
             (counts["confirmed"] == 1 || counts["unconfirmed"] == 1)
                 && newcomer.search("ehrenamt").len() > 6

@@ -139,47 +139,50 @@ fn search_ranks_the_expected_entry_first() {
     world.publish(
         LUECHOW,
         vec![adoption(
-            "kuubu",
-            &world.entry_ref(UELZEN, "kuubu"),
+            "heidehelfer",
+            &world.entry_ref(UELZEN, "heidehelfer"),
             "operation",
         )],
     );
     let catalogs = world.view(demo::DAYS);
     for (words, first) in [
-        ("ehrenamtliche", "uelzen/kuubu"),
-        // kuubu matches only one of the words, so its adoptions count for less.
+        ("ehrenamtliche", "uelzen/heidehelfer"),
+        // Heidehelfer matches only one of the words, so its adoptions count for less.
         ("Senioren einsam", "loerrach/fit-fuer-die-zukunft"),
-        ("was kostet kuubu?", "uelzen/kuubu"),
+        ("was kostet Heidehelfer?", "uelzen/heidehelfer"),
         (
             "wir brauchen etwas, damit Vereine Helfer finden",
-            "uelzen/kuubu",
+            "uelzen/heidehelfer",
         ),
-        ("Landkreis Uelzen kuubu", "uelzen/kuubu"),
-        ("kuubu Vorpommern-Greifswald", "vorpommern-greifswald/kuubu"),
-        ("uelzen/kuubu-portal", "uelzen/kuubu-portal"),
-        ("Coesfeld LandRäume", "coesfeld/landraeume"),
+        ("Landkreis Uelzen Heidehelfer", "uelzen/heidehelfer"),
+        (
+            "Heidehelfer Vorpommern-Greifswald",
+            "vorpommern-greifswald/heidehelfer",
+        ),
+        ("uelzen/heidehelfer-portal", "uelzen/heidehelfer-portal"),
+        ("Coesfeld Raumkauz", "coesfeld/raumkauz"),
     ] {
         assert_eq!(shown(&search(&catalogs, words))[0], first, "{words}");
     }
     let task = search(&catalogs, "Ehrenamtsbörse").data.task.unwrap();
-    assert_eq!(task.used[0].entry.reference, "uelzen/kuubu");
+    assert_eq!(task.used[0].entry.reference, "uelzen/heidehelfer");
 }
 
 #[test]
 fn related_entries_are_collapsed_into_one_result() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
-    let found = search(&catalogs, "LandRäume");
+    let found = search(&catalogs, "Raumkauz");
     let of_it: Vec<_> = references(&found)
         .into_iter()
-        .filter(|name| name.contains("landraeume"))
+        .filter(|name| name.contains("raumkauz"))
         .collect();
-    assert_eq!(of_it, ["coesfeld/landraeume-software"]);
+    assert_eq!(of_it, ["coesfeld/raumkauz-software"]);
 
     for facet in ["kind", "publisher", "topic", "type"] {
         for value in &found.data.facets[facet] {
             let request = SearchRequest {
-                q: "LandRäume".to_owned(),
+                q: "Raumkauz".to_owned(),
                 facet: vec![format!("{facet}={}", value.value)],
                 ..SearchRequest::default()
             };
@@ -202,8 +205,8 @@ fn finds_entries_by_their_metadata() {
     let world = demo::world();
     let catalogs = world.view(demo::DAYS);
     for (words, expected) in [
-        ("Open Source Software", "coesfeld/landraeume-software"),
-        ("EUPL", "uelzen/kuubu"),
+        ("Open Source Software", "coesfeld/raumkauz-software"),
+        ("EUPL", "uelzen/heidehelfer"),
         ("NRW", "coesfeld/county"),
         (
             "Bayern Gesundheit",
@@ -212,11 +215,11 @@ fn finds_entries_by_their_metadata() {
         // These must match regardless of which catalog is indexed first.
         (
             "Modellregionen Erprobung",
-            "vorpommern-greifswald/kuubu-erprobung",
+            "vorpommern-greifswald/heidehelfer-erprobung",
         ),
         (
             "Modellregionen Erprobung",
-            "bernkastel-wittlich/planbar-fahrbar-erprobung",
+            "bernkastel-wittlich/tourenspatz-erprobung",
         ),
     ] {
         let found = search(&catalogs, words);

@@ -67,8 +67,8 @@ pub(super) fn assert_no_codes_in_page(address: &str, page: &Element) {
 fn german_output_contains_no_internal_codes() {
     let mut world = demo::world();
     for (ags, slug, stage) in [
-        (UELZEN, "kuubu", "interest"),
-        (COESFELD, "landraeume-software", "introduction"),
+        (UELZEN, "heidehelfer", "interest"),
+        (COESFELD, "raumkauz-software", "introduction"),
         (COESFELD, "huhu-plattform", "ended"),
     ] {
         let about = world.entry_ref(ags, slug);
@@ -77,15 +77,15 @@ fn german_output_contains_no_internal_codes() {
             vec![adoption(&format!("nutzung-{slug}"), &about, stage)],
         );
     }
-    world.withdraw(UELZEN, "kuubu", "recall");
-    world.withdraw(COESFELD, "landraeume-software", "replaced");
+    world.withdraw(UELZEN, "heidehelfer", "recall");
+    world.withdraw(COESFELD, "raumkauz-software", "replaced");
     let site = Site::new(&world, demo::DAYS);
     for address in [
         "/",
         "/new",
         "/ours",
         "/status",
-        "/entries/uelzen/kuubu",
+        "/entries/uelzen/heidehelfer",
         "/entries/luechow-dannenberg/nutzung-huhu-plattform",
     ] {
         assert_no_codes_in_page(address, &site.page(address, "de"));

@@ -15,17 +15,17 @@ use kreisnetz_testworld::entries::{adoption, asset, feedback, put};
 use kreisnetz_testworld::world::{LUECHOW, SUDERBURG, UELZEN, World};
 
 pub(super) const LOERRACH: &str = "08336";
-const KUUBU: &str = "/entries/uelzen/kuubu";
+const HEIDEHELFER: &str = "/entries/uelzen/heidehelfer";
 
 /// Publishes one hostile entry of each kind. Returns the URLs that show them.
 pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<String> {
     let name = county::find(ags).unwrap().slug();
-    let kuubu = world.entry_ref(UELZEN, "kuubu");
+    let heidehelfer = world.entry_ref(UELZEN, "heidehelfer");
     world.publish(
         ags,
         vec![
             asset("evil-asset", "Noch harmlos", "1"),
-            feedback("lob", &kuubu),
+            feedback("lob", &heidehelfer),
         ],
     );
     let adopted = world.entry_ref(ags, "evil-asset");
@@ -43,7 +43,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
             usize::MAX - entry.bytes().len(),
         )
     });
-    let mut targets = vec![("asset", kuubu)];
+    let mut targets = vec![("asset", heidehelfer)];
     targets.extend(
         models
             .iter()
@@ -109,13 +109,13 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
 
 /// Publishes three entries as a municipality with a hostile name.
 pub(super) fn publish_as_suderburg(world: &mut World) {
-    let kuubu = world.entry_ref(UELZEN, "kuubu");
+    let heidehelfer = world.entry_ref(UELZEN, "heidehelfer");
     world.publish(
         SUDERBURG,
         vec![
             asset("hilfe", "Hilfe im Ort", "1"),
-            adoption("nachnutzung", &kuubu, "operation"),
-            feedback("lob", &kuubu),
+            adoption("nachnutzung", &heidehelfer, "operation"),
+            feedback("lob", &heidehelfer),
         ],
     );
 }
@@ -139,7 +139,7 @@ fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
 
 /// Runs an attack and visits every page that it can affect.
 fn run_attack(world: &mut World, attack: Attack) -> Site {
-    let unrelated = |site: &Site| site.page("/entries/coesfeld/digital-fit-lernmaterial", "de");
+    let unrelated = |site: &Site| site.page("/entries/coesfeld/klickmut-lernmaterial", "de");
     let before = unrelated(&Site::new(world, demo::DAYS));
     let mut addresses = publish(world, LOERRACH, attack);
     addresses.extend(
@@ -153,8 +153,8 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
             "/ours.xlsx",
             "/ours.docx",
             "/publishers/uelzen",
-            KUUBU,
-            "/paper?ref=uelzen/kuubu",
+            HEIDEHELFER,
+            "/paper?ref=uelzen/heidehelfer",
             super::routes::COMPARISON,
         ]
         .map(str::to_owned),
@@ -167,7 +167,7 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
     }
     assert_eq!(before.one("main"), unrelated(&site).one("main"));
     // Hostile entries appear in lists and on other entries' pages only if they are valid.
-    for (address, minimum) in [("/entries?all=yes&publisher=loerrach", 7), (KUUBU, 1)] {
+    for (address, minimum) in [("/entries?all=yes&publisher=loerrach", 7), (HEIDEHELFER, 1)] {
         let page = site.page(address, "de");
         let count = local_links(&page)
             .filter(|link| link.contains("/evil-"))
@@ -224,10 +224,10 @@ fn survives_garbage_in_every_field() {
 #[test]
 fn escapes_member_names() {
     let mut world = World::new(UELZEN, &[UELZEN, SUDERBURG]);
-    world.publish(UELZEN, vec![asset("kuubu", "kuubu", "1")]);
+    world.publish(UELZEN, vec![asset("heidehelfer", "heidehelfer", "1")]);
     publish_as_suderburg(&mut world);
     let pages = Site::new(&world, 0).crawl(&["/"], "de", |link| !link.contains('&'));
-    for address in ["/map", "/new", "/entries", KUUBU] {
+    for address in ["/map", "/new", "/entries", HEIDEHELFER] {
         assert!(
             pages[address].text.contains("Gemeinde „=evil'><script>"),
             "{address}"

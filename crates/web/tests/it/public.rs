@@ -43,11 +43,11 @@ fn public_pages_use_neutral_wording() {
     for address in [
         "/",
         "/entries?q=ehrenamt",
-        "/entries/uelzen/kuubu",
+        "/entries/uelzen/heidehelfer",
         "/publishers/uelzen",
         "/publishers/luechow-dannenberg",
-        "/map?ref=uelzen/kuubu",
-        "/compare?ref=uelzen/kuubu&ref=loerrach/evil-asset",
+        "/map?ref=uelzen/heidehelfer",
+        "/compare?ref=uelzen/heidehelfer&ref=loerrach/evil-asset",
     ] {
         let page = get(address);
         assert!(page.all(".ours").is_empty(), "{address}");
@@ -85,7 +85,7 @@ fn public_view_hides_internal_entry_kinds() {
         ErrorCode::NotFound
     );
 
-    let typo = "uelzen/kuubuu";
+    let typo = "uelzen/heidehelferr";
     assert!(
         !world
             .view(0)

@@ -14,7 +14,7 @@ use kreisnetz_testworld::world::{LUECHOW, UELZEN, World};
 
 /// URL of a comparison page. No other page links to it.
 pub(super) const COMPARISON: &str =
-    "/compare?ref=uelzen/kuubu&ref=coesfeld/huhu-plattform&ref=coesfeld/landraeume-software";
+    "/compare?ref=uelzen/heidehelfer&ref=coesfeld/huhu-plattform&ref=coesfeld/raumkauz-software";
 
 #[test]
 fn crawls_all_routes_in_german() {
@@ -43,7 +43,7 @@ fn crawl_all_routes(language: &str, other: &str) {
         .keys()
         .filter_map(|address| address.split('?').next())
         .collect();
-    let routes = "/entries.xlsx /entries/uelzen/kuubu /entries/uelzen/kuubu.json \
+    let routes = "/entries.xlsx /entries/uelzen/heidehelfer /entries/uelzen/heidehelfer.json \
         /compare.xlsx /paper /paper.docx /publishers/uelzen /map \
         /map.xlsx /new /new.atom /ours /ours.xlsx /ours.docx /status /about /accessibility /easy /contribute \
         /licences.txt";
@@ -104,7 +104,7 @@ fn facet_counts_equal_the_number_of_hits() {
 fn total_equals_the_sum_of_the_tab_counts() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
-    for words in ["", "ehrenamt", "kuubu", "digital"] {
+    for words in ["", "ehrenamt", "heidehelfer", "digital"] {
         let counts = |kind: &str| -> Vec<usize> {
             let page = site.page(&format!("/entries?q={words}&kind={kind}"), "de");
             let number = |text: &str| text.trim_end_matches(" Treffer").parse().unwrap();
@@ -171,9 +171,9 @@ fn map_page_matches_its_spreadsheet_export() {
     let mut outlines = BTreeMap::new();
     for (query, count) in [
         ("", 8),
-        ("ref=uelzen/kuubu", 3),
+        ("ref=uelzen/heidehelfer", 3),
         ("land=03", 2),
-        ("ref=uelzen/kuubu&land=13", 1),
+        ("ref=uelzen/heidehelfer&land=13", 1),
         ("show=topic&ref=community&land=05", 1),
         ("land=02", 0),
     ] {

@@ -104,7 +104,7 @@ impl Site {
             node: None,
         };
         let file = kreisnetz_web::TextFile {
-            reference: "uelzen/kuubu".to_owned(),
+            reference: "uelzen/heidehelfer".to_owned(),
             path: path.to_owned(),
             text: text.map(str::to_owned),
         };
