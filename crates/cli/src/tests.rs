@@ -556,7 +556,7 @@ fn errors_for_missing_arguments_are_localised() {
     for (command, missing) in [
         ("export", "Ein Befehl"),
         ("import", "Die Datei"),
-        ("show", "Der Eintrag (etwa uelzen/kuubu)"),
+        ("show", "Der Eintrag (etwa uelzen/heidehelfer)"),
     ] {
         assert!(
             german(&[command]).starts_with(&format!("Fehler: {missing} fehlt\n")),

@@ -17,7 +17,7 @@ error-usage-values =
 error-usage-missing =
     { $missing ->
         [COMMAND] Ein Befehl
-        [REF] Der Eintrag (etwa uelzen/kuubu)
+        [REF] Der Eintrag (etwa uelzen/heidehelfer)
         [COUNTY] Der Kreis
         [FILE] Die Datei
         [KEY] Der Name der Einstellung

@@ -39,20 +39,20 @@ help-examples-list =
     kreisnetz liste andere uelzen
 
 help-examples-show =
-    kreisnetz zeige uelzen/kuubu
+    kreisnetz zeige uelzen/heidehelfer
     kreisnetz zeige uelzen
-    kreisnetz zeige https://kreis.example/entries/uelzen/kuubu
+    kreisnetz zeige https://kreis.example/entries/uelzen/heidehelfer
 
 help-examples-adopt =
-    kreisnetz nachnutzen uelzen/kuubu
-    kreisnetz nachnutzen uelzen/kuubu --stage Betrieb --cost-year 1.200
+    kreisnetz nachnutzen uelzen/heidehelfer
+    kreisnetz nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200
     kreisnetz nachnutzen --title TEVIS --vendor Kommunix --task terminvergabe
 
 help-examples-adoptions =
     kreisnetz nachnutzungen --newer
 
 help-examples-compare =
-    kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
+    kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
     kreisnetz vergleiche 1 3 -o vergleich.xlsx
 
 help-examples-paper =

@@ -8,7 +8,7 @@ help-top =
       abgleichen              die Kataloge aktualisieren
       liste                   nach Thema, Kreis, Datum oder Nutzung stöbern
       suche WORT…             alle Einträge durchsuchen
-      zeige EINTRAG           einen Eintrag (uelzen/kuubu) oder Kreis (uelzen)
+      zeige EINTRAG           Eintrag (uelzen/heidehelfer) oder Kreis (uelzen)
       vergleiche EINTRAG…     Einträge gegenüberstellen
       herunterladen EINTRAG   die Dateien eines Eintrags speichern
       seite                   all das im Browser nutzen
@@ -158,7 +158,7 @@ help-command-search =
     Rufbus, Bürgerbus. Sie gelten ab dem nächsten Start des Knotens.
 
 help-command-show =
-    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/kuubu oder kuubu@2.1.0
+    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer[@2.1.0]
 
     Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
     sind und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
@@ -178,7 +178,7 @@ help-command-adopt =
 
     Ohne --stage bekunden Sie zunächst nur Interesse. Ein erneuter Aufruf ändert
     nur die genannten Angaben und bestätigt den laufenden Betrieb. Eine ältere
-    Version geben Sie so an: uelzen/kuubu@2.0.0
+    Version geben Sie so an: uelzen/heidehelfer@2.0.0
 
     Ein Produkt ohne Eintrag nennen Sie mit --title und --vendor, auf Wunsch auch
     mit seiner Webseite. Ohne --stage gilt es als in Betrieb.
@@ -218,8 +218,8 @@ help-command-download =
                            des Eintrags
 
 help-examples-download =
-    kreisnetz herunterladen uelzen/kuubu
-    kreisnetz herunterladen uelzen/kuubu --to /tmp/kuubu
+    kreisnetz herunterladen uelzen/heidehelfer
+    kreisnetz herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
 
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander

@@ -13,8 +13,8 @@ help-command-recall =
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
                            --versions nur die, die diese Versionen nennen
 help-examples-recall =
-    kreisnetz rückruf kuubu --versions 2.1.0 --reason "Anmeldung umgehbar"
-    kreisnetz rückruf kuubu --all-clear "Fehlalarm, die Anmeldung ist sicher"
+    kreisnetz rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
+    kreisnetz rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/N]
 
 recall-all-versions = alle Versionen

@@ -62,9 +62,9 @@ hint-node_not_running-peers =
 hint-not_found-compare_counties =
     was ein Kreis anbietet: kreisnetz zeige KREIS
     wer teilnimmt: kreisnetz liste kreise
-    Einträge vergleichen, etwa: kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
+    Einträge vergleichen: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
 hint-usage-compare_number =
-    zum Beispiel: kreisnetz vergleiche uelzen/kuubu coesfeld/landraeume
+    zum Beispiel: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
     einen einzelnen Eintrag oder Kreis ansehen: kreisnetz zeige NAME
 hint-missing_input-init =
     zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html

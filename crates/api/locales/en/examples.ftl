@@ -39,20 +39,20 @@ help-examples-list =
     kreisnetz list others uelzen
 
 help-examples-show =
-    kreisnetz show uelzen/kuubu
+    kreisnetz show uelzen/heidehelfer
     kreisnetz show uelzen
-    kreisnetz show https://kreis.example/entries/uelzen/kuubu
+    kreisnetz show https://kreis.example/entries/uelzen/heidehelfer
 
 help-examples-adopt =
-    kreisnetz adopt uelzen/kuubu
-    kreisnetz adopt uelzen/kuubu --stage operation --cost-year 1200
+    kreisnetz adopt uelzen/heidehelfer
+    kreisnetz adopt uelzen/heidehelfer --stage operation --cost-year 1200
     kreisnetz adopt --title TEVIS --vendor Kommunix --task terminvergabe
 
 help-examples-adoptions =
     kreisnetz adoptions --newer
 
 help-examples-compare =
-    kreisnetz compare uelzen/kuubu coesfeld/landraeume
+    kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
     kreisnetz compare 1 3 -o comparison.xlsx
 
 help-examples-paper =

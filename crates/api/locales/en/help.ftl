@@ -8,7 +8,7 @@ help-top =
       sync                 refresh them
       list                 browse by topic, county, date or use
       search WORD…         search all entries
-      show REF             show an entry (uelzen/kuubu) or a county (uelzen)
+      show REF             show an entry (uelzen/heidehelfer) or county (uelzen)
       compare REF REF…     put entries side by side
       download REF         save the files of an entry
       web                  use all this in a browser
@@ -154,7 +154,7 @@ help-command-search =
     Rufbus, Bürgerbus. Restart the node to apply them.
 
 help-command-show =
-    kreisnetz show REF: show an entry, such as uelzen/kuubu or kuubu@2.1.0
+    kreisnetz show REF: show an entry, such as uelzen/heidehelfer[@2.1.0]
 
     The overview lists its users, reported costs, evaluation results and
     a contact.
@@ -211,8 +211,8 @@ help-command-download =
                            entry, in the current folder)
 
 help-examples-download =
-    kreisnetz download uelzen/kuubu
-    kreisnetz download uelzen/kuubu --to /tmp/kuubu
+    kreisnetz download uelzen/heidehelfer
+    kreisnetz download uelzen/heidehelfer --to /tmp/heidehelfer
 
 help-command-compare =
     kreisnetz compare REF REF…: compare 2 to 6 entries side by side

@@ -13,8 +13,8 @@ help-command-recall =
       --all-clear TEXT     lift the entry's recalls; with --versions, only those
                            that name these versions
 help-examples-recall =
-    kreisnetz recall kuubu --versions 2.1.0 --reason "Login can be bypassed"
-    kreisnetz recall kuubu --all-clear "False alarm, the login is safe"
+    kreisnetz recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
+    kreisnetz recall heidehelfer --all-clear "False alarm, the login is safe"
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/N]
 
 recall-all-versions = all versions

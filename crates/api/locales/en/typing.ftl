@@ -59,9 +59,9 @@ hint-node_not_running-peers =
 hint-not_found-compare_counties =
     to see what a county offers: kreisnetz show COUNTY
     to see who takes part: kreisnetz list counties
-    to compare entries, for example: kreisnetz compare uelzen/kuubu coesfeld/landraeume
+    to compare entries: kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
 hint-usage-compare_number =
-    for example: kreisnetz compare uelzen/kuubu coesfeld/landraeume
+    for example: kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
     to see one entry or county: kreisnetz show NAME
 hint-missing_input-init =
     for example: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/sheet.html

@@ -99,20 +99,24 @@ fn municipality_publishes_files_without_a_server() {
 
     // Two runs of the recipe, each from the same secret.
     fs::create_dir(folder.join("dist")).unwrap();
-    fs::write(folder.join("kuubu.toml"), DRAFT.replace("daten", "dist")).unwrap();
+    fs::write(
+        folder.join("heidehelfer.toml"),
+        DRAFT.replace("daten", "dist"),
+    )
+    .unwrap();
     for tag in ["v1.0.0", "v1.1.0"] {
         fs::write(folder.join("dist/app.txt"), tag).unwrap();
         let mut job = shell(release, &folder);
         let job = job.arg(tag).env("PUBLISHER_SECRET", &secret);
         let log = CommandOutput::from(job.output().unwrap()).ok().stdout;
-        assert!(log.contains("kuubu are held by: uelzen"), "{log}");
+        assert!(log.contains("heidehelfer are held by: uelzen"), "{log}");
     }
     let publisher = county.publisher(AGS);
     assert_eq!(publisher.get("conflict"), Some(&serde_json::Value::Null));
 
     // The third member has never run a node either.
     for (slug, file, content) in [
-        ("kuubu", "dist/app.txt", "v1.1.0"),
+        ("heidehelfer", "dist/app.txt", "v1.1.0"),
         ("karte", "daten/a.txt", "Karte"),
     ] {
         let mut download = third.command(&["get", &format!("{AGS}/{slug}"), PATIENT]);
