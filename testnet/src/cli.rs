@@ -23,8 +23,8 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Start nodes and their web pages on loopback, and publish the examples in `testnet/content`.
     Up(Up),
-    /// Watch a county find a solution, join the network and adopt the solution. The solution stays
-    /// available after its publisher is gone.
+    /// Watch a county find and adopt what another has built. The solution and the network outlive
+    /// their founder.
     Demo(Demo),
     /// Show the status of each node and the address of its web page.
     Status(Status),
@@ -81,8 +81,8 @@ pub(crate) struct Demo {
     pub(crate) exit: bool,
     /// Continue with a tour of more features.
     ///
-    /// The tour shows a recall, a 200 MB transfer under faults, and the ten characteristics
-    /// of the Smarte.Land.Regionen programme.
+    /// The tour shows a recall, a 200 MB transfer under faults, a block, and the ten
+    /// characteristics of the Smarte.Land.Regionen programme.
     #[arg(long)]
     pub(crate) tour: bool,
 }

@@ -12,6 +12,7 @@ mod pages;
 mod products;
 mod tour;
 mod transfer;
+mod trustees;
 
 use crate::failure::Failure;
 use crate::state::Folder;
@@ -25,10 +26,10 @@ const SEED: u64 = 42;
 /// Maximum number of terminal rows that the demo may print, not counting the tour.
 const ROWS_MAX: usize = 100;
 const OPENING: [&str; 2] = [
-    "With kreisnetz, German counties find and reuse each other's digital solutions, without a central\n\
-     operator. The nodes, counties and products here are real. Uses, prices and files are invented.",
-    "Mit kreisnetz finden Landkreise die digitalen Lösungen anderer Kreise und nutzen sie nach, ohne eine\n\
-     Zentrale. Knoten, Kreise und Produkte sind hier echt. Nutzung, Preise und Dateien sind erfunden.",
+    "With kreisnetz, a county without funding adopts what others have built, with no central operator.\n\
+     The nodes and counties here are real. Whatever has a price or a report is invented.",
+    "Mit kreisnetz nutzt ein Kreis ohne Förderung nach, was andere entwickelt haben, ganz ohne Zentrale.\n\
+     Knoten und Kreise sind hier echt. Alles, was einen Preis oder einen Bericht hat, ist erfunden.",
 ];
 
 /// Starts the network and runs the demo. Leaves the network running unless `options.exit` is set or
@@ -55,22 +56,11 @@ pub(crate) fn run(terminal: Terminal, options: &cli::Demo) -> Result<(), Failure
 }
 
 fn tell(story: &mut Story, options: &cli::Demo) -> Result<(), Failure> {
-    story.step(
-        [
-            "1. Uelzen starts alone, with the spreadsheet of the software that it uses.",
-            "1. Uelzen fängt allein an, mit der Tabelle seiner eingesetzten Software.",
-        ],
-        founding::start_alone,
-    )?;
-    story.step(
-        [
-            "2. Six counties join. Uelzen compares their check digits by phone and vouches for them.",
-            "2. Sechs Kreise treten bei. Uelzen gleicht die Prüfziffern am Telefon ab und bürgt für sie.",
-        ],
-        founding::admit_others,
-    )?;
+    founding::run(story)?;
     newcomer::run(story)?;
+    products::run(story)?;
     future::run(story)?;
+
     let story_rows = step::rows(story.text(OPENING[0], OPENING[1])) + story.rows();
     if options.tour {
         tour::run(story)?;

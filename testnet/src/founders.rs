@@ -3,19 +3,17 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use kreisnetz_catalog::charter::TRUSTEES_MAX;
+use kreisnetz_catalog::charter::{TESTNET_NAME, TRUSTEES_MAX};
 use kreisnetz_catalog::{Chain, CharterError, Terms, Trustee};
 use kreisnetz_identity::{Identity, NetworkId, PublisherId};
 
-const NAME: &str = "testnet";
-
 pub(crate) fn network_id(seed: u64) -> NetworkId {
-    NetworkId::derive(NAME, &u128::from(seed).to_be_bytes())
+    NetworkId::derive(TESTNET_NAME, &u128::from(seed).to_be_bytes())
 }
 
 /// Returns a placeholder charter for use before the founders' identities exist.
 pub(crate) fn unfounded(seed: u64) -> Chain {
-    Chain::unfounded(network_id(seed), NAME)
+    Chain::unfounded(network_id(seed), TESTNET_NAME)
 }
 
 /// Returns the first charter of the testnet, with `founders` and `others` as members.
@@ -36,7 +34,7 @@ pub(crate) fn charter(
         addresses,
     });
     let terms = Terms {
-        name: NAME.to_owned(),
+        name: TESTNET_NAME.to_owned(),
         trustees: founders.by_ref().take(TRUSTEES_MAX).collect(),
         further_members: founders.map(|it| it.publisher()).chain(others).collect(),
         ..Terms::default()

@@ -22,12 +22,17 @@ pub(crate) fn add(network: &mut Network, county: &str) -> Result<usize, Failure>
     let index = enrol(network, county)?;
     let result = set_up(network, index, &invitation);
     if result.is_err() {
-        network.stop(&[index])?;
-        let member = network.testnet.nodes.remove(index);
-        network.folder.remove_home(&member.slug)?;
-        network.folder.save(&network.testnet)?;
+        remove(network, index)?;
     }
     result.map(|()| index)
+}
+
+/// Stops a county's node, and deletes its home and its sheet.
+pub(crate) fn remove(network: &mut Network, index: usize) -> Result<(), Failure> {
+    network.stop(&[index])?;
+    let member = network.testnet.nodes.remove(index);
+    network.folder.remove_home(&member.slug)?;
+    Ok(network.folder.save(&network.testnet)?)
 }
 
 fn set_up(network: &mut Network, index: usize, invitation: &str) -> Result<(), Failure> {

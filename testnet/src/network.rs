@@ -137,8 +137,18 @@ impl Network {
         indices
     }
 
-    /// Publishes all example content, starting with the drafts that do not refer to other counties.
+    /// Publishes all example content. Drafts that refer to other counties come last.
     pub(crate) fn publish_content(&self) -> Result<(), Failure> {
+        for (index, member) in self.testnet.nodes.iter().enumerate() {
+            let node = self.node(member);
+            if index == 0 {
+                node.json_retrying(&["publish", "--starter", "--yes"], STALL_MAX)?;
+            }
+            if let Some(path) = content::inventory(&member.slug) {
+                node.json_retrying(&["publish", &path.to_string_lossy(), "--yes"], STALL_MAX)?;
+            }
+        }
+
         let mut counts = self.publish(&self.all(), |draft| !draft.has_foreign_references())?;
         self.wait_for_entries(&counts)?;
         let mut referring = Vec::new();

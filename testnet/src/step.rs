@@ -2,9 +2,10 @@
 
 use std::cell::Cell;
 
+use crate::content;
 use crate::failure::Failure;
 use crate::network::Network;
-use crate::node::{CallError, Node, no_timeout};
+use crate::node::{CallError, DRAFTS, Node, no_timeout};
 use crate::pty;
 use crate::state::Member;
 use crate::terminal::{Terminal, Tone};
@@ -105,6 +106,13 @@ impl Story {
         self.show_lines(county, arguments, LINES_MAX)
     }
 
+    /// Prints a command without running it. A path is shortened to its last part.
+    pub(crate) fn show_command(&self, county: &str, arguments: &[&str]) {
+        let words: Vec<&str> = arguments.iter().map(|word| without_folder(word)).collect();
+        let line = shorten(&format!("  {county} $ kreisnetz {}", shell_join(&words)));
+        self.print(&self.terminal.paint(Tone::Faint, &line));
+    }
+
     /// Like [`Self::show`], with a maximum number of output lines.
     pub(crate) fn show_lines(
         &self,
@@ -112,8 +120,7 @@ impl Story {
         arguments: &[&str],
         lines_max: usize,
     ) -> Result<(), StepError> {
-        let line = shorten(&format!("  {county} $ kreisnetz {}", shell_join(arguments)));
-        self.print(&self.terminal.paint(Tone::Faint, &line));
+        self.show_command(county, arguments);
         let node = self.node(county)?;
         let args = [arguments, no_timeout(arguments)].concat();
         let output = retry(STALL_MAX, CallError::is_transient, || {
@@ -134,6 +141,15 @@ impl Story {
         }
         if lines.len() > lines_max {
             self.print("    …");
+        }
+        Ok(())
+    }
+
+    /// Copies the drafts in the content's `folder` to the county's own drafts.
+    pub(crate) fn copy_drafts(&self, folder: &str, county: &str) -> Result<(), Failure> {
+        let drafts = self.member(county)?.home.join(DRAFTS);
+        for draft in content::load_drafts(folder)? {
+            draft.copy_to(&drafts)?;
         }
         Ok(())
     }
@@ -167,6 +183,14 @@ fn plain(line: &str) -> String {
 fn starts_hints(line: &str) -> bool {
     let line = plain(line);
     line.is_empty() || (line.starts_with(char::is_alphabetic) && line.contains(": kreisnetz "))
+}
+
+/// Returns the last part of an absolute path, and any other word unchanged.
+fn without_folder(word: &str) -> &str {
+    match word.rsplit_once('/') {
+        Some((_, name)) if word.starts_with('/') => name,
+        _ => word,
+    }
 }
 
 /// Cuts a line to the width of the terminal.

@@ -21,7 +21,9 @@ use crate::{PlanSources, files};
 
 /// The extensions of text documents and presentations. `.txt` is missing because Excel saves tables
 /// under it.
-const EXTENSIONS: [&str; 9] = ["pdf", "docx", "doc", "odt", "rtf", "md", "pptx", "ppt", "odp"];
+const EXTENSIONS: [&str; 9] = [
+    "pdf", "docx", "doc", "odt", "rtf", "md", "pptx", "ppt", "odp",
+];
 /// The role of a shared document among the files of its entry.
 const ROLE: &str = "main";
 
@@ -68,7 +70,9 @@ impl Document {
                 .with("file", &label)
         };
 
-        let absolute = path.canonicalize().map_err(|error| io_failure(path, &error))?;
+        let absolute = path
+            .canonicalize()
+            .map_err(|error| io_failure(path, &error))?;
         let Some((parent, name)) = absolute.parent().zip(absolute.file_name()) else {
             return Err(invalid("no_drafts"));
         };
@@ -140,7 +144,9 @@ impl Document {
 
         let mut files = take_list(&mut fields, "files");
         let text = |file: &Value, key| file.get(key).and_then(Value::as_str).map(str::to_owned);
-        let is_listed = files.iter().any(|file| text(file, "path").as_deref() == Some(&self.name));
+        let is_listed = files
+            .iter()
+            .any(|file| text(file, "path").as_deref() == Some(&self.name));
         if !is_listed {
             files.retain(|file| text(file, "role").as_deref() != Some(ROLE));
             files.insert(0, self.listing().into());
@@ -208,5 +214,9 @@ pub(crate) fn find(sources: &PlanSources, name: &str) -> Result<Option<Entry>, F
         let asset_type = entry.asset().and_then(|asset| asset.asset_type());
         asset_type != Some(AssetType::Software) && has_name(entry)
     });
-    Ok(if entries.len() == 1 { entries.pop() } else { None })
+    Ok(if entries.len() == 1 {
+        entries.pop()
+    } else {
+        None
+    })
 }

@@ -262,7 +262,10 @@ fn inspect(
         }
         return Ok(true);
     }
-    if bytes.as_ref().is_some_and(|bytes| metadata::embeds_workbook(bytes)) {
+    if bytes
+        .as_ref()
+        .is_some_and(|bytes| metadata::embeds_workbook(bytes))
+    {
         report(ProblemLevel::Warning, "file_workbook", "");
     }
     match bytes.and_then(|bytes| metadata::find(format, &bytes)) {

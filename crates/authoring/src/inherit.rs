@@ -174,7 +174,9 @@ fn resolve_source<'v>(
     let succession = &view.derived.succession;
     let is_half_declared = |old_ags, own_ags| {
         succession.successors(&id).contains(&own_ags)
-            || succession.predecessors(&view.own()).any(|ags| ags == old_ags)
+            || succession
+                .predecessors(&view.own())
+                .any(|ags| ags == old_ags)
     };
     match old.identity.ags().zip(ags) {
         Some((old, own)) if old == own => Err(failure(ErrorCode::NotFound, "old_catalog")),

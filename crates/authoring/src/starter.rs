@@ -223,5 +223,7 @@ fn insert_known(table: &mut Table, key: &str, text: &str) {
 
 /// Splits a cell at its semicolons.
 fn items(cell: &str) -> impl Iterator<Item = &str> {
-    cell.split(';').map(str::trim).filter(|item| !item.is_empty())
+    cell.split(';')
+        .map(str::trim)
+        .filter(|item| !item.is_empty())
 }

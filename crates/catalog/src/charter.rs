@@ -10,5 +10,5 @@ mod terms;
 mod version;
 
 pub use chain::{Approval, CHAIN_BYTES_MAX, Chain};
-pub use terms::{ADDRESSES_MAX, TRUSTEES_MAX, Terms, Trustee};
+pub use terms::{ADDRESSES_MAX, TESTNET_NAME, TRUSTEES_MAX, Terms, Trustee};
 pub use version::{CHARTER_BYTES_MAX, Charter, CharterError};

@@ -72,7 +72,11 @@ impl QueryView {
             } else {
                 format!("kreisnetz adopt {}", successor.reference)
             };
-            let item = notice(InboxKind::HandedOver, changed, Some(successor.reference.clone()));
+            let item = notice(
+                InboxKind::HandedOver,
+                changed,
+                Some(successor.reference.clone()),
+            );
             items.push(InboxItem {
                 successor: Some(successor),
                 next,
@@ -109,9 +113,9 @@ impl QueryView {
             return Ok(None);
         };
         let subject = self.derived.resolve(&reference);
-        let is_offered = self.valid_entry(&subject)?.is_some_and(|successor| {
-            !self.is_recalled(&successor)
-        });
+        let is_offered = self
+            .valid_entry(&subject)?
+            .is_some_and(|successor| !self.is_recalled(&successor));
         Ok((is_offered && subject != found.subject()).then_some(subject))
     }
 

@@ -3,6 +3,7 @@
 use kreisnetz_api::InboxKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
+use kreisnetz_catalog::charter::TESTNET_NAME;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
 use kreisnetz_home::reader::last_sync;
@@ -18,6 +19,10 @@ const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
 const STARTING_SECONDS: u64 = 10 * 60;
 
 impl QueryView {
+    pub(super) fn is_testnet(&self) -> bool {
+        self.membership.charter.terms().name == TESTNET_NAME
+    }
+
     /// Counts the stored entries, excluding `node` and `vouch` entries.
     pub fn listed_entries(&self) -> Result<u64, Failure> {
         let node = Kind::Node.name().parse().map_err(Failure::internal)?;
@@ -93,6 +98,7 @@ impl Query for OverviewRequest {
             compared_at: compared_at.map(moment_of),
             news,
             needs_first_entry: own.is_some() && entries <= catalogs,
+            is_testnet: view.is_testnet(),
         }))
     }
 }

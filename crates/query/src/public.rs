@@ -230,6 +230,7 @@ impl Source for PublicView {
             compared_at: (issued.into_iter().filter(|at| *at <= view.now).max()).map(moment_of),
             news: Vec::new(),
             needs_first_entry: false,
+            is_testnet: view.is_testnet(),
         }))
     }
 

@@ -131,9 +131,9 @@ impl Composer {
             Some(summary),
             versions.map(|values| language.text("mail-versions", &values)),
             language.try_text(&format!("mail-to-do-{}", item.what.name()), &args![]),
-            item.successor.as_ref().map(|_| {
-                language.text("mail-command", &args!["command" => &item.next])
-            }),
+            item.successor
+                .as_ref()
+                .map(|_| language.text("mail-command", &args!["command" => &item.next])),
             item.contact.as_ref().map(|it| {
                 language.text(
                     "mail-contact",

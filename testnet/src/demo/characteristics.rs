@@ -8,8 +8,6 @@ use serde_json::Value;
 
 use super::cast::READER;
 use super::checks::{expect_eq, expect_hit, pluck_strings};
-use crate::content;
-use crate::failure::Failure;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
 
@@ -113,10 +111,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
 /// Demonstrates each of the ten characteristics of the Smarte.Land.Regionen funding programme.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
     for county in AUTHORS {
-        let drafts = story.member(county)?.home.join(crate::node::DRAFTS);
-        for draft in content::load_drafts(&format!("{FOLDER}/{county}")).map_err(Failure::from)? {
-            draft.copy_to(&drafts).map_err(Failure::from)?;
-        }
+        story.copy_drafts(&format!("{FOLDER}/{county}"), county)?;
         if county != AUTHORS[0] {
             // Reports refer to the entry of their funding programme, so wait until that entry
             // has arrived.
@@ -197,6 +192,7 @@ fn check_funding(output: &Value) -> Result<(), String> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use crate::content;
 
     #[test]
     fn demo_drafts_include_every_required_entry_kind() {

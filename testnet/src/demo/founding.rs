@@ -1,10 +1,13 @@
-//! The opening of the story: one county starts alone with its spreadsheet, and others join it.
+//! The opening of the story: a funded county publishes what it has built, others join it, and three
+//! become trustees.
 
-use super::cast::AUTHOR;
-use super::checks::{expect_eq, pluck_strings};
+use super::cast::{AUTHOR, OTHER_TRUSTEES, SLUG};
+use super::checks::pluck_strings;
+use super::trustees;
+use crate::failure::Failure;
+use crate::join;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
-use crate::{content, join, status};
 
 /// The counties that join the founder.
 const JOINERS: [&str; 6] = [
@@ -15,62 +18,59 @@ const JOINERS: [&str; 6] = [
     "loerrach",
     "neustadt-a-d-waldnaab",
 ];
-/// The joiners that have a spreadsheet too.
-const IMPORTERS: [&str; 2] = ["bernkastel-wittlich", "coesfeld"];
+/// The founder's report on the trial of its solution.
+const REPORT: &str = "heidehelfer-erprobung";
 
-pub(super) fn start_alone(story: &mut Story) -> Result<String, StepError> {
-    let publish = [story.text("publish", "veroeffentlichen"), "--yes"];
-    story.show_lines(AUTHOR, &[&publish[..], &[&inventory(AUTHOR)]].concat(), 1)?;
-    let found = story
-        .node(AUTHOR)?
-        .json(&["show", "aktenwerk"], STALL_MAX)?;
-    if pluck_strings(&found["adopters_list"], "stage") != ["operation"] {
-        return Err(unexpected("a product in operation", found.to_string()));
-    }
-    Ok(story
-        .text(
-            "Uelzen has its software register and a page for its staff. No other county was needed.",
-            "Uelzen hat ein Softwareverzeichnis und eine Seite für die Beschäftigten, ganz ohne andere Kreise.",
-        )
-        .to_owned())
+pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
+    story.step(
+        [
+            "1. Uelzen was funded, and built a portal for volunteers. It founds a network and publishes it.",
+            "1. Uelzen hat mit Fördermitteln ein Portal fürs Ehrenamt entwickelt und gründet damit ein Netz.",
+        ],
+        publish_solution,
+    )?;
+    story.step(
+        [
+            "2. Six counties join, and Uelzen vouches for them. Then it shares the responsibility.",
+            "2. Sechs Kreise treten bei, und Uelzen bürgt für sie. Danach teilt es die Verantwortung.",
+        ],
+        admit_others,
+    )
 }
 
-pub(super) fn admit_others(story: &mut Story) -> Result<String, StepError> {
+fn publish_solution(story: &mut Story) -> Result<String, StepError> {
+    story.copy_drafts(AUTHOR, AUTHOR)?;
+    let node = story.node(AUTHOR)?;
+    let solution = node.drafts(Some(SLUG));
+    let report = node.drafts(Some(REPORT));
+    let publish = story.text("publish", "veröffentlichen");
+    story.show_lines(AUTHOR, &[publish, &solution, &report, "--yes"], 1)?;
+
+    let shown = node.json(&["show", SLUG], STALL_MAX)?;
+    let files = shown["files"]["count"].as_u64().unwrap_or_default();
+    if files == 0 || pluck_strings(&shown["reports_list"], "ref").len() != 1 {
+        return Err(unexpected("files and a report", shown.to_string()));
+    }
+    Ok(story.text(
+        format!("Heidehelfer is in Uelzen's signed catalog, with {files} files and a trial report."),
+        format!("Heidehelfer steht in Uelzens signiertem Katalog, mit {files} Dateien und einem Erprobungsbericht."),
+    ))
+}
+
+fn admit_others(story: &mut Story) -> Result<String, StepError> {
     for county in JOINERS {
         join::add(&mut story.network, county)?;
-        vouch(story, county, county == JOINERS[0])?;
-    }
-    for county in IMPORTERS {
-        let publish = ["publish", &inventory(county), "--yes"];
-        story.node(county)?.json_retrying(&publish, STALL_MAX)?;
+        trustees::vouch(story, AUTHOR, county)?;
+        trustees::wait_until_admitted(story, county)?;
     }
     story.network.publish_content()?;
+
+    let [first, second] = OTHER_TRUSTEES;
+    trustees::change_charter(story, &["--trustee", first, "--trustee", second], &[AUTHOR])?;
     Ok(story
         .text(
-            "Seven counties each keep a copy of all catalogs. Three have imported their spreadsheets.",
-            "Jeder der sieben Kreise hat eine Kopie aller Kataloge. Drei haben ihre Softwareliste eingelesen.",
+            "Each county has a copy of all catalogs. Any two of the three trustees can admit and block.",
+            "Jeder Kreis hat eine Kopie aller Kataloge. Je zwei der drei Treuhänder können aufnehmen und sperren.",
         )
         .to_owned())
-}
-
-/// Lets the founder vouch for `county`, and waits until that county knows that it is a member.
-pub(super) fn vouch(story: &Story, county: &str, is_shown: bool) -> Result<(), StepError> {
-    let founder = story.node(AUTHOR)?;
-    founder.poll_until(&["vouch", county, "--dry-run"], STALL_MAX, |_| Ok(()))?;
-    let vouch = [story.text("vouch", "buergen"), county, "--yes"];
-    if is_shown {
-        story.show(AUTHOR, &vouch)?;
-    } else {
-        founder.json_retrying(&vouch, STALL_MAX)?;
-    }
-    (story.node(county)?).poll_until(&["status"], STALL_MAX, |status| {
-        expect_eq(&status::is_admitted(status).into(), true)
-    })?;
-    Ok(())
-}
-
-/// Returns the path of a county's spreadsheet.
-fn inventory(county: &str) -> String {
-    let path = content::folder().join(format!("inventories/{county}.csv"));
-    path.to_string_lossy().into_owned()
 }

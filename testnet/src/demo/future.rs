@@ -1,4 +1,5 @@
-//! The end of the story: the publisher disappears, three years pass, and its entry is still there.
+//! The end of the story: the founder disappears and three years pass. Its solution is still there,
+//! and the other trustees admit a newcomer.
 //!
 //! A clock cannot go back, because heads signed in the future would remain. The years therefore
 //! pass on copies of the homes, and the demo returns to the originals.
@@ -9,6 +10,7 @@ use std::process::Command;
 
 use super::cast::{AUTHOR, REFERENCE, SLUG};
 use super::checks::verify_checksums;
+use super::{newcomer, trustees};
 use crate::failure::Failure;
 use crate::network::Network;
 use crate::step::{StepError, Story, unexpected};
@@ -22,8 +24,8 @@ const LATECOMER: &str = "heidekreis";
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "6. Uelzen switches its node off. Three years pass. Then Heidekreis looks for the first time.",
-            "6. Uelzen schaltet seinen Knoten ab. Drei Jahre vergehen. Dann sucht der Heidekreis zum ersten Mal.",
+            "6. Uelzen switches its node off for good. Three years later, Heidekreis connects for the first time.",
+            "6. Uelzen schaltet seinen Knoten für immer ab. Drei Jahre später kommt der Heidekreis hinzu.",
         ],
         visit,
     )
@@ -44,8 +46,12 @@ fn visit(story: &mut Story) -> Result<String, StepError> {
     network.testnet.days_ahead = DAYS;
     network.start(&others)?;
     look(story)?;
+    newcomer::set_up(story, LATECOMER)?;
+    trustees::admit(story, LATECOMER)?;
 
     let network = &mut story.network;
+    let latecomer = network.find(LATECOMER)?;
+    join::remove(network, latecomer)?;
     network.stop(&others)?;
     for member in &network.testnet.nodes {
         fs::remove_dir_all(&member.home).map_err(Failure::at_file(&member.home))?;
@@ -58,8 +64,8 @@ fn visit(story: &mut Story) -> Result<String, StepError> {
     network.start(&all)?;
     Ok(story
         .text(
-            "Heidehelfer is still there, byte for byte. Other counties have kept the catalog and the files.",
-            "Heidehelfer ist noch da, Byte für Byte. Andere Kreise haben den Katalog und die Dateien aufbewahrt.",
+            "Heidehelfer is still there, byte for byte, and the other two trustees have admitted Heidekreis.",
+            "Heidehelfer ist noch da, Byte für Byte. Die beiden anderen Treuhänder nehmen den Heidekreis auf.",
         )
         .to_owned())
 }
@@ -85,10 +91,10 @@ fn set_aside(network: &Network, originals: &Path) -> Result<(), Failure> {
 fn look(story: &mut Story) -> Result<(), StepError> {
     let invitation = join::invitation(&story.network)?;
     join::enrol(&mut story.network, LATECOMER)?;
-    story.show(
-        LATECOMER,
-        &[story.text("connect", "verbinden"), &invitation],
-    )?;
+    story
+        .node(LATECOMER)?
+        .json(&["connect", &invitation], STALL_MAX)?;
+
     let search = [story.text("search", "suche"), SLUG, "--limit", "1"];
     story.show(LATECOMER, &search)?;
     let found = story.node(LATECOMER)?.json(&search, STALL_MAX)?;

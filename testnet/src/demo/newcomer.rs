@@ -1,129 +1,103 @@
-//! The middle of the story: a county without funding asks its question, finds a solution, joins and
+//! The middle of the story: a county without funding finds a solution, reads who runs it, joins and
 //! adopts it.
 
-use super::cast::{AUTHOR, READER, REFERENCE, SLUG, VERSION};
+use super::cast::{AUTHOR, OTHER_TRUSTEES, READER, REFERENCE, SLUG, VERSION};
 use super::checks::{expect_eq, expect_hit, pluck_strings};
-use super::founding;
+use super::trustees;
 use crate::failure::Failure;
+use crate::join;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
-use crate::{content, join};
 
-/// The products that the spreadsheets name for electronic records.
-const E_AKTE_PRODUCTS: [&str; 3] = ["Aktenwerk", "Registra", "Vorgang Plus"];
+/// A real solution for volunteers, from the starter content.
+const STARTER_HIT: &str = "uelzen/verzeichnis-engagiert-in-ulm";
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "3. Lüchow-Dannenberg got no funding. What do others use for electronic records, and at what price?",
-            "3. Lüchow-Dannenberg wurde nicht gefördert. Was nutzen andere für die E-Akte, und was kostet das?",
+            "3. Lüchow-Dannenberg got no funding, and needs such a portal. It searches, and reads who runs it.",
+            "3. Lüchow-Dannenberg wurde nicht gefördert und braucht ein solches Portal. Wer hat schon eines?",
         ],
-        ask,
+        find,
     )?;
     story.step(
         [
-            "4. It also wants a portal for volunteers, and Uelzen has built one. (The prices are invented.)",
-            "4. Der Kreis sucht auch ein Portal fürs Ehrenamt. Uelzen hat eines gebaut. (Preise erfunden.)",
-        ],
-        see_costs,
-    )?;
-    story.step(
-        [
-            "5. Lüchow-Dannenberg joins, adopts Heidehelfer with its files, and tells the others what it pays.",
-            "5. Lüchow-Dannenberg tritt bei, übernimmt Heidehelfer samt Dateien und teilt den anderen die Kosten mit.",
+            "4. Lüchow-Dannenberg joins, and adopts Heidehelfer with its files.",
+            "4. Lüchow-Dannenberg tritt bei und übernimmt Heidehelfer samt Dateien.",
         ],
         adopt,
     )
 }
 
-fn ask(story: &mut Story) -> Result<String, StepError> {
+fn find(story: &mut Story) -> Result<String, StepError> {
     let invitation = join::invitation(&story.network)?;
     join::enrol(&mut story.network, READER)?;
-    story.show(READER, &[story.text("connect", "verbinden"), &invitation])?;
-    story.show(READER, &[story.text("search", "suche"), "E-Akte"])?;
-    let task = story.node(READER)?.json(&["show", "e-akte"], STALL_MAX)?;
-    let used = task["used"].as_array().into_iter().flatten();
-    let mut titles = Vec::from_iter(used.filter_map(|it| it["entry"]["title"].as_str()));
-    // Products with equally many users have no fixed order.
-    titles.sort_unstable();
-    if titles != E_AKTE_PRODUCTS {
-        return Err(unexpected("three products", titles.join(", ")));
+    let connect = [story.text("connect", "verbinden"), &invitation];
+    story.show_lines(READER, &connect, 1)?;
+
+    let search = story.text(["search", "volunteers"], ["suche", "Ehrenamt"]);
+    story.show(READER, &search)?;
+    let node = story.node(READER)?;
+    let found = node.json(&search, STALL_MAX)?;
+    for reference in [REFERENCE, STARTER_HIT] {
+        expect_hit(&found, reference).map_err(|actual| unexpected("a hit", actual))?;
     }
+
+    story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 12)?;
+    let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
+    let stages = pluck_strings(&shown["adopters_list"], "stage");
+    if shown["version"] != VERSION || stages != ["operation"] {
+        return Err(unexpected("a county that runs it", shown.to_string()));
+    }
+
     if story.member(READER)?.home.join("keys").exists() {
         return Err(unexpected("a reader without keys", "a folder of keys"));
     }
     Ok(story
         .text(
-            "The prices are invented. Asking took no key, account or server, only a member's invitation.",
-            "Die Preise sind erfunden. Nötig war kein Schlüssel, Konto oder Server, nur eine Einladung.",
+            "Asking took no key, account or server, only a member's invitation.",
+            "Nötig war dafür kein Schlüssel, Konto oder Server, nur die Einladung eines Mitglieds.",
         )
         .to_owned())
 }
 
-fn see_costs(story: &mut Story) -> Result<String, StepError> {
-    let [command, word] = story.text(["search", "volunteers"], ["suche", "Ehrenamtliche"]);
-    let search = [command, word, "--limit", "1"];
-    story.show(READER, &search)?;
-    let (node, language) = (story.node(READER)?, story.text("en", "de"));
-    let found = node.json(&[&search[..], &["--lang", language]].concat(), STALL_MAX)?;
-    expect_hit(&found, REFERENCE).map_err(|actual| unexpected("Heidehelfer as a hit", actual))?;
-    story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 13)?;
-    let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
-    let users = pluck_strings(&shown["adopters_list"], "stage");
-    if shown["version"] != VERSION
-        || users != ["operation"]
-        || !shown["adopters_list"][0]["costs"]["year_cents"].is_u64()
-    {
-        return Err(unexpected("an adopter and its costs", shown.to_string()));
-    }
-    Ok(story
-        .text(
-            "Three counties have each signed their part: the offer, a report of costs, and an evaluation.",
-            "Drei Kreise haben je ihren Teil signiert: das Angebot, die Kostenangabe und die Evaluation.",
-        )
-        .to_owned())
-}
+/// Creates the identity of a county that has connected, and starts its node.
+pub(super) fn set_up(story: &mut Story, county: &str) -> Result<(), StepError> {
+    story.show_command(county, &[story.text("init", "einrichten")]);
+    let init = join::init_arguments(&story.network, story.member(county)?);
+    let init = init.each_ref().map(String::as_str);
+    story.node(county)?.json(&init, STALL_MAX)?;
 
-fn join_network(story: &mut Story) -> Result<(), StepError> {
-    let init = join::init_arguments(&story.network, story.member(READER)?);
-    let mut init = init.each_ref().map(String::as_str);
-    init[0] = story.text("init", "einrichten");
-    story.show_lines(READER, &init, 1)?;
-    let index = story.network.find(READER)?;
+    let index = story.network.find(county)?;
     join::start(&mut story.network, index)?;
-    founding::vouch(story, READER, false)?;
-    let node = story.node(READER)?;
-    let drafts = story.member(READER)?.home.join(crate::node::DRAFTS);
-    for draft in content::load_drafts(READER).map_err(Failure::from)? {
-        draft.copy_to(&drafts).map_err(Failure::from)?;
-    }
-    node.publish(STALL_MAX)?;
-    let profile = format!("{READER}/county");
-    (story.node(AUTHOR)?).poll_until(&["show", &profile], STALL_MAX, |_| Ok(()))?;
+    story.copy_drafts(county, county)?;
+    story.node(county)?.publish(STALL_MAX)?;
     Ok(())
 }
 
 fn adopt(story: &mut Story) -> Result<String, StepError> {
-    join_network(story)?;
-    let command = [story.text("adopt", "nachnutzen"), REFERENCE];
-    let report = ["--stage", story.text("operation", "Betrieb")];
-    let costs = ["--cost-year", "3900", "--operating-model", "it-provider"];
-    story.show(
-        READER,
-        &[&command[..], &report, &costs, &["--yes"]].concat(),
-    )?;
-    story
-        .node(AUTHOR)?
-        .poll_until(&["show", SLUG], STALL_MAX, |shown| {
-            expect_eq(
-                &pluck_strings(&shown["adopters_list"], "stage").len().into(),
-                2,
-            )
-        })?;
+    set_up(story, READER)?;
+    for trustee in [AUTHOR, OTHER_TRUSTEES[0]] {
+        trustees::vouch(story, trustee, READER)?;
+    }
+    trustees::wait_until_admitted(story, READER)?;
+
+    let author = story.node(AUTHOR)?;
+    let profile = format!("{READER}/county");
+    author.poll_until(&["show", &profile], STALL_MAX, |_| Ok(()))?;
+
+    let command = story.text("adopt", "nachnutzen");
+    let stage = story.text("operation", "Betrieb");
+    let adopt = [command, REFERENCE, "--stage", stage, "--yes"];
+    story.show_lines(READER, &adopt, 2)?;
+    author.poll_until(&["show", SLUG], STALL_MAX, |shown| {
+        let adopters = pluck_strings(&shown["adopters_list"], "stage");
+        expect_eq(&adopters.len().into(), 2)
+    })?;
     Ok(story
         .text(
-            "Uelzen now counts two counties that use Heidehelfer.",
-            "Uelzen zählt jetzt zwei Kreise, die Heidehelfer nachnutzen.",
+            "Two counties now reuse Heidehelfer. They hear of new versions, and keep copies of its files.",
+            "Zwei Kreise nutzen Heidehelfer jetzt nach. Sie erfahren von neuen Versionen und haben die Dateien.",
         )
         .to_owned())
 }

@@ -33,10 +33,17 @@ pub(super) fn ending(story: &Story) -> Result<String, Failure> {
             "Zurück ins Heute, mit Uelzen. Die acht Knoten laufen weiter. Öffnen Sie die Seite eines Kreises:",
         ),
     ];
-    for member in &network.testnet.nodes {
-        let url = member.page().unwrap_or_default();
-        lines.push(format!("  {url}  {}", member.name));
+    let pages: Vec<String> = network
+        .testnet
+        .nodes
+        .iter()
+        .map(|member| format!("{}  {}", member.page().unwrap_or_default(), member.name))
+        .collect();
+    for pair in pages.chunks(2) {
+        let second = pair.get(1).map_or("", String::as_str);
+        lines.push(format!("  {:<49}{second}", pair[0]));
     }
+
     let search = story.text("search volunteers", "suche Bürgerbus");
     let command = |command: &str, english, german| {
         format!(

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::cast::{AUTHOR, READER, REFERENCE, SLUG, VERSION};
 use super::checks::expect_eq;
-use super::{characteristics, products, transfer};
+use super::{characteristics, products, transfer, trustees};
 use crate::failure::Failure;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
@@ -44,17 +44,24 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     )?;
     story.step(
         [
-            "11. Uelzen recalls the old version of Heidehelfer. Only Lüchow-Dannenberg knows that it runs that version.",
-            "11. Uelzen ruft die alte Version von Heidehelfer zurück. Nur Lüchow-Dannenberg weiß, dass sie dort läuft.",
+            "11. Uelzen recalls the old version of Heidehelfer. Only Lüchow-Dannenberg knows that it runs it.",
+            "11. Uelzen ruft die alte Version zurück. Nur Lüchow-Dannenberg selbst weiß, dass sie dort läuft.",
         ],
         recall,
     )?;
     story.step(
         [
-            "12. In the end, every node holds the same data.",
-            "12. Am Ende haben alle Knoten denselben Stand.",
+            "12. After all this, every node holds the same data.",
+            "12. Nach alledem haben alle Knoten denselben Stand.",
         ],
         converge,
+    )?;
+    story.step(
+        [
+            "13. Uelzen is off again. Celle joins, and is hijacked. The other trustees block it.",
+            "13. Uelzen ist wieder aus. Celle tritt bei und wird gekapert. Die anderen Treuhänder sperren es.",
+        ],
+        trustees::block,
     )
 }
 

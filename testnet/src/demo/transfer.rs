@@ -13,7 +13,6 @@ use serde_json::Value;
 
 use super::cast::{AUTHOR, READER};
 use super::checks::verify_checksums;
-use crate::content;
 use crate::failure::Failure;
 use crate::home::HomeError;
 use crate::network;
@@ -111,9 +110,7 @@ fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
         .start_with_env(&[corrupt], &[&THROTTLE_ENV[..], &[CORRUPT_ENV]].concat())?;
 
     let drafts = story.member(AUTHOR)?.home.join(crate::node::DRAFTS);
-    for draft in content::load_drafts(FOLDER).map_err(Failure::from)? {
-        draft.copy_to(&drafts).map_err(Failure::from)?;
-    }
+    story.copy_drafts(FOLDER, AUTHOR)?;
     let material = drafts.join(SLUG).join(MATERIAL);
     write_material(&material).map_err(|source| {
         Failure::from(HomeError::Io {

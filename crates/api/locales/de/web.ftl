@@ -467,6 +467,7 @@ web-index-lead = Alle Lösungen, Produkte und Aufgaben. Mit Strg+F durchsuchen S
 web-exported = Auszug vom { $value }. Spätere Änderungen und Rückrufe sind nicht enthalten.
 web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
 web-first-step-link = Eine Unterlage bereitstellen
+web-example-data = – Kein Kreis hat dies veröffentlicht. Lösungen mit Preisen oder Berichten sind erfunden.
 web-alone = Bisher nimmt kein anderer Kreis teil. Von der IT erhalten Sie eine Einladung, die Sie an einen Nachbarkreis weitergeben können.
 web-join = Mitmachen
 web-join-title = So macht Ihr Kreis mit

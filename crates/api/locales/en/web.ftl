@@ -471,6 +471,7 @@ web-index-lead = All solutions, products and tasks. To search this list, press C
 web-exported = This copy was made on { $value }. Later changes and recalls are not included.
 web-first-step = Nothing has been published yet. A concept, a guide or a template that saves other counties work is enough to begin.
 web-first-step-link = Share a document
+web-example-data = – Example data: no county has published this. Solutions with prices or reports are invented.
 web-alone = No other county takes part yet. Ask IT for an invitation that you can send to a neighbouring county.
 web-join = Take part
 web-join-title = Your county can take part

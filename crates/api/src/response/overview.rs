@@ -31,6 +31,8 @@ pub struct OverviewData {
     pub news: Vec<InboxItem>,
     /// Whether this node has a publisher, and no member has published more than its profile.
     pub needs_first_entry: bool,
+    /// Whether the network is named `testnet`, and so holds example data.
+    pub is_testnet: bool,
 }
 
 impl Document for OverviewData {

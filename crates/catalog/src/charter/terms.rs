@@ -9,6 +9,8 @@ use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
 pub const TRUSTEES_MAX: usize = 32;
 /// Maximum number of addresses of one trustee.
 pub const ADDRESSES_MAX: usize = 8;
+/// The name of a network whose content is invented. Its pages say so.
+pub const TESTNET_NAME: &str = "testnet";
 
 /// A publisher that may sign changes to the charter.
 #[derive(Clone, Debug, Eq, PartialEq)]

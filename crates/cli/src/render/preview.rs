@@ -73,7 +73,10 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     }
 
     // The texts of new mirrors are public already, and would bury the county's own.
-    let mirrors = changes.values().filter(|change| is_new_mirror(change)).count();
+    let mirrors = changes
+        .values()
+        .filter(|change| is_new_mirror(change))
+        .count();
     let has_many_mirrors = mirrors > MIRRORS_SHOWN_MAX;
     if has_many_mirrors {
         changes.retain(|_, change| !is_new_mirror(change));

@@ -119,7 +119,12 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
     if data.entry.mirror.is_some() {
         // No county can be asked for the terms.
         let terms = ["licence"];
-        facts.extend(fields::selected(language, kind, &fields::body(data), &terms));
+        facts.extend(fields::selected(
+            language,
+            kind,
+            &fields::body(data),
+            &terms,
+        ));
     }
     facts.extend(fields::fields_of_use(language, &data.body));
     facts.extend(usage_and_costs(language, data));

@@ -123,7 +123,11 @@ impl Products {
     pub fn has_only_copies(&self, subject: &Subject) -> bool {
         let content = |entry| self.by_entry.get(entry)?.mirrored.as_deref();
         let own = content(subject);
-        own.is_some() && self.entries(subject).iter().all(|other| content(other) == own)
+        own.is_some()
+            && self
+                .entries(subject)
+                .iter()
+                .all(|other| content(other) == own)
     }
 
     /// Returns the first of [`Self::entries`].

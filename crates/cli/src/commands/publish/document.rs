@@ -171,7 +171,10 @@ fn ask_task(
         if let Some(task) = task::by_label(words) {
             return Ok(vec![choice(task.id())]);
         }
-        let mut choices: Vec<Choice> = tasks_for(words).iter().map(|task| choice(task.id())).collect();
+        let mut choices: Vec<Choice> = tasks_for(words)
+            .iter()
+            .map(|task| choice(task.id()))
+            .collect();
         if choices.is_empty() {
             return Err(Failure::new(ErrorCode::NotFound)
                 .detail("task_words")

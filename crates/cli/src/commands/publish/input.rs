@@ -236,7 +236,11 @@ impl Input {
     /// Records the entries that the files now equal, so that a later `publish` of an unchanged file
     /// cannot revert somebody else's change. Failing only makes that `publish` ask for a fresh copy.
     pub(crate) async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
-        let drafts = self.request.drafts.iter().filter(|draft| !draft.is_generated);
+        let drafts = self
+            .request
+            .drafts
+            .iter()
+            .filter(|draft| !draft.is_generated);
         let slugs = BTreeMap::from_iter(
             drafts.filter_map(|it| Some((it.slug.as_deref()?, absolute(&it.path)))),
         );
