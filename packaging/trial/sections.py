@@ -50,10 +50,19 @@ def nginx(locations):
     finally:
         sh("systemctl stop nginx; rm /etc/nginx/conf.d/public.conf")
 
+def write_document():
+    sh(f"echo %PDF-1.4 >konzept.pdf; chmod 600 konzept.pdf; chown {ADMIN} konzept.pdf")
+
+@section("Sharing a document")
+def sharing(text):
+    write_document()
+    text.run()
+    expect("Konzept", f"{founder('celle')} show uelzen/konzept")
+
 @section("The first ten minutes")
 def alone(text):
     assert len(text.commands) <= 5
-    sh(f"install -m 600 -o {ADMIN} {INVENTORY} software.xlsx")
+    write_document()
     start = time.monotonic()
     output = text.run(until="apt install")
     assert "[Y/n]" not in output and all(command in output for command in text.commands), output
@@ -62,13 +71,14 @@ def alone(text):
     text.run()
     print(f"  {time.monotonic() - start:.1f} s from apt to the exported site")
     expect("Uelzen", f"{CURL} --fail http://127.0.0.1:8480/", seconds=0)
-    assert json.loads(sh("kreisnetz search Abfallkalender --json"))["data"]["items"]
+    assert json.loads(sh("kreisnetz search Ehrenamt --json"))["data"]["items"]
     with nginx("location /some/path/ { alias /srv/work/website/; }") as address:
         front = f"{address}/some/path/"
         page = sh(f"{CURL} --fail {front}")
         assert "Uelzen" in page
         links = {link for link in re.findall(r'(?:href|src)="([^"#]+)', page) if ":" not in link}
         assert links
+        expect("%PDF", f"{CURL} --fail {front}entries/uelzen/konzept/files/konzept.pdf", seconds=0)
         for link in {*links, "catalogs.bundle"}:
             assert urljoin(front, link).startswith(front), link
             sh(f"{CURL} --fail --output /dev/null '{urljoin(front, link)}'")

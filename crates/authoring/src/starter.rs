@@ -1,6 +1,6 @@
 //! `publish --starter`: mirrors the solutions and products that are built into the program.
 //!
-//! `data/SOURCE.md` describes the two tables. An entry depends on them alone, so the copies of all
+//! `data/SOURCE.md` describes the two tables. An entry does not depend on its publisher, so the copies of all
 //! counties are equal, and readers show them as one.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,7 +64,8 @@ struct ReportedUse {
 pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
     for (name, fields) in mirrors().map_err(Failure::internal)? {
         // The prefix keeps the solution's own name free for the county's use of it.
-        let slug = stem(&format!("verzeichnis {name}"))
+        let short_name = name.split('(').next().unwrap_or_default();
+        let slug = stem(&format!("verzeichnis {short_name}"))
             .parse()
             .map_err(Failure::internal)?;
 
@@ -115,12 +116,18 @@ impl Solution {
         let mirror = mirror(&sources.join(", "), SOLUTIONS_AS_OF, &self.maker, users);
 
         let tasks: Vec<&str> = items(&self.tasks).collect();
+        // A summary rarely has the word that staff type for its task, such as "Rufbus".
+        let keywords: Vec<&str> = tasks
+            .iter()
+            .filter_map(|id| task::by_id(id)?.words().next())
+            .collect();
         let mut fields = toml! {
             kind = (Kind::Asset.name())
             type = "software"
             title = (self.name.as_str())
             summary = { de = (self.summary_de.as_str()), en = (self.summary_en.as_str()) }
             tasks = tasks
+            keywords = keywords
             mirror = mirror
         };
         insert_known(&mut fields, "state", &self.state);

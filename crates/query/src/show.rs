@@ -85,9 +85,14 @@ impl QueryView {
         }
         let is_silent = data.entry.silent_since.is_some();
         let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
-        response
-            .warnings
-            .extend(super::mirrors::warnings(&response.data.entry));
+        if found.entry.mirror().is_some() {
+            // What becomes of its publisher says nothing about a mirror.
+            let origin = super::mirrors::warnings(&response.data.entry);
+            response.warnings.extend(origin);
+            response.warnings.extend(visibility_warnings(&found));
+            return Ok(response);
+        }
+
         if let keys @ [_, ..] = &self.products_named(&request.reference)[..] {
             let names = Vec::from_iter(keys.iter().take(3).map(ToString::to_string));
             response = response.warn("other_matches", Some(names.join(", ")));

@@ -10,7 +10,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{InboxItem, InboxKind, SearchRequest, TaskInfo, UntrustedText};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_entries::vocabulary::{AssetType, State};
 use kreisnetz_replica::derived::{KnownPublisher, Subject, links};
 
 use super::QueryView;
@@ -54,10 +54,18 @@ impl QueryView {
     ) -> Result<Vec<TaskInfo>, Failure> {
         let subject = found.subject();
         let tasks: Vec<(&str, _)> = if found.is_product {
-            let tasks = self.product_tasks(&subject).into_iter();
+            // The publisher of a mirror has only copied its tasks.
+            let entries = self.derived.products.entries(&subject).iter();
+            let users: BTreeSet<_> = entries
+                .filter(|entry| self.derived.is_product_use(entry))
+                .filter_map(|entry| Some(self.derived.publisher(&entry.0)?.voice()))
+                .collect();
+            let mut tasks = Vec::new();
+            for (task, mut counties) in self.product_tasks(&subject) {
+                counties.retain(|known| users.contains(&known.voice()));
+                tasks.push((task.id(), counties));
+            }
             tasks
-                .map(|(task, counties)| (task.id(), counties))
-                .collect()
         } else {
             found.entry.tasks().map(|id| (id, Vec::new())).collect()
         };
@@ -108,7 +116,7 @@ impl QueryView {
             if found.entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Strategy)
             {
                 planners.insert(found.known.name().as_ref().into());
-            } else {
+            } else if found.entry.state() != Some(State::Planned) {
                 solutions.push(subject);
             }
         }

@@ -1,4 +1,4 @@
-// Regenerates the pictures in docs/pictures from the network that `cargo testnet demo` leaves running.
+// Regenerates the pictures in docs/pictures from the network that `.ci/pictures` starts.
 
 import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -7,14 +7,14 @@ import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
-const COUNTY = 'coesfeld'
+const COUNTY = 'loerrach'
 const VIEWPORT = { width: 1100, height: 815 }
 const PICTURES = [
   ['search', 'de', '/entries?q=Ehrenamtliche'],
   ['task', 'de', '/tasks/e-akte'],
   ['task', 'en', '/tasks/e-akte'],
-  ['register', 'de', '/ours'],
-  ['register', 'en', '/ours']
+  ['solution', 'de', '/entries/uelzen/heidehelfer'],
+  ['solution', 'en', '/entries/uelzen/heidehelfer']
 ]
 
 const executablePath = process.env.CHROMIUM ??

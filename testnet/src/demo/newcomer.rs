@@ -35,15 +35,15 @@ fn find(story: &mut Story) -> Result<String, StepError> {
     let connect = [story.text("connect", "verbinden"), &invitation];
     story.show_lines(READER, &connect, 1)?;
 
-    let search = story.text(["search", "volunteers"], ["suche", "Ehrenamt"]);
-    story.show(READER, &search)?;
+    let search = story.text(["search", "volunteers"], ["suche", "Ehrenamtliche"]);
+    story.show(READER, &[&search[..], &["--limit", "3"]].concat())?;
     let node = story.node(READER)?;
     let found = node.json(&search, STALL_MAX)?;
     for reference in [REFERENCE, STARTER_HIT] {
         expect_hit(&found, reference).map_err(|actual| unexpected("a hit", actual))?;
     }
 
-    story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 12)?;
+    story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 17)?;
     let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
     let stages = pluck_strings(&shown["adopters_list"], "stage");
     if shown["version"] != VERSION || stages != ["operation"] {

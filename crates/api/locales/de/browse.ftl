@@ -164,4 +164,4 @@ help-topic-all =
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 man-topic-all = ALLE BEFEHLE
-first-step = Teilen Sie ein erstes Dokument, samt Startinhalten: kreisnetz veröffentlichen konzept.pdf --starter
+first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: kreisnetz veröffentlichen konzept.pdf --starter

@@ -73,6 +73,15 @@ pub(super) fn find(
                     .map(|it| ("product.vendor".into(), it.into())),
             );
         }
+        let mirror = entry.as_ref().filter(|entry| entry.mirror().is_some());
+        if let Some(mirror) = mirror
+            && found.is_empty()
+            && !values.contains_key("tasks[0]")
+        {
+            for (index, task) in mirror.tasks().enumerate() {
+                defaults.insert(format!("tasks[{index}]"), task.to_owned());
+            }
+        }
         (found, Stage::Interest)
     };
     if let Some(flag) = request

@@ -519,6 +519,36 @@ impl Node {
         arguments: &[&str],
         variables: &[(&str, &str)],
         terminals: Terminals,
+        output: [&mut dyn Write; 2],
+    ) -> u8 {
+        self.invoke_with_input(arguments, variables, terminals, "", output)
+    }
+
+    /// Runs a command in a terminal, where the user types `input`.
+    pub(crate) fn converse(&self, arguments: &[&str], input: &str) -> CommandOutput {
+        let terminals = Terminals {
+            stdin: true,
+            stdout: true,
+            stderr: false,
+        };
+        let mut stdout = Vec::new();
+        let mut stderr = Vec::new();
+        let variables = [("NO_COLOR", "1")];
+        let output: [&mut dyn Write; 2] = [&mut stdout, &mut stderr];
+        let code = self.invoke_with_input(arguments, &variables, terminals, input, output);
+        CommandOutput {
+            code: code.into(),
+            stdout: String::from_utf8(stdout).unwrap(),
+            stderr: String::from_utf8(stderr).unwrap(),
+        }
+    }
+
+    fn invoke_with_input(
+        &self,
+        arguments: &[&str],
+        variables: &[(&str, &str)],
+        terminals: Terminals,
+        input: &str,
         [stdout, stderr]: [&mut dyn Write; 2],
     ) -> u8 {
         let env = self.environment(variables);
@@ -527,7 +557,7 @@ impl Node {
             now: moment_of(Clock::from_variables(&env).unwrap().now()),
             env,
             system_dir: self.home.with_extension("etc"),
-            stdin: &mut std::io::empty(),
+            stdin: &mut input.as_bytes(),
             stdout,
             stderr,
             terminals,

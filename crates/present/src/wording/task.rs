@@ -1,8 +1,8 @@
 //! Text on what counties use for a task.
 
 use kreisnetz_api::i18n::{Language, integer};
-use kreisnetz_api::{Adopter, TaskData, TaskGroupKind, TaskSolution, TasksData, args};
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_api::{Adopter, Entry, TaskData, TaskGroupKind, TaskSolution, TasksData, args};
+use kreisnetz_entries::vocabulary::{STATE, Stage, State};
 
 use super::text::{format_list, join_nonempty, line};
 use super::{costs, labels, notices, solution};
@@ -33,12 +33,18 @@ pub fn used_heading(language: Language, data: &TaskData) -> String {
 
 /// Names up to `max` solutions that are offered for the task, if there are any.
 pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String> {
-    let names = format_list(
-        language,
-        data.offered()
-            .map(|entry| solution::with_maker(&entry.title, entry.maker())),
-        max,
-    );
+    let describe = |entry: &Entry| {
+        let state = entry.state.filter(|state| *state != State::Operation);
+        let notes = [
+            entry.maker().map(line),
+            state.map(|state| labels::inline(&STATE, language, state.value())),
+        ];
+        match join_nonempty(notes, ", ") {
+            notes if notes.is_empty() => line(&entry.title),
+            notes => format!("{} ({notes})", line(&entry.title)),
+        }
+    };
+    let names = format_list(language, data.offered().map(describe), max);
     (!names.is_empty()).then(|| language.text("task-offered", &args!["names" => names]))
 }
 

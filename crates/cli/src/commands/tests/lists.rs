@@ -354,6 +354,7 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
         about_title: None,
         contact: None,
         contract: None,
+        successor: None,
         text: None,
         stage: None,
         reason: None,

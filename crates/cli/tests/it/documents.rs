@@ -1,0 +1,183 @@
+//! Sharing a document with one command, for the first and the second time.
+
+use std::fs;
+use std::io::Write;
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use crate::town::{Node, Town};
+
+/// Accepts the four suggestions, and signs.
+const ACCEPT: &str = "\n\n\n\ny\n";
+
+fn write(town: &Town, name: &str, content: impl AsRef<[u8]>) -> String {
+    let path = town.folder().join(name);
+    fs::create_dir_all(path.parent().unwrap()).unwrap();
+    fs::write(&path, content).unwrap();
+    path.display().to_string()
+}
+
+fn show(node: &Node, slug: &str) -> Value {
+    node.run(&["show", slug, "--json"]).ok().json()["data"].take()
+}
+
+fn file_names(shown: &Value) -> Vec<&str> {
+    let files = shown["body"]["files"].as_array().unwrap().iter();
+    files.map(|file| file["path"].as_str().unwrap()).collect()
+}
+
+/// Downloads an entry, and returns one of its files.
+fn content(node: &Node, reference: &str, path: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let target = folder.path().join("files");
+    node.run(&["download", reference, "--to", target.to_str().unwrap()])
+        .ok();
+    fs::read_to_string(target.join(path)).unwrap()
+}
+
+fn own_assets(node: &Node) -> usize {
+    let status = node.status();
+    let entries = status["catalog"]["entries"].as_u64().unwrap();
+    // The profile and the entry of the node.
+    usize::try_from(entries).unwrap() - 2
+}
+
+#[test]
+fn suggestions_follow_the_file_name() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "mustervertrag_Rufbus.md", "Erste Fassung");
+
+    let asked = node.converse(&["publish", &path], ACCEPT).ok().stderr;
+    for text in [
+        "[Mustervertrag Rufbus]",
+        "1  model contract",
+        "1  On-demand",
+    ] {
+        assert!(asked.contains(text), "{text}: {asked}");
+    }
+
+    let shown = show(node, "mustervertrag-rufbus");
+    assert_eq!(shown["body"]["type"], "contract");
+    assert_eq!(shown["tasks"], json!(["rufbus"]));
+    assert_eq!(shown["licence"], "CC-BY-4.0");
+}
+
+#[test]
+fn answers_are_numbers_or_words() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "scan.md", "Text");
+
+    let answers = "Unser Plan\n99\n2\nQuxolibrax\nEhrenamt\n1\n4\ny\n";
+    let asked = node.converse(&["publish", &path], answers).ok().stderr;
+    assert!(asked.contains("no task fits"), "{asked}");
+
+    let shown = show(node, "unser-plan");
+    assert_eq!(shown["body"]["type"], "strategy");
+    assert_eq!(shown["tasks"], json!(["ehrenamt"]));
+    assert_eq!(shown["licence"], Value::Null);
+}
+
+#[test]
+fn second_version_replaces_the_first_and_keeps_the_answers() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "konzept.md", "Erste Fassung");
+    let answers = "Rufbus im Kreis\n2\n\n3\ny\n";
+    node.converse(&["publish", &path], answers).ok();
+
+    let unchanged = node.run(&["publish", &path, "--yes", "--json"]).ok().json();
+    assert_eq!(unchanged["data"]["changes"], json!([]));
+
+    let path = write(&town, "neu/konzept.md", "Zweite Fassung");
+    let asked = node.converse(&["publish", &path], ACCEPT).ok().stderr;
+    assert!(asked.contains("already shared"), "{asked}");
+    let reference = "uelzen/rufbus-im-kreis";
+    assert_eq!(content(node, reference, "konzept.md"), "Zweite Fassung");
+    assert_eq!(show(node, reference)["licence"], "CC0-1.0");
+
+    let path = write(&town, "konzept-2027.md", "Dritte Fassung");
+    node.run(&["publish", &path, "--title", "Rufbus im Kreis", "--yes"])
+        .ok();
+    assert_eq!(file_names(&show(node, reference)), ["konzept-2027.md"]);
+    assert_eq!(own_assets(node), 1);
+}
+
+#[test]
+fn another_title_makes_another_entry() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let first = write(&town, "rufbus/konzept.md", "Rufbus");
+    let second = write(&town, "pflege/konzept.md", "Pflege");
+    node.converse(&["publish", &first], ACCEPT).ok();
+    node.converse(&["publish", &second], "Pflege\n\n\n\ny\n")
+        .ok();
+
+    assert_eq!(content(node, "uelzen/konzept", "konzept.md"), "Rufbus");
+    assert_eq!(content(node, "uelzen/pflege", "konzept.md"), "Pflege");
+}
+
+#[test]
+fn folder_is_one_entry_that_follows_its_files() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let removed = write(&town, "schulung/alt.md", "alt");
+    write(&town, "schulung/teil 1/folien.md", "Folien");
+    write(&town, "schulung/.versteckt", "geheim");
+    let folder = Path::new(&removed).parent().unwrap().to_str().unwrap();
+
+    node.converse(&["publish", folder], ACCEPT).ok();
+    assert_eq!(show(node, "schulung")["files"]["count"], 2);
+
+    fs::remove_file(&removed).unwrap();
+    node.run(&["publish", folder, "--yes"]).ok();
+    assert_eq!(show(node, "schulung")["files"]["count"], 1);
+}
+
+#[test]
+fn spreadsheet_is_never_shared_as_a_file() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let workbook = town.folder().join("liste.xlsx");
+    node.run(&["new", workbook.to_str().unwrap()]).ok();
+    let disguised = write(&town, "liste.docx", fs::read(&workbook).unwrap());
+    write(&town, "mappe/konzept.md", "Text");
+    write(&town, "mappe/anlagen/preise.csv", "Name;Preis");
+    let folder = town.folder().join("mappe").display().to_string();
+
+    for (path, named) in [(disguised, "liste.docx"), (folder, "preise.csv")] {
+        let arguments = ["publish", &path, "--licence", "none", "--yes", "--json"];
+        let error = node.run(&arguments).fails(7, "import_invalid");
+        let message = error["error"]["message"].as_str().unwrap();
+        assert!(message.contains(named), "{message}");
+    }
+}
+
+#[test]
+fn workbook_behind_a_chart_is_pointed_out() {
+    let town = Town::started(1);
+    let mut slides = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    for name in ["ppt/presentation.xml", "ppt/embeddings/Mappe1.xlsx"] {
+        let options = zip::write::SimpleFileOptions::default();
+        slides.start_file(name, options).unwrap();
+        slides.write_all(b"<a/>").unwrap();
+    }
+    let path = write(&town, "folien.pptx", slides.finish().unwrap().into_inner());
+
+    let arguments = ["publish", &path, "--licence", "none", "--dry-run"];
+    let preview = town.nodes[0].run(&arguments).ok().stdout;
+    assert!(preview.contains("Excel workbook"), "{preview}");
+}
+
+#[test]
+fn no_licence_is_granted_without_asking() {
+    let town = Town::started(1);
+    let path = write(&town, "konzept.md", "Text");
+    let refused = town.nodes[0].run(&["publish", &path, "--yes"]);
+    assert!(
+        refused.code != 0 && refused.stderr.contains("--licence"),
+        "{refused:?}"
+    );
+}
