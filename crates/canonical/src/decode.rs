@@ -49,6 +49,7 @@ pub fn decode<T: Serialize + DeserializeOwned>(
     form::check(bytes)?;
     let value: T = ciborium::de::from_reader_with_recursion_limit(bytes, DEPTH_MAX + 1)
         .map_err(|error| DecodeError::Type(error.to_string()))?;
+
     let mut expected = ComparingWriter(Some(bytes));
     ciborium::into_writer(&value, &mut expected)
         .map_err(|error| DecodeError::Type(error.to_string()))?;

@@ -149,7 +149,8 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
                     remaining,
                 };
                 let value = visitor.visit_seq(&mut items)?;
-                items.reader.skip(items.remaining).map(|()| value)
+                items.reader.skip(items.remaining)?;
+                Ok(value)
             }
             Header::Map(Some(remaining)) => {
                 let mut pairs = Items {
@@ -157,7 +158,8 @@ impl<'de> de::Deserializer<'de> for &mut Reader<'de> {
                     remaining,
                 };
                 let value = visitor.visit_map(&mut pairs)?;
-                pairs.reader.skip(2 * pairs.remaining).map(|()| value)
+                pairs.reader.skip(2 * pairs.remaining)?;
+                Ok(value)
             }
             Header::Tag(_) => self.skip(1).and_then(|()| visitor.visit_unit()),
             _ => Err(Error::custom("not deterministic CBOR")),

@@ -92,6 +92,7 @@ fn common_header(bytes: &[u8]) -> Option<(Header, &[u8])> {
         (25, [high @ 1..=255, low, rest @ ..]) => (u16::from_be_bytes([*high, *low]), rest),
         _ => return None,
     };
+
     let length = Some(usize::from(argument));
     let header = match first >> 5 {
         0 => Header::Positive(argument.into()),
@@ -109,6 +110,7 @@ fn any_header(bytes: &[u8]) -> Result<(Header, &[u8]), FormError> {
     let mut decoder = Decoder::from(bytes);
     let header = decoder.pull().map_err(|_| FormError::Malformed)?;
     let used = decoder.offset();
+
     let shortest = match header {
         Header::Positive(number) | Header::Negative(number) | Header::Tag(number) => {
             shortest_header_len(number)
@@ -152,6 +154,7 @@ pub(crate) fn find_values<'a, const N: usize>(
     let (Header::Map(Some(length)), rest) = read_header(bytes)? else {
         return check(bytes).map(|()| None);
     };
+
     let mut found = [None; N];
     let rest = check_map(rest, length, descend(DEPTH_MAX)?, |key, value| {
         if let Ok((Header::Text(_), key)) = read_header(key)
@@ -160,6 +163,7 @@ pub(crate) fn find_values<'a, const N: usize>(
             found[index] = Some(value);
         }
     })?;
+
     if rest.is_empty() {
         Ok(Some(found))
     } else {
@@ -193,16 +197,23 @@ fn check_map<'a>(
 ) -> Result<&'a [u8], FormError> {
     let mut previous_key: Option<&[u8]> = None;
     for _ in 0..length {
-        let (key, tail) = split(rest, rest.len() - check_item(rest, depth)?.len())?;
+        let (key, tail) = split_item(rest, depth)?;
         if previous_key.is_some_and(|previous_key| previous_key >= key) {
             return Err(FormError::KeyOrder);
         }
         previous_key = Some(key);
-        let (value, tail) = split(tail, tail.len() - check_item(tail, depth)?.len())?;
+
+        let (value, tail) = split_item(tail, depth)?;
         visit(key, value);
         rest = tail;
     }
     Ok(rest)
+}
+
+/// Validates the first CBOR item and splits it from the remaining bytes.
+fn split_item(bytes: &[u8], depth: usize) -> Result<(&[u8], &[u8]), FormError> {
+    let rest = check_item(bytes, depth)?;
+    split(bytes, bytes.len() - rest.len())
 }
 
 fn descend(depth: usize) -> Result<usize, FormError> {

@@ -43,11 +43,13 @@ impl Conflict {
             && a.position() == b.position()
             && a.digest() != b.digest()
             && payload(a) != payload(b);
-        conflicts.then(|| {
-            let mut heads = [a.clone(), b.clone()];
-            heads.sort_by_key(Verified::digest);
-            Self { heads }
-        })
+        if !conflicts {
+            return None;
+        }
+
+        let mut heads = [a.clone(), b.clone()];
+        heads.sort_by_key(Verified::digest);
+        Some(Self { heads })
     }
 
     /// Verifies an encoded conflict against the publisher's identity.
@@ -61,9 +63,10 @@ impl Conflict {
                 .map_err(|_| ConflictError::Malformed)?;
         let first = verify_head(parse_head(&first)?, identity)?;
         let second = verify_head(parse_head(&second)?, identity)?;
-        Self::between(&first, &second)
-            .filter(|_| first.digest() < second.digest())
-            .ok_or(ConflictError::Malformed)
+        if first.digest() >= second.digest() {
+            return Err(ConflictError::Malformed);
+        }
+        Self::between(&first, &second).ok_or(ConflictError::Malformed)
     }
 
     /// Whether this conflict replaces `other`. The later conflict wins, and the lower id breaks

@@ -116,6 +116,7 @@ impl Delta {
             leaves: listed,
             entries,
         } = self;
+
         let base = if since == Since::Start {
             &LeafTree::default()
         } else {
@@ -123,6 +124,7 @@ impl Delta {
         };
         let tree = base.merge(listed.iter(), head.purge_floor);
         check_summary(&head, &tree)?;
+
         let entries = check_entries(&listed, entries, blocked, lookup_entry)?;
         let (changed, removed) = difference(stored, &tree);
         Ok(VerifiedUpdate {
@@ -158,6 +160,7 @@ impl Delta {
         if !self.leaves.is_sorted_by(|a, b| a.slug() < b.slug()) {
             return Err(CatalogError::Unsorted);
         }
+
         let floor = self.since.seq();
         match self
             .leaves
@@ -182,9 +185,11 @@ impl VerifiedUpdate {
     ) -> Result<Self, CatalogError> {
         check_summary(&head, &tree)?;
         let (changed, removed) = difference(stored, &tree);
+
         let referenced: BTreeSet<Digest> = changed
             .iter()
-            .filter_map(|leaf| Some(leaf.entry()?.0))
+            .filter_map(Leaf::entry)
+            .map(|(digest, _)| digest)
             .collect();
         let entries = entries
             .into_iter()
@@ -232,6 +237,7 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogErro
     if bytes.len() as u64 != length {
         return Err(invalid());
     }
+
     // An entry must have a version, and the same kind and slug as its leaf.
     let [version, kind, slug] =
         kreisnetz_canonical::fields(bytes, ENTRY_BYTES_MAX, ["v", "kind", "slug"])
@@ -258,6 +264,7 @@ fn check_entries(
         .into_iter()
         .map(|entry| (Digest::of(&entry), entry))
         .collect();
+
     let mut referenced: Vec<Digest> = Vec::with_capacity(listed.len());
     let mut dropped = Vec::new();
     for leaf in listed {
@@ -277,6 +284,7 @@ fn check_entries(
         }
         referenced.push(digest);
     }
+
     referenced.sort_unstable();
     let is_referenced = |digest: &Digest| referenced.binary_search(digest).is_ok();
     // A blocked leaf is not checked against its entry, so it may have the same digest as an
@@ -284,6 +292,7 @@ fn check_entries(
     for digest in dropped.iter().filter(|digest| !is_referenced(digest)) {
         received.remove(digest);
     }
+
     if received.keys().all(is_referenced) {
         Ok(received)
     } else {
@@ -293,18 +302,18 @@ fn check_entries(
 
 /// Returns the added or changed leaves and the removed slugs, both sorted.
 fn difference(stored: &LeafTree, tree: &LeafTree) -> (Vec<Leaf>, Vec<Slug>) {
-    let (mut changed, mut removed) = (Vec::new(), Vec::new());
+    let mut changed = Vec::new();
+    let mut removed = Vec::new();
     let leaves = tree.unshared(stored);
     let mut stored = stored.unshared(tree).peekable();
+
     for leaf in leaves {
         if stored.next_if_eq(&leaf).is_some() {
             continue;
         }
-        removed.extend(
-            std::iter::from_fn(|| stored.next_if(|older| older.slug() < leaf.slug()))
-                .map(Leaf::slug)
-                .cloned(),
-        );
+        while let Some(older) = stored.next_if(|older| older.slug() < leaf.slug()) {
+            removed.push(older.slug().clone());
+        }
         if stored.next_if(|older| older.slug() == leaf.slug()) != Some(leaf) {
             changed.push(leaf.clone());
         }

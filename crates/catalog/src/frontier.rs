@@ -50,7 +50,7 @@ impl From<FrontierItem> for Row {
             epoch,
             seq,
             digest,
-            Vec::from_iter(item.conflict),
+            item.conflict.into_iter().collect(),
         )
     }
 }

@@ -249,6 +249,7 @@ pub fn verify_head(
     if claims.count > limits.leaves() as u64 || claims.bytes > limits.bytes {
         return Err(HeadVerifyError::TooLarge);
     }
+
     claims.delegation.check(identity)?;
     let signer = claims.delegation.claims().signer;
     head.verify(&signer).map_err(|_| HeadVerifyError::Signature)

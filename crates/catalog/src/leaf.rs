@@ -207,7 +207,7 @@ impl fmt::Debug for Leaf {
 
 impl Serialize for Leaf {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let known = 4 + usize::from(self.entry().is_some());
+        let known = if self.entry().is_some() { 5 } else { 4 };
         let mut tuple = serializer.serialize_tuple(known + self.0.unknown.len())?;
         tuple.serialize_element(&self.0.slug)?;
         tuple.serialize_element(&self.0.kind)?;
@@ -255,15 +255,17 @@ impl<'de> de::Visitor<'de> for LeafVisitor {
                 reason: validate_name(reason)?,
             },
         };
+
         let mut unknown: Vec<Opaque> = Vec::new();
         while unknown.len() <= UNKNOWN_ELEMENTS_MAX
             && let Some(element) = seq.next_element()?
         {
             unknown.push(element);
         }
+
         let count = unknown.len();
         let leaf = Leaf::new(slug, kind, rev, content, unknown.into());
-        if count > UNKNOWN_ELEMENTS_MAX || count > 0 && leaf.encode().len() > LEAF_BYTES_MAX {
+        if count > UNKNOWN_ELEMENTS_MAX || (count > 0 && leaf.encode().len() > LEAF_BYTES_MAX) {
             return Err(de::Error::custom("the leaf is too large"));
         }
         Ok(leaf)

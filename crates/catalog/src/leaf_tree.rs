@@ -116,27 +116,34 @@ impl LeafTree {
     ) -> Self {
         let is_retained = |leaf: &&Leaf| !leaf.is_purged(purge_floor);
         let mut changed = changed.peekable();
-        let (mut blocks, mut pending) = (Vec::new(), Vec::new());
+        let mut blocks = Vec::new();
+        let mut pending = Vec::new();
+
         for block in self.blocks.iter() {
             let last = block.leaves.get(BLOCK_LEAVES - 1);
             let is_untouched = last
                 .is_some_and(|last| changed.peek().is_none_or(|next| next.slug() > last.slug()))
                 && block.oldest_tombstone.is_none_or(|rev| rev > purge_floor);
+            // A block can be shared only if the leaves before it fill whole blocks.
             if is_untouched && pending.len().is_multiple_of(BLOCK_LEAVES) {
                 blocks.extend(Block::split(&std::mem::take(&mut pending)));
                 blocks.push(Arc::clone(block));
                 continue;
             }
+
             for existing in &block.leaves {
                 let before =
                     std::iter::from_fn(|| changed.next_if(|leaf| leaf.slug() < existing.slug()));
                 pending.extend(before.filter(is_retained).cloned());
                 let newest = changed
                     .next_if(|leaf| leaf.slug() == existing.slug())
-                    .or(Some(existing));
-                pending.extend(newest.filter(is_retained).cloned());
+                    .unwrap_or(existing);
+                if !newest.is_purged(purge_floor) {
+                    pending.push(newest.clone());
+                }
             }
         }
+
         pending.extend(changed.filter(is_retained).cloned());
         blocks.extend(Block::split(&pending));
         Self::from_blocks(blocks)

@@ -20,13 +20,17 @@ pub struct Merge {
 impl Merge {
     /// Merges two catalogs, each given as its head and all its leaves.
     pub fn new(a: (&Head, &[Leaf]), b: (&Head, &[Leaf])) -> Self {
-        let purge_floor = a.0.purge_floor.max(b.0.purge_floor);
+        let (head_a, leaves_a) = a;
+        let (head_b, leaves_b) = b;
+        let purge_floor = head_a.purge_floor.max(head_b.purge_floor);
+
         let mut pairs: BTreeMap<&Slug, [Option<&Leaf>; 2]> = BTreeMap::new();
-        for (side, leaves) in [a.1, b.1].into_iter().enumerate() {
+        for (side, leaves) in [leaves_a, leaves_b].into_iter().enumerate() {
             for leaf in leaves {
                 pairs.entry(leaf.slug()).or_default()[side] = Some(leaf);
             }
         }
+
         // If a leaf is missing from one catalog, that catalog may have withdrawn the entry and
         // already purged the tombstone.
         let survives =
@@ -35,8 +39,8 @@ impl Merge {
             [Some(leaf_a), Some(leaf_b)] => Some(std::cmp::max_by_key(leaf_a, leaf_b, |leaf| {
                 precedence(leaf)
             })),
-            [Some(leaf_a), None] => survives(leaf_a, b.0).then_some(leaf_a),
-            [None, Some(leaf_b)] => survives(leaf_b, a.0).then_some(leaf_b),
+            [Some(leaf_a), None] => survives(leaf_a, head_b).then_some(leaf_a),
+            [None, Some(leaf_b)] => survives(leaf_b, head_a).then_some(leaf_b),
             [None, None] => None,
         });
         let leaves = winners.filter(|leaf| !leaf.is_purged(purge_floor));
@@ -64,6 +68,7 @@ pub fn is_fork(
     if !winner.has_delegation(&loser.delegation) || winner.prev == Some(loser.digest()) {
         return false;
     }
+
     let is_sibling = winner.seq.saturating_sub(loser.seq) <= 1;
     let is_kept = |leaf: &Leaf| {
         find(winner_leaves, leaf).map_or(leaf.is_purged(winner.purge_floor), |other| other == leaf)
@@ -75,6 +80,7 @@ pub fn is_fork(
     let has_diverged = winner_leaves
         .iter()
         .any(|leaf| leaf.rev() <= loser.seq && find(loser_leaves, leaf) != Some(leaf));
+
     let is_inherited = |leaf: &Leaf| match find(winner_leaves, leaf) {
         Some(same) if same == leaf => true,
         _ if is_sibling || leaf.is_permanent() => false,

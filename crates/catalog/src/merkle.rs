@@ -25,6 +25,7 @@ pub(crate) fn root_of_hashes(hashes: impl Iterator<Item = Digest>) -> Digest {
         }
         subtrees.push((height, root));
     }
+
     let Some((_, last)) = subtrees.pop() else {
         return Digest::of(&[]);
     };

@@ -82,11 +82,12 @@ impl Revision {
         purge_floor: u64,
     ) -> Result<Self, RevisionError> {
         let seq = next_seq(prev)?;
-        let mut newest: BTreeMap<Slug, Leaf> = BTreeMap::new();
         let find = |slug: &Slug| {
             let stored = stored.leaves();
             stored.get(stored.binary_search_by_key(&slug, Leaf::slug).ok()?)
         };
+
+        let mut newest: BTreeMap<Slug, Leaf> = BTreeMap::new();
         let mut entries = Vec::new();
         for change in changes {
             let leaf = match change {
@@ -115,6 +116,7 @@ impl Revision {
             };
             newest.insert(leaf.slug().clone(), leaf);
         }
+
         let tree = stored.merge(newest.values(), purge_floor);
         Self::new(prev, tree, purge_floor, entries)
     }
@@ -136,8 +138,11 @@ impl Revision {
     ///
     /// All `leaves` are reset to revision 1. `entries` are the entries that are not stored yet.
     pub fn first_of_epoch(leaves: &[Leaf], entries: Vec<Vec<u8>>) -> Result<Self, RevisionError> {
-        let by_slug = leaves.iter().map(|leaf| (leaf.slug(), leaf.with_rev(1)));
-        let leaves = Vec::from_iter(BTreeMap::from_iter(by_slug).into_values());
+        let by_slug: BTreeMap<_, _> = leaves
+            .iter()
+            .map(|leaf| (leaf.slug(), leaf.with_rev(1)))
+            .collect();
+        let leaves: Vec<_> = by_slug.into_values().collect();
         Self::new(None, LeafTree::new(&leaves), 0, entries)
     }
 
@@ -164,10 +169,11 @@ impl Revision {
 
     /// Checks that the catalog is within `limits`.
     pub fn check(&self, limits: CatalogLimits) -> Result<(), RevisionError> {
-        limits
-            .allow(&self.tree)
-            .then_some(())
-            .ok_or(RevisionError::CatalogTooLarge(limits))
+        if limits.allow(&self.tree) {
+            Ok(())
+        } else {
+            Err(RevisionError::CatalogTooLarge(limits))
+        }
     }
 
     /// Whether the catalog has more live entries, leaves or bytes than `stored`.
@@ -208,10 +214,15 @@ impl Revision {
         lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, RevisionError> {
         self.check(CatalogLimits::of(signer.identity().class()))?;
+
         let mut head = Head::first(signer, issued);
-        (head.seq, head.prev) = (self.seq, self.prev);
-        (head.root, head.count) = (self.tree.root(), self.tree.count() as u64);
-        (head.bytes, head.purge_floor) = (self.tree.bytes(), self.purge_floor);
+        head.seq = self.seq;
+        head.prev = self.prev;
+        head.root = self.tree.root();
+        head.count = self.tree.count() as u64;
+        head.bytes = self.tree.bytes();
+        head.purge_floor = self.purge_floor;
+
         let head = parse_head(&cose::sign1(&head, signer.key()))
             .expect("revision should produce a valid head")
             .verify(&signer.key().public())

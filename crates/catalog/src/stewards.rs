@@ -80,22 +80,27 @@ fn choose(
         .filter(|member| member.publisher != *publisher && member.gib > 0 && !member.is_silent)
         .filter_map(|member| Some((score(manifest, &member.publisher), member.county?, member)))
         .collect();
+
     let weight = |member: &Candidate| member.gib.min(STEWARD_WEIGHT_MAX);
     // Cross-multiply: a/v < b/w iff a·w < b·v. Products are at most 2^38 · 2^10, so they cannot
     // overflow.
-    scored.sort_by(|(a, _, x), (b, _, y)| {
-        (y.has_address.cmp(&x.has_address))
-            .then_with(|| (a * weight(y)).cmp(&(b * weight(x))))
-            .then_with(|| x.publisher.cmp(&y.publisher))
+    scored.sort_by(|(score_a, _, a), (score_b, _, b)| {
+        b.has_address
+            .cmp(&a.has_address)
+            .then_with(|| (score_a * weight(b)).cmp(&(score_b * weight(a))))
+            .then_with(|| a.publisher.cmp(&b.publisher))
     });
+
     let mut counties = BTreeSet::new();
     scored.retain(|(_, ags, _)| counties.insert(*ags));
+
     let mut laender = BTreeSet::new();
     let mut ranked: Vec<(bool, Candidate)> = scored
         .iter()
         .map(|(_, ags, member)| (!laender.insert(ags.land()), *member))
         .collect();
     ranked.sort_by_key(|(repeats_land, member)| (!member.has_address, *repeats_land));
+
     let first_https = ranked.iter().position(|(_, member)| member.serves_https);
     ranked
         .into_iter()

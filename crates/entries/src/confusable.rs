@@ -46,6 +46,7 @@ pub fn escape_non_latin(name: &str) -> String {
     if is_latin(name) {
         return name.to_owned();
     }
+
     let mut escaped = String::with_capacity(name.len());
     for c in name.chars() {
         if is_latin(c.encode_utf8(&mut [0; 4])) {

@@ -175,16 +175,18 @@ impl County {
     /// Returns the distance between the positions of two counties in whole kilometres.
     pub fn distance_km(&self, other: &Self) -> Option<u64> {
         const KILOMETRES_PER_DEGREE: f64 = 111.2;
-        let degrees = |county: &Self| {
+        let degrees = |county: &Self| -> Option<(f64, f64)> {
             let (latitude, longitude) = county.position();
-            latitude
-                .parse::<f64>()
-                .ok()
-                .zip(longitude.parse::<f64>().ok())
+            Some((latitude.parse().ok()?, longitude.parse().ok()?))
         };
-        let (one, other) = (degrees(self)?, degrees(other)?);
-        let east = (one.1 - other.1) * one.0.midpoint(other.0).to_radians().cos();
-        Some(((one.0 - other.0).hypot(east) * KILOMETRES_PER_DEGREE) as u64)
+        let (latitude, longitude) = degrees(self)?;
+        let (other_latitude, other_longitude) = degrees(other)?;
+
+        let north = latitude - other_latitude;
+        // A degree of longitude gets shorter with the cosine of the latitude.
+        let east =
+            (longitude - other_longitude) * latitude.midpoint(other_latitude).to_radians().cos();
+        Some((north.hypot(east) * KILOMETRES_PER_DEGREE) as u64)
     }
 
     /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string.
@@ -210,6 +212,7 @@ pub fn set_list(text: &str) -> Result<(), ListError> {
     let date = date_text
         .filter(|date_text| scalar::date(date_text).is_some())
         .ok_or(ListError::MissingDate)?;
+
     let list = List {
         counties: parse_list(text)?,
         date: date.to_owned(),
@@ -256,6 +259,7 @@ pub fn parse_ags(text: &str) -> Option<Ags> {
     if !text.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
+
     let padded = if matches!(text.len(), 4 | 7) {
         format!("0{text}")
     } else {
@@ -279,10 +283,12 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
             .filter(|county| county.ags() == ags)
             .ok_or(CountyError::NotFound { nearest: None });
     }
+
     let wanted = slugify(text);
     if let Some(county) = by_slug(&wanted) {
         return Ok(county);
     }
+
     let full: Vec<_> = all()
         .iter()
         .filter(|county| slugify(&county.full_name()) == wanted)
@@ -302,11 +308,11 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
 /// when users identify their own county.
 pub fn find_strict(text: &str) -> Result<&'static County, CountyError> {
     let wanted = slugify(text);
-    match by_short_name(&wanted) {
-        candidates if candidates.len() > 1 && parse_ags(text).is_none() => {
-            expect_one(candidates, &wanted)
-        }
-        _ => find(text),
+    let candidates = by_short_name(&wanted);
+    if candidates.len() > 1 && parse_ags(text).is_none() {
+        expect_one(candidates, &wanted)
+    } else {
+        find(text)
     }
 }
 
@@ -343,6 +349,7 @@ pub fn find_by_prefix(text: &str) -> Result<&'static County, CountyError> {
         Err(CountyError::NotFound { .. }) => {}
         other => return other,
     }
+
     let wanted = slugify(text);
     let has_prefix = |county: &&County| {
         !wanted.is_empty()
@@ -381,6 +388,7 @@ fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
     let mut reader = csv::ReaderBuilder::new()
         .comment(Some(b'#'))
         .from_reader(text.as_bytes());
+
     let mut rows: Vec<(Ags, Row)> = Vec::new();
     for row in reader.deserialize::<Row>() {
         let row = row.map_err(|error| {
@@ -390,6 +398,7 @@ fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
                 reason: error.to_string(),
             }
         })?;
+        // Lines start at 1, and the date and the header come first.
         let line = rows.len() as u64 + 3;
         let ags: Ags = row.ags.parse().map_err(|_| ListError::Line {
             line,
@@ -397,6 +406,7 @@ fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
         })?;
         rows.push((ags, row));
     }
+
     rows.sort_by_key(|(ags, _)| *ags);
     if rows.is_empty() {
         return Err(ListError::Empty);
@@ -404,10 +414,17 @@ fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
     if let Some(duplicate) = rows.windows(2).find(|pair| pair[0].0 == pair[1].0) {
         return Err(ListError::Duplicate(duplicate[0].0));
     }
+
+    Ok(assign_slugs(rows))
+}
+
+/// Derives each county's slug from its name. Counties that share a name get a suffix.
+fn assign_slugs(rows: Vec<(Ags, Row)>) -> Vec<County> {
     let mut slug_counts: BTreeMap<String, usize> = BTreeMap::new();
     for (_, row) in &rows {
         *slug_counts.entry(slugify(&row.name)).or_default() += 1;
     }
+
     let to_county = |(ags, row): (Ags, Row)| {
         let mut slug = slugify(&row.name);
         if slug_counts.get(&slug).is_some_and(|count| *count > 1) {
@@ -419,7 +436,7 @@ fn parse_list(text: &str) -> Result<Vec<County>, ListError> {
         }
         County { ags, slug, row }
     };
-    Ok(rows.into_iter().map(to_county).collect())
+    rows.into_iter().map(to_county).collect()
 }
 
 #[cfg(test)]

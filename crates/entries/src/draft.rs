@@ -142,7 +142,7 @@ impl Draft {
             .kind()
             .map(|kind| Lowering::new(&mut unresolved).entry(&self.source, schema::of(kind)));
         lowered
-            .and_then(|it| it.root.map("body").map(files::listed))
+            .and_then(|lowered| lowered.root.map("body").map(files::listed))
             .unwrap_or_default()
     }
 
@@ -189,6 +189,7 @@ impl Draft {
         {
             return Err(checked.problems);
         }
+
         let previous = context.previous(&self.slug);
         let unchanged = previous.filter(|previous| is_unchanged(&checked.root, previous));
         let changed = unchanged.is_none();
@@ -196,6 +197,7 @@ impl Draft {
             Some(previous) => Ok(previous),
             None => Entry::parse(&Tree::Map(checked.root).encode()),
         };
+
         // The check passed, so parsing should succeed. If it does not, report that instead of
         // signing invalid bytes.
         let to_problems = |error: crate::entry::EntryParseError| {
@@ -214,46 +216,95 @@ impl Draft {
     }
 
     fn check(&self, context: &dyn Context) -> Checked {
-        let kind = match self.source.text("kind").map(Kind::by_label) {
+        let label = self.source.text("kind");
+        let kind = match label.map(Kind::by_label) {
             Some(Ok(kind)) => kind,
             other => {
-                return Checked::from_problem(self.source.problem(&kind_issue(
-                    self.source.text("kind"),
-                    other.and_then(Result::err),
-                )));
+                let issue = kind_issue(label, other.and_then(Result::err));
+                return Checked::from_problem(self.source.problem(&issue));
             }
         };
         let schema = schema::of(kind);
-        let (mut older_version, mut disclosures) = (None, Vec::new());
+        let Lowered {
+            mut root,
+            mut issues,
+            failed,
+        } = self.lower(kind, context);
+
+        let previous = context.previous(&self.slug);
+        set_envelope(
+            &mut root,
+            kind,
+            &self.slug,
+            previous.as_ref(),
+            context.today(),
+        );
+        if let Some(node) = context.local_node()
+            && kind == Kind::Node
+        {
+            issues.extend(add_local_node(&mut root, node));
+        }
+        let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
+
+        let author = context.author();
+        let context_info = ValidationContext::default()
+            .with_author(&author)
+            .with_predecessors(context.predecessors());
+        let schema_faults = schema::check(schema, &root, context_info);
+        issues.extend(
+            schema_faults
+                .into_iter()
+                .filter(|issue| !failed.iter().any(|path| issue.path().is_within(path))),
+        );
+
+        if let Some(previous) = previous {
+            issues.extend(check_same_kind(schema, &previous));
+            let empty = TreeMap::default();
+            let body = root.map("body").unwrap_or(&empty);
+            let before = previous.body().unwrap_or(&empty);
+            issues.extend((schema.change_rules)(body, before));
+        }
+        issues.extend(check_size(&root));
+
+        let mut problems: Vec<Problem> = issues
+            .iter()
+            .map(|issue| self.source.problem(issue))
+            .collect();
+        problems.sort_by(|a, b| (a.line, a.column, &a.key).cmp(&(b.line, b.column, &b.key)));
+        Checked {
+            root,
+            manifest,
+            problems,
+        }
+    }
+
+    /// Converts the draft's values and resolves its references. Warns about each value that reveals
+    /// which version the author runs.
+    fn lower(&self, kind: Kind, context: &dyn Context) -> Lowered {
+        let mut older_version = None;
+        let mut disclosures = Vec::new();
+        let stated_version = self.source.text("version");
         let published = context
             .previous(&self.slug)
-            .map(|it| it.about())
+            .map(|previous| previous.about())
             .unwrap_or_default();
+
         let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
-            // A published reference keeps its product, whatever its target names now.
-            let found = context.resolve_ref(reference, kinds).map(|found| {
-                let is_same = |it: &&EntryRef| {
-                    (it.publisher(), it.slug()) == (found.publisher(), found.slug())
-                };
-                match published.iter().find(is_same) {
-                    Some(before) => found.with_product(before.product().cloned()),
-                    None => found,
-                }
-            });
-            let is_adopted = kind == Kind::Adoption && *path == Path::from_key("about");
+            let found = context
+                .resolve_ref(reference, kinds)
+                .map(|found| with_published_product(found, &published));
             if reference.pin().is_some() && STATES_USE.contains(&kind) {
                 disclosures.push(path.clone());
             }
+
+            let is_adopted = kind == Kind::Adoption && *path == Path::from_key("about");
             match (found, reference.pin()) {
                 // A county may run a version that is no longer offered. The `version` field then
                 // names it, and the reference is not pinned.
                 (Err(RefError::Version), Some(pin))
                     if is_adopted
                         && pin.seq().is_none()
-                        && self
-                            .source
-                            .text("version")
-                            .is_none_or(|stated| stated == pin.version()) =>
+                        && stated_version.is_none_or(|stated| stated == pin.version()) =>
                 {
                     older_version = Some(Tree::from(pin.version()));
                     let current = Reference::new(
@@ -273,59 +324,23 @@ impl Draft {
                 (found, _) => found,
             }
         };
-        let Lowered {
-            mut root,
-            mut issues,
-            failed,
-        } = Lowering::new(&mut resolve).entry(&self.source, schema);
-        if let (Some(version), Some(Tree::Map(body))) = (older_version, root.get_mut("body")) {
+        let mut lowered = Lowering::new(&mut resolve).entry(&self.source, schema::of(kind));
+
+        if let Some(version) = older_version
+            && let Some(Tree::Map(body)) = lowered.root.get_mut("body")
+        {
             body.insert("version", version);
         }
-        if kind == Kind::Adoption && self.source.text("version").is_some() {
+
+        if kind == Kind::Adoption && stated_version.is_some() {
             disclosures.push(Path::from_key("version"));
         }
-        let warn = |path| Issue::new(path, slug::VERSION_PUBLIC, []);
-        issues.extend(disclosures.into_iter().map(warn));
-        let previous = context.previous(&self.slug);
-        set_envelope(
-            &mut root,
-            kind,
-            &self.slug,
-            previous.as_ref(),
-            context.today(),
-        );
-        if let Some(node) = context.local_node().filter(|_| kind == Kind::Node) {
-            issues.extend(add_local_node(&mut root, node));
+        for path in disclosures {
+            lowered
+                .issues
+                .push(Issue::new(path, slug::VERSION_PUBLIC, []));
         }
-        let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
-        let author = context.author();
-        let context_info = ValidationContext::default()
-            .with_author(&author)
-            .with_predecessors(context.predecessors());
-        let schema_faults = schema::check(schema, &root, context_info);
-        issues.extend(
-            schema_faults
-                .into_iter()
-                .filter(|issue| !failed.iter().any(|path| issue.path().is_within(path))),
-        );
-        if let Some(previous) = previous {
-            issues.extend(check_same_kind(schema, &previous));
-            let empty = TreeMap::default();
-            let [body, before] =
-                [root.map("body"), previous.body()].map(|body| body.unwrap_or(&empty));
-            issues.extend((schema.change_rules)(body, before));
-        }
-        issues.extend(check_size(&root));
-        let mut problems: Vec<Problem> = issues
-            .iter()
-            .map(|issue| self.source.problem(issue))
-            .collect();
-        problems.sort_by(|a, b| (a.line, a.column, &a.key).cmp(&(b.line, b.column, &b.key)));
-        Checked {
-            root,
-            manifest,
-            problems,
-        }
+        lowered
     }
 }
 
@@ -339,6 +354,17 @@ impl Checked {
     }
 }
 
+/// A published reference keeps its product, whatever its target names now.
+fn with_published_product(found: EntryRef, published: &[EntryRef]) -> EntryRef {
+    let before = published
+        .iter()
+        .find(|before| before.publisher() == found.publisher() && before.slug() == found.slug());
+    match before {
+        Some(before) => found.with_product(before.product().cloned()),
+        None => found,
+    }
+}
+
 fn kind_issue(given: Option<&str>, error: Option<KindError>) -> Issue {
     let allowed = || {
         Kind::ALL
@@ -349,6 +375,7 @@ fn kind_issue(given: Option<&str>, error: Option<KindError>) -> Issue {
     };
     let actual = ("actual", given.unwrap_or_default().to_owned());
     let path = Path::from_key("kind");
+
     match error {
         None => Issue::new(path, slug::MISSING, []),
         Some(KindError::Unknown {
@@ -392,11 +419,13 @@ fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
     let Some(Tree::Map(body)) = root.get_mut("body") else {
         return None;
     };
+
     let index = node.index_in(body);
     let drafted = body.items("nodes").get(index).and_then(Tree::as_map);
     let differs = drafted.is_some_and(|drafted| {
         drafted.get("addresses").is_some() && !drafted.texts("addresses").eq(&node.addresses)
     });
+
     node.write_to(body);
     differs.then(|| {
         Issue::new(
@@ -430,6 +459,7 @@ fn check_size(root: &TreeMap) -> Option<Issue> {
     if actual <= ENTRY_BYTES_MAX {
         return None;
     }
+
     let own = root.iter().filter(|(key, _)| *key != "body");
     let body = root.map("body").into_iter().flat_map(TreeMap::iter);
     let mut sizes: Vec<(usize, &str)> = own
@@ -442,6 +472,7 @@ fn check_size(root: &TreeMap) -> Option<Issue> {
         .take(3)
         .map(|(size, key)| format!("{key} {size}"))
         .collect();
+
     let path = sizes
         .first()
         .map_or_else(Path::default, |(_, key)| Path::from_key(key));

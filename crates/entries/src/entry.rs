@@ -85,6 +85,7 @@ impl Entry {
         let Some(Tree::Map(root)) = Tree::decode_lossy(bytes, ENTRY_BYTES_MAX)? else {
             return Err(EntryParseError::NotAMap);
         };
+
         let version = root
             .uint("v")
             .filter(|version| *version > 0)
@@ -98,6 +99,7 @@ impl Entry {
             .text("slug")
             .and_then(|slug| slug.parse().ok())
             .ok_or(EntryParseError::Envelope("slug"))?;
+
         Ok(Self {
             bytes: bytes.to_vec(),
             version,
@@ -132,6 +134,7 @@ impl Entry {
         let Some(kind) = self.kind() else {
             return Conformance::UnknownKind;
         };
+
         let mut issues = schema::check(schema::of(kind), &self.root, context);
         issues.retain(|issue| issue.level() == Level::Error);
         if issues.is_empty() {
@@ -193,8 +196,12 @@ impl Entry {
 
     /// Returns the distinct topics of the known tasks.
     pub fn topics(&self) -> impl Iterator<Item = &'static str> + use<> {
-        let topics = self.tasks().filter_map(task::by_id).map(|task| task.topic);
-        BTreeSet::from_iter(topics).into_iter()
+        let topics: BTreeSet<_> = self
+            .tasks()
+            .filter_map(task::by_id)
+            .map(|task| task.topic)
+            .collect();
+        topics.into_iter()
     }
 
     /// Returns the entries that a report, an offer or an asset is about, or that a service uses.
@@ -221,10 +228,13 @@ impl Entry {
                 url: product.text("url"),
             });
         }
-        let (asset, mirror) = self.asset().zip(self.mirror())?;
+
+        let asset = self.asset()?;
+        let mirror = self.mirror()?;
+        let (_, name) = self.title()?.best("de")?;
         let homepage = self.links().find(|link| link.rel() == Some("homepage"));
         Some(Product {
-            name: self.title()?.best("de")?.1,
+            name,
             vendor: mirror.vendor(),
             url: homepage.and_then(|link| link.url()).or(asset.repository()),
         })

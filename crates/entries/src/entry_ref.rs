@@ -104,6 +104,7 @@ impl EntryRef {
             Some(part) => Some(part.as_text().filter(|part| is_part(part))?.to_owned()),
             None => None,
         };
+
         let pin = match (map.get("seq"), map.get("digest")) {
             (None, None) => None,
             (_, digest) => Some((
@@ -111,6 +112,7 @@ impl EntryRef {
                 Digest::from_bytes(digest?.as_bytes32()?),
             )),
         };
+
         Some(Self {
             publisher: PublisherId::from_bytes(map.get("publisher")?.as_bytes32()?),
             ags: map.text("ags").and_then(|ags| ags.parse().ok()),
@@ -129,6 +131,7 @@ impl EntryRef {
         ]
         .into_iter()
         .collect();
+
         if let Some((seq, digest)) = self.pin {
             map.insert("seq", Tree::Uint(seq));
             map.insert("digest", Tree::Bytes(digest.as_bytes().to_vec()));

@@ -32,6 +32,7 @@ pub fn date(text: &str) -> Option<Date> {
     if let Some(date) = scalar::date(text) {
         return Some(date);
     }
+
     let parts: Vec<&str> = text
         .split(|c| c == '.' || SPACES.contains(&c))
         .filter(|part| !part.is_empty())
@@ -59,6 +60,7 @@ pub fn integer(text: &str) -> Option<u64> {
     let Some(separator) = text.chars().find(|c| !c.is_ascii_digit()) else {
         return text.parse().ok();
     };
+
     let (first, rest) = text.split_once(separator)?;
     let is_grouped = (matches!(separator, '.' | ',') || SPACES.contains(&separator))
         && (1..=3).contains(&first.len())
@@ -66,7 +68,10 @@ pub fn integer(text: &str) -> Option<u64> {
         && rest
             .split(separator)
             .all(|group| scalar::is_digits(group, 3));
-    is_grouped.then(|| text.replace(separator, "").parse().ok())?
+    if !is_grouped {
+        return None;
+    }
+    text.replace(separator, "").parse().ok()
 }
 
 /// Parses a euro amount such as `3500.5` or `3.500,00 €` and returns it in cents.
@@ -83,8 +88,12 @@ pub fn cents(text: &str) -> Option<u64> {
         .iter()
         .find_map(|dash| number.strip_suffix(dash))
         .unwrap_or(number);
+
     let is_ambiguous = number.matches(',').count() == 1 && integer(number).is_some();
-    scalar::cents(&normalise_number(number).filter(|_| !is_ambiguous)?)
+    if is_ambiguous {
+        return None;
+    }
+    scalar::cents(&normalise_number(number)?)
 }
 
 /// Removes digit grouping and converts the decimal separator to a point.

@@ -52,6 +52,7 @@ impl LocalNode {
         if entry.kind() != Some(Kind::Node) {
             return None;
         }
+
         let mut root = entry.root().clone();
         let Some(Tree::Map(body)) = root.get_mut("body") else {
             return None;
@@ -60,6 +61,7 @@ impl LocalNode {
         if root == *entry.root() {
             return None;
         }
+
         if entry.issued() > Some(today) {
             root.insert("issued", Tree::from(today.to_string()));
         }
@@ -75,6 +77,7 @@ impl LocalNode {
             Some(page) => body.insert("page", Tree::from(page.as_str())),
             None => body.remove("page"),
         };
+
         let index = self.index_in(body);
         if body.get("nodes").is_none() {
             body.insert("nodes", Tree::List(vec![Tree::Map(TreeMap::default())]));
@@ -85,6 +88,7 @@ impl LocalNode {
         let Some(Tree::Map(node)) = nodes.get_mut(index) else {
             return;
         };
+
         node.insert("peer_id", Tree::from(self.peer_id.as_str()));
         match self.proof {
             Some(proof) => node.insert("proof", Tree::Bytes(proof.as_bytes().to_vec())),
@@ -93,15 +97,12 @@ impl LocalNode {
         if self.addresses.is_empty() {
             node.remove("addresses");
         } else {
-            node.insert(
-                "addresses",
-                Tree::List(
-                    self.addresses
-                        .iter()
-                        .map(|address| Tree::from(address.as_str()))
-                        .collect(),
-                ),
-            );
+            let addresses = self
+                .addresses
+                .iter()
+                .map(|address| Tree::from(address.as_str()))
+                .collect();
+            node.insert("addresses", Tree::List(addresses));
         }
     }
 

@@ -154,10 +154,12 @@ impl Manifest {
             bytes,
             extended: None,
         };
-        match manifest.encode().len() {
-            length if length > MANIFEST_BYTES_MAX => Err(ManifestError::DocumentTooLarge(length)),
-            _ => Ok(manifest),
+
+        let length = manifest.encode().len();
+        if length > MANIFEST_BYTES_MAX {
+            return Err(ManifestError::DocumentTooLarge(length));
         }
+        Ok(manifest)
     }
 
     /// Decodes and validates a manifest.
@@ -166,15 +168,18 @@ impl Manifest {
         struct Version {
             v: u64,
         }
+
         let Version { v } = decode_extensible(bytes, MANIFEST_BYTES_MAX)?;
         if v != VERSION {
             return Err(ManifestDecodeError::Version(v));
         }
+
         let document: Document = decode_extensible(bytes, MANIFEST_BYTES_MAX)?;
         if bytes.len() > MANIFEST_BYTES_PER_FILE * document.files.len().max(1) {
             return Err(ManifestDecodeError::Padded);
         }
         let extended = (kreisnetz_canonical::encode(&document) != bytes).then(|| bytes.to_vec());
+
         let records = document.files.into_iter();
         let files: Vec<ManifestFile> = records
             .map(|FileRecord(path, size, sha256, blake3)| {
@@ -202,6 +207,7 @@ impl Manifest {
         if let Some(document) = &self.extended {
             return document.clone();
         }
+
         let record = |file: &ManifestFile| {
             FileRecord(
                 file.path.to_string(),
@@ -259,6 +265,7 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
         });
     }
     check_names(files)?;
+
     let bytes = files.iter().map(|file| file.size).sum();
     if bytes > ASSET_BYTES_MAX {
         Err(ManifestError::TooLarge(bytes))
@@ -282,12 +289,14 @@ fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
             return Err(ManifestError::PathCollision(file.path.clone()));
         }
     }
+
     let clash = files
         .iter()
         .find(|file| folders.contains(&file.path.folded()));
-    clash.map_or(Ok(()), |file| {
-        Err(ManifestError::PathCollision(file.path.clone()))
-    })
+    match clash {
+        Some(file) => Err(ManifestError::PathCollision(file.path.clone())),
+        None => Ok(()),
+    }
 }
 
 #[cfg(test)]

@@ -45,9 +45,8 @@ impl<'a> Claim<'a> {
     /// for a county's name.
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
-            (Class::County, Some(ags)) => {
-                county::by_ags(ags).map_or_else(|| county_name(ags), |it| it.name().to_owned())
-            }
+            (Class::County, Some(ags)) => county::by_ags(ags)
+                .map_or_else(|| county_name(ags), |county| county.name().to_owned()),
             (Class::Municipality, Some(ags)) => {
                 let name = quoted(self.name_without_class());
                 format!("Gemeinde {name} ({})", county_name(ags))
@@ -70,11 +69,12 @@ impl<'a> Claim<'a> {
         let (class, suffix) = match (self.class, self.ags) {
             (Class::County, Some(ags)) => {
                 return county::by_ags(ags)
-                    .map_or_else(|| format!("kreis-{ags}"), |it| it.slug().to_owned());
+                    .map_or_else(|| format!("kreis-{ags}"), |county| county.slug().to_owned());
             }
             (Class::Municipality, Some(ags)) => ("gemeinde", ags.to_string()),
             _ => ("partner", short_id(id)),
         };
+
         let mut name = text::slugify(self.name_without_class());
         name.truncate(SLUG_NAME_MAX);
         text::slugify(&format!("{class} {name} {suffix}"))
@@ -94,9 +94,11 @@ impl<'a> Claim<'a> {
     }
 
     fn name_without_class(&self) -> &'a str {
-        let name = self.name.strip_prefix("Gemeinde ");
-        name.filter(|_| self.class == Class::Municipality)
-            .unwrap_or(self.name)
+        if self.class == Class::Municipality {
+            self.name.strip_prefix("Gemeinde ").unwrap_or(self.name)
+        } else {
+            self.name
+        }
     }
 }
 

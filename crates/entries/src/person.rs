@@ -47,9 +47,10 @@ pub fn check_mailbox(address: &str) -> Result<(), PersonalDataError> {
 ///
 /// Returns [`PersonalDataError::Honorific`] if the role contains an honorific.
 pub fn check_role(role: &str) -> Result<(), PersonalDataError> {
-    name::honorific(role).map_or(Ok(()), |word| {
-        Err(PersonalDataError::Honorific(word.to_owned()))
-    })
+    match name::honorific(role) {
+        Some(word) => Err(PersonalDataError::Honorific(word.to_owned())),
+        None => Ok(()),
+    }
 }
 
 #[cfg(test)]

@@ -30,6 +30,7 @@ impl ProductKey {
         {
             rest = before.trim_end_matches(is_separator);
         }
+
         // Closing a gap can form another legal form, as in `Nord, A G`.
         let normalised = normalise(rest);
         if *normalised != *vendor {
@@ -62,15 +63,15 @@ impl ProductKey {
     ///
     /// The vendor is ignored, because offices name the maker, a reseller or an abbreviation.
     pub fn resembles(&self, other: &Self) -> bool {
-        let mut names = [self, other]
-            .map(|key| Vec::from_iter(key.name.chars().filter(|c| c.is_alphanumeric())));
+        let mut names: [Vec<char>; 2] =
+            [self, other].map(|key| key.name.chars().filter(|c| c.is_alphanumeric()).collect());
         names.sort_by_key(Vec::len);
         let [short, long] = &names;
         let shared = short
             .windows(3)
-            .filter(|it| long.windows(3).any(|other| other == *it))
+            .filter(|trigram| long.windows(3).any(|other| other == *trigram))
             .count();
-        self.name == other.name || shared > 0 && 5 * shared >= 3 * short.windows(3).len()
+        self.name == other.name || (shared > 0 && 5 * shared >= 3 * short.windows(3).len())
     }
 }
 

@@ -118,9 +118,11 @@ impl FromStr for Reference {
         let from_url = from_page_url(text);
         let (rest, part) = split_suffix(from_url.as_deref().unwrap_or(text), '#');
         let (rest, pin) = split_suffix(rest, '@');
-        let (publisher, slug) = rest
-            .rsplit_once('/')
-            .map_or((None, rest), |(publisher, slug)| (Some(publisher), slug));
+        let (publisher, slug) = match rest.rsplit_once('/') {
+            Some((publisher, slug)) => (Some(publisher), slug),
+            None => (None, rest),
+        };
+
         if publisher.is_some_and(|publisher| !is_publisher(publisher)) {
             return Err(ReferenceError::Publisher);
         }
@@ -136,6 +138,7 @@ impl FromStr for Reference {
             .map(|pin| pin.parse().map(Pin))
             .transpose()
             .map_err(|_| ReferenceError::Pin)?;
+
         Ok(Self {
             publisher: publisher.map(str::to_owned),
             slug,
@@ -165,9 +168,10 @@ impl fmt::Display for Reference {
         if let Some(pin) = &self.pin {
             write!(formatter, "@{}", pin.version())?;
         }
-        self.part
-            .as_ref()
-            .map_or(Ok(()), |part| write!(formatter, "#{part}"))
+        if let Some(part) = &self.part {
+            write!(formatter, "#{part}")?;
+        }
+        Ok(())
     }
 }
 

@@ -19,27 +19,33 @@ pub fn date(text: &str) -> Option<Date> {
                 b.is_ascii_digit()
             }
         });
-    let date: Date = well_formed.then(|| text.parse().ok())??;
+    if !well_formed {
+        return None;
+    }
+
+    let date: Date = text.parse().ok()?;
     (1990..=2099).contains(&date.year()).then_some(date)
 }
 
 /// Canonicalises a decimal by stripping redundant zeros. Accepts up to 12 integer and 4 fractional
 /// digits.
 pub(crate) fn decimal(text: &str) -> Option<String> {
-    let (sign, digits) = text
-        .strip_prefix('-')
-        .map_or(("", text), |digits| ("-", digits));
-    let (integer, fraction) = digits
-        .split_once('.')
-        .map_or((digits, None), |(integer, fraction)| {
-            (integer, Some(fraction))
-        });
+    let (sign, digits) = match text.strip_prefix('-') {
+        Some(digits) => ("-", digits),
+        None => ("", text),
+    };
+    let (integer, fraction) = match digits.split_once('.') {
+        Some((integer, fraction)) => (integer, Some(fraction)),
+        None => (digits, None),
+    };
+
     let are_digits = |text: &str, max_len: usize| {
         (1..=max_len).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_digit())
     };
     if !are_digits(integer, 12) || fraction.is_some_and(|fraction| !are_digits(fraction, 4)) {
         return None;
     }
+
     let integer = match integer.trim_start_matches('0') {
         "" => "0",
         integer => integer,
@@ -58,12 +64,11 @@ pub(crate) fn decimal(text: &str) -> Option<String> {
 pub(crate) fn cents(text: &str) -> Option<u64> {
     let decimal = decimal(text)?;
     let (euros, fraction) = decimal.split_once('.').unwrap_or((&decimal, ""));
-    let fraction = if fraction.len() <= 2 {
-        format!("{fraction:0<2}")
-    } else {
+    if fraction.len() > 2 {
         return None;
-    };
-    let cents = format!("{euros}{fraction}").parse().ok()?;
+    }
+
+    let cents = format!("{euros}{fraction:0<2}").parse().ok()?;
     (cents <= CENTS_MAX).then_some(cents)
 }
 
@@ -128,8 +133,11 @@ pub(crate) fn is_address(text: &str) -> bool {
     if text.ends_with("/https") && !text.ends_with("/tcp/443/https") {
         return false;
     }
+
     let mut parts = text.split('/');
-    let (root, family, address) = (parts.next(), parts.next(), parts.next().unwrap_or_default());
+    let root = parts.next();
+    let family = parts.next();
+    let address = parts.next().unwrap_or_default();
     let host = match family {
         Some("dns") => is_host(address) && !address.starts_with('['),
         Some("ip4") => address.parse::<Ipv4Addr>().is_ok(),
@@ -140,6 +148,7 @@ pub(crate) fn is_address(text: &str) -> bool {
     let port = parts.next().is_some_and(|port| {
         is_digits(port, port.len()) && port.parse::<u16>().is_ok_and(|port| port > 0)
     });
+
     let is_word = |word: &str| {
         !word.is_empty() && word.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-')
     };

@@ -124,7 +124,6 @@ pub struct Schema {
     pub origin: Origin,
     /// Whether a catalog can contain only one entry of this kind.
     pub singleton: bool,
-
     /// Whether entries of this kind have a `title` field.
     pub has_title: bool,
     /// Whether entries of this kind have a `continues` field. That field refers to the entry's
@@ -169,7 +168,6 @@ impl Schema {
         writers: ALL_CLASSES,
         origin: Origin::Draft,
         singleton: false,
-
         has_title: true,
         continuable: true,
         tasks_max: crate::task::TASKS_MAX,
@@ -178,7 +176,6 @@ impl Schema {
         rules: |_| {},
         change_rules: |_, _| Vec::new(),
         adoptable: false,
-
         third_party: false,
         can_go_stale: true,
         expiry: None,

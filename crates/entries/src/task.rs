@@ -50,7 +50,7 @@ impl Task {
 pub fn all() -> &'static [Task] {
     static TASKS: LazyLock<Vec<Task>> = LazyLock::new(|| {
         let rows = include_str!("../data/tasks.tsv").lines().skip(1);
-        let tasks = rows.map(|row| match Vec::from_iter(row.split('\t'))[..] {
+        let tasks = rows.map(|row| match row.split('\t').collect::<Vec<_>>()[..] {
             [value, de, en, topic, section, _scope, words] => Task {
                 term: Term { value, de, en },
                 topic,
@@ -66,7 +66,7 @@ pub fn all() -> &'static [Task] {
 
 /// Returns each heading with its tasks.
 pub fn by_heading(language: &str) -> Vec<(&'static str, &'static [Task])> {
-    let heading = |task: &Task| task.heading().map_or("", |it| it.label(language));
+    let heading = |task: &Task| task.heading().map_or("", |term| term.label(language));
     let groups = all().chunk_by(|a, b| heading(a) == heading(b));
     groups.map(|tasks| (heading(&tasks[0]), tasks)).collect()
 }

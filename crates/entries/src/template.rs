@@ -49,9 +49,10 @@ impl Template {
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
         for field in schema::draft_fields(schema::of(self.kind)) {
             let preset = self.values.get(field.name);
-            if field.name == "kind" || field.set_by != SetBy::Author && preset.is_none() {
+            if field.name == "kind" || (field.set_by != SetBy::Author && preset.is_none()) {
                 continue;
             }
+
             let is_active = preset.is_some() || field.presence == Presence::Required;
             let mark = if is_active { "" } else { "# " };
             let value = preset.cloned().unwrap_or_else(|| placeholder(&field.shape));
@@ -74,10 +75,13 @@ fn placeholder(shape: &Shape) -> String {
                     || field.presence == Presence::Required
                     || matches!(field.shape, Shape::Euro | Shape::Bool)
             };
-            let pairs = fields.iter().enumerate().filter(is_shown);
-            let pairs =
-                pairs.map(|(_, field)| format!("{} = {}", field.name, placeholder(&field.shape)));
-            format!("{{ {} }}", Vec::from_iter(pairs).join(", "))
+            let pairs: Vec<_> = fields
+                .iter()
+                .enumerate()
+                .filter(is_shown)
+                .map(|(_, field)| format!("{} = {}", field.name, placeholder(&field.shape)))
+                .collect();
+            format!("{{ {} }}", pairs.join(", "))
         }
         _ => "\"\"".to_owned(),
     }
@@ -90,7 +94,7 @@ fn hint(field: &Field) -> String {
         shape => shape,
     };
     let values = match shape {
-        Shape::Term(vocabulary) => Vec::from_iter(vocabulary.values()).join(" "),
+        Shape::Term(vocabulary) => vocabulary.values().collect::<Vec<_>>().join(" "),
         Shape::Task => "etwa e-akte".to_owned(),
         Shape::Date | Shape::PastDate => "etwa 01.03.2026".to_owned(),
         Shape::Ref(_) => "kreis/kurzname".to_owned(),

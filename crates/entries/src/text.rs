@@ -72,7 +72,8 @@ pub fn clean_paragraphs(text: &str) -> Cleaned {
     let mut cleaned = clean(text);
     let mut lines: Vec<&str> = Vec::new();
     for line in cleaned.text.lines().map(str::trim_end) {
-        if !(line.is_empty() && lines.last().is_none_or(|last| last.is_empty())) {
+        let follows_text = lines.last().is_some_and(|last| !last.is_empty());
+        if !line.is_empty() || follows_text {
             lines.push(line);
         }
     }
@@ -104,6 +105,7 @@ pub fn shorten(text: &str, n: usize) -> String {
     if fits(text, n) {
         return text.to_owned();
     }
+
     let bytes = n
         .saturating_mul(BYTES_PER_CLUSTER)
         .saturating_sub('…'.len_utf8());
@@ -114,6 +116,8 @@ pub fn shorten(text: &str, n: usize) -> String {
         }
         kept.push_str(cluster);
     }
+
+    // Cut between words if that loses at most a fifth of the text.
     if let Some(space) = kept.rfind(char::is_whitespace)
         && space >= kept.len() - kept.len() / 5
     {

@@ -74,18 +74,26 @@ impl Vocabulary {
                 .terms
                 .iter()
                 .filter(|term| term.de.split(',').chain(term.en.split(',')).any(is_wanted));
-            found.next().filter(|_| found.next().is_none())
+            let first = found.next()?;
+            found.next().is_none().then_some(first)
         };
+        let without_details = || {
+            const DETAILS: [&str; 7] = ["(", "§", " nach ", " gem", " mit ", " ohne ", " über "];
+            if self.name != PROCUREMENT.name {
+                return None;
+            }
+            let end = DETAILS
+                .iter()
+                .filter_map(|detail| label.find(detail))
+                .min()?;
+            self.by_label(&label[..end])
+        };
+
         self.term(label)
             .or_else(|| self.terms.iter().find(|term| term.words().any(is_wanted)))
             .or_else(by_synonym)
             .or_else(by_part)
-            .or_else(|| {
-                const DETAILS: [&str; 7] =
-                    ["(", "§", " nach ", " gem", " mit ", " ohne ", " über "];
-                let end = DETAILS.iter().filter_map(|it| label.find(it)).min();
-                self.by_label(&label[..end.filter(|_| self.name == PROCUREMENT.name)?])
-            })
+            .or_else(without_details)
     }
 
     /// Returns the value or label most similar to `text`, if it is close enough to suggest.

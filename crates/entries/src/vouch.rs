@@ -28,7 +28,11 @@ impl Vouch {
     /// Only the publisher, class and AGS are read. This way, all versions of the
     /// program agree on who is a member.
     pub fn from_entry(entry: &Entry) -> Option<Self> {
-        let body = entry.body().filter(|_| entry.kind() == Some(Kind::Vouch))?;
+        if entry.kind() != Some(Kind::Vouch) {
+            return None;
+        }
+
+        let body = entry.body()?;
         let publisher = PublisherId::from_bytes(body.get("publisher")?.as_bytes32()?);
         let class = match body.text("class")? {
             "county" | "city" => Class::County,

@@ -92,6 +92,7 @@ pub fn check_version(bytes: &[u8], version: u64, limit: usize) -> Result<(), Uns
     fn read<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Option<T> {
         decode_extensible(bytes, limit).ok()
     }
+
     let Some((tag, envelope)) = kreisnetz_canonical::split_tag(bytes) else {
         return Ok(());
     };
@@ -104,6 +105,7 @@ pub fn check_version(bytes: &[u8], version: u64, limit: usize) -> Result<(), Uns
         Some(_) => {}
         None => return Ok(()),
     }
+
     let is_unknown = match tag {
         SIGN1_TAG => protected.as_slice() != SIGN1_PROTECTED,
         SIGN_TAG => read::<(IgnoredAny, IgnoredAny, IgnoredAny, Vec<(ByteBuf,)>)>(envelope, limit)
@@ -208,6 +210,7 @@ pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
     let payload = kreisnetz_canonical::encode(payload);
     let keys: BTreeMap<PublicKey, &SecretKey> =
         keys.iter().map(|key| (key.public(), *key)).collect();
+
     let signatures: Vec<_> = keys
         .iter()
         .map(|(public, key)| {
@@ -217,6 +220,7 @@ pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
             (ByteBuf::from(protected), EmptyHeader {}, signature)
         })
         .collect();
+
     let body = (
         ByteBuf::new(),
         EmptyHeader {},
@@ -257,22 +261,24 @@ pub(crate) fn verify_sign<T: Payload>(
     let Required((_, EmptyHeader {}, payload, signatures)) =
         kreisnetz_canonical::decode::<Sign>(signed.bytes(), T::BYTES_MAX)
             .map_err(|_| BadSignature)?;
+
     let cosigners: Vec<Cosigner> = signatures
         .iter()
         .filter(|(protected, ..)| is_ed25519(protected))
         .map(|(protected, EmptyHeader {}, signature)| parse_cosigner(protected, signature))
         .collect::<Result<_, _>>()
         .map_err(|_| BadSignature)?;
+
     let keys: Vec<PublicKey> = cosigners.iter().map(|cosigner| cosigner.key).collect();
     if !keys.is_sorted_by(|a, b| a < b) || !is_authorised(&keys) {
         return Err(BadSignature);
     }
-    cosigners
-        .iter()
-        .try_for_each(|Cosigner { key, signature }| {
-            let message = sign_structure(T::DOMAIN, &cosigner_protected(key), &payload);
-            key.verify(&message, signature)
-        })
+
+    for Cosigner { key, signature } in &cosigners {
+        let message = sign_structure(T::DOMAIN, &cosigner_protected(key), &payload);
+        key.verify(&message, signature)?;
+    }
+    Ok(())
 }
 
 fn parse_cosigner(protected: &[u8], signature: &[u8]) -> Result<Cosigner, CoseError> {
@@ -370,6 +376,7 @@ pub fn valid_signers(
     else {
         return Vec::new();
     };
+
     let has_signed = |key: &PublicKey| {
         let header = cosigner_protected(key);
         let found = signatures.iter().find(|(other, ..)| **other == header);

@@ -131,11 +131,17 @@ impl Signer {
             signer: key.public(),
             publisher: identity.publisher(),
         };
+
         let given: BTreeMap<PublicKey, &SecretKey> =
             root_keys.iter().map(|key| (key.public(), *key)).collect();
-        let roots = identity.root_keys().iter();
-        let roots = roots.filter_map(|root| given.get(root).copied());
-        let keys: Vec<&SecretKey> = roots.take(identity.threshold()).chain([&key]).collect();
+        let keys: Vec<&SecretKey> = identity
+            .root_keys()
+            .iter()
+            .filter_map(|root| given.get(root).copied())
+            .take(identity.threshold())
+            .chain([&key])
+            .collect();
+
         let bytes = cose::sign(&delegation, &keys);
         Self::new(identity, &bytes, key)
     }

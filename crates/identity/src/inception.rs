@@ -59,6 +59,7 @@ impl Inception {
         let count = self.keys.len();
         let keys = (1..=ROOT_KEYS_MAX).contains(&count) && self.keys.is_sorted_by(|a, b| a < b);
         let threshold = (count / 2 + 1..=count).contains(&self.threshold);
+
         let rules = [
             ("v", self.v == VERSION),
             ("ags", ags),
@@ -162,6 +163,7 @@ impl Identity {
         struct ClassField {
             class: String,
         }
+
         cose::check_supported::<Inception>(bytes, VERSION)?;
         let payload = cose::sign_payload(bytes, INCEPTION_BYTES_MAX)?;
         if let Ok(ClassField { class }) = decode_extensible(&payload, payload.len())
@@ -169,6 +171,7 @@ impl Identity {
         {
             return Err(Unsupported::Class.into());
         }
+
         let signed = cose::parse_sign::<Inception>(bytes)?;
         signed.claims().check()?;
         cose::verify_sign(&signed, |keys| keys == signed.claims().keys)

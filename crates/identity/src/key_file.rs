@@ -75,6 +75,7 @@ pub fn decode_key_file(role: KeyRole, text: &str) -> Result<SecretKey, KeyFileEr
     }
     // The parser's own message could quote the line with the seed.
     let file: KeyFile = toml::from_str(text).map_err(|_| KeyFileError::Format)?;
+
     let mut seed = Zeroizing::new([0; 32]);
     if file.format != FORMAT || hex::decode_to_slice(&*file.seed, seed.as_mut_slice()).is_err() {
         return Err(KeyFileError::Format);
@@ -85,6 +86,7 @@ pub fn decode_key_file(role: KeyRole, text: &str) -> Result<SecretKey, KeyFileEr
             found: file.role,
         });
     }
+
     let key = SecretKey::from_seed(&seed);
     if hex::encode(key.public().as_bytes()) == file.public {
         Ok(key)

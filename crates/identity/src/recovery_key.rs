@@ -78,19 +78,23 @@ impl FromStr for RecoveryKey {
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let symbols = Zeroizing::new(symbols(text).collect::<Vec<_>>());
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
+
         // If the input is split into eight groups, check their lengths, so that a missing character
         // is blamed on the right group.
         let words = text.split(is_separator).filter(|word| !word.is_empty());
         let lengths: Vec<usize> = words.map(|word| word.chars().count()).collect();
         let is_grouped = lengths.len() == Self::GROUPS;
+
         let typed = symbols.chunks(DATA_PER_GROUP + 1);
         let count = typed.len();
         for (index, (group, typed)) in groups.iter_mut().zip(typed).enumerate() {
-            let has_length = !is_grouped || lengths[index] == DATA_PER_GROUP + 1;
-            *group = parse_group(index + 1, typed)
-                .filter(|_| has_length)
-                .ok_or(RecoveryKeyError::Group(index + 1))?;
+            let number = index + 1;
+            if is_grouped && lengths[index] != DATA_PER_GROUP + 1 {
+                return Err(RecoveryKeyError::Group(number));
+            }
+            *group = parse_group(number, typed).ok_or(RecoveryKeyError::Group(number))?;
         }
+
         if count == Self::GROUPS {
             Ok(Self(groups))
         } else {

@@ -38,11 +38,14 @@ struct Support {
 
 impl Node {
     fn class(&self) -> Class {
-        self.profile.map_or(Class::County, |it| it.class())
+        self.profile
+            .map_or(Class::County, |profile| profile.class())
     }
 
     fn is_starting_point(&self) -> bool {
-        (self.fixed_status.as_ref()).is_some_and(|reason| Membership::from(reason).is_member())
+        self.fixed_status
+            .as_ref()
+            .is_some_and(|reason| Membership::from(reason).is_member())
     }
 }
 
@@ -60,28 +63,36 @@ impl Graph {
         for index in members.into_iter().take(MEMBERS_MAX) {
             is_member[index] = true;
         }
-        let row = |(index, (node, support)): (usize, (&Node, Support))| Row {
-            id: node.id,
-            ags: node.profile.and_then(|profile| profile.ags()),
-            reason: match &node.fixed_status {
-                Some(blocked @ MembershipReason::Blocked { .. }) => blocked.clone(),
-                fixed_status if is_member[index] => {
-                    fixed_status.clone().unwrap_or(MembershipReason::Vouched)
-                }
-                _ if support.admitted_with.is_some() => MembershipReason::Pending {
-                    unmet: vec![UnmetRequirement::Capacity],
-                },
-                _ => MembershipReason::Pending {
-                    unmet: support.tally.unmet(node.class(), self.thresholds).collect(),
-                },
-            },
-            vouchers: (support.vouchers.iter())
+
+        let mut rows = Vec::with_capacity(self.nodes.len());
+        for (index, (node, support)) in self.nodes.iter().zip(supports).enumerate() {
+            let vouchers = support
+                .vouchers
+                .iter()
                 .filter(|voucher| is_member[**voucher])
                 .map(|voucher| self.nodes[*voucher].id)
-                .collect(),
-        };
-        let rows = self.nodes.iter().zip(supports).enumerate().map(row);
-        Admission::from_rows(rows.collect())
+                .collect();
+            rows.push(Row {
+                id: node.id,
+                ags: node.profile.and_then(|profile| profile.ags()),
+                reason: self.reason(node, &support, is_member[index]),
+                vouchers,
+            });
+        }
+        Admission::from_rows(rows)
+    }
+
+    fn reason(&self, node: &Node, support: &Support, is_member: bool) -> MembershipReason {
+        match &node.fixed_status {
+            Some(blocked @ MembershipReason::Blocked { .. }) => blocked.clone(),
+            fixed_status if is_member => fixed_status.clone().unwrap_or(MembershipReason::Vouched),
+            _ if support.admitted_with.is_some() => MembershipReason::Pending {
+                unmet: vec![UnmetRequirement::Capacity],
+            },
+            _ => MembershipReason::Pending {
+                unmet: support.tally.unmet(node.class(), self.thresholds).collect(),
+            },
+        }
     }
 
     /// Returns the members without which `publisher` would lose its membership.
@@ -89,18 +100,28 @@ impl Graph {
         let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
             return Vec::new();
         };
+
+        // Only a member that took part in admitting the target, directly or not, can be critical.
         let (_, supports) = self.search(None, Some(target));
-        let (mut derivation, mut stack) = (BTreeSet::new(), vec![target]);
+        let mut derivation = BTreeSet::new();
+        let mut stack = vec![target];
         while let Some(index) = stack.pop() {
             let support = &supports[index];
             let vouchers = &support.vouchers[..support.admitted_with.unwrap_or(0)];
-            stack.extend(vouchers.iter().filter(|it| derivation.insert(**it)));
+            for &voucher in vouchers {
+                if derivation.insert(voucher) {
+                    stack.push(voucher);
+                }
+            }
         }
+
         let is_needed = |removed: &usize| {
             let (_, supports) = self.search(Some(*removed), Some(target));
             supports[target].admitted_with.is_none()
         };
-        (derivation.into_iter().filter(is_needed))
+        derivation
+            .into_iter()
+            .filter(is_needed)
             .map(|index| self.nodes[index].id)
             .collect()
     }
@@ -118,22 +139,30 @@ impl Graph {
         for index in &members {
             supports[*index].admitted_with = Some(0);
         }
+
         let mut visited = 0;
         while let Some(&author) = members.get(visited)
             && target.is_none_or(|target| supports[target].admitted_with.is_none())
         {
             visited += 1;
-            let county = self.nodes[author].profile.and_then(|it| it.county());
-            let Some(county) = county.filter(|_| Some(author) != ignored) else {
+            if Some(author) == ignored {
+                continue;
+            }
+            let profile = self.nodes[author].profile;
+            let Some(county) = profile.and_then(|profile| profile.county()) else {
                 continue;
             };
+
             for &index in &self.nodes[author].vouches_for {
-                let (node, support) = (&self.nodes[index], &mut supports[index]);
+                let node = &self.nodes[index];
+                let support = &mut supports[index];
+                // Only counties vouch, so no other node can help to admit the target.
                 let is_relevant =
-                    target.is_none_or(|it| it == index) || node.class() == Class::County;
+                    target.is_none_or(|target| target == index) || node.class() == Class::County;
                 if !is_relevant || !support.tally.add(county, self.nodes[author].is_trustee) {
                     continue;
                 }
+
                 support.vouchers.push(author);
                 let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
                 if is_undecided && support.tally.unmet(node.class(), self.thresholds).count() == 0 {

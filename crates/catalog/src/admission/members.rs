@@ -110,7 +110,10 @@ impl Admission {
 
     /// Returns the members, sorted by id.
     pub fn members(&self) -> impl Iterator<Item = PublisherId> + '_ {
-        (self.rows.iter().filter(|row| row.is_member())).map(|row| row.id)
+        self.rows
+            .iter()
+            .filter(|row| row.is_member())
+            .map(|row| row.id)
     }
 
     /// Returns all known publishers, sorted by id.
@@ -133,8 +136,11 @@ impl Admission {
     /// Returns the other members that claim the same AGS as the member `publisher`.
     pub fn disputes(&self, publisher: &PublisherId) -> Vec<PublisherId> {
         let member = self.row(publisher).filter(|row| row.is_member());
-        (member.and_then(|row| row.ags).into_iter())
-            .flat_map(|ags| self.with_ags(ags))
+        let Some(ags) = member.and_then(|row| row.ags) else {
+            return Vec::new();
+        };
+        self.with_ags(ags)
+            .iter()
             .filter(|other| *other != publisher)
             .copied()
             .collect()

@@ -30,6 +30,10 @@ impl Profile {
 
     /// Returns the publisher's AGS if the publisher is a county.
     pub(super) fn county(&self) -> Option<Ags> {
-        self.ags.filter(|_| self.class == Class::County)
+        if self.class == Class::County {
+            self.ags
+        } else {
+            None
+        }
     }
 }

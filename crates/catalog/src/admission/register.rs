@@ -128,7 +128,9 @@ impl Register {
 
     /// Returns the publishers whose identities are needed to compute the membership.
     pub fn referenced_publishers(&self) -> BTreeSet<PublisherId> {
-        let vouched = (self.vouches.keys())
+        let vouched = self
+            .vouches
+            .keys()
             .flat_map(|author| self.evaluate_vouches(author))
             .filter(|(_, status)| {
                 matches!(
@@ -138,12 +140,18 @@ impl Register {
             })
             .map(|(vouch, _)| vouch.publisher());
         let starting_points = self.starting_points.iter().copied();
-        (vouched.chain(starting_points).chain(self.policy.listed())).collect()
+        vouched
+            .chain(starting_points)
+            .chain(self.policy.listed())
+            .collect()
     }
 
     /// Whether more than 32 founding members have no known identity, as when a large network starts.
     pub fn lacks_many_founders(&self) -> bool {
-        let missing = (self.starting_points.iter()).filter(|id| self.identity(id).is_none());
+        let missing = self
+            .starting_points
+            .iter()
+            .filter(|id| self.identity(id).is_none());
         missing.count() > MISSING_FOUNDERS_MAX
     }
 
@@ -171,15 +179,17 @@ impl Register {
         former_trustees: impl IntoIterator<Item = PublisherId>,
         dropped: &[PublisherId],
     ) -> Vec<PublisherId> {
-        let (now, mut before) = (self.admit(), self.clone());
+        let now = self.admit();
+        let mut before = self.clone();
         before.set_trustees(former_trustees);
         before
             .blocked
             .extend(dropped.iter().filter(|id| !now.membership(id).is_member()));
+
         let mut lapsed = before.admit().lapsed_in(&now);
         lapsed.retain(|id| {
             self.identity(id)
-                .is_some_and(|it| it.class() != Class::Municipality)
+                .is_some_and(|profile| profile.class() != Class::Municipality)
         });
         lapsed
     }
@@ -196,8 +206,11 @@ impl Register {
     /// learning the subject's identity later could push another vouch over the limit.
     fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
+        // A subject is identified by its AGS, or by its id if it has none.
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
-        let (mut municipalities, mut others) = (0, 0);
+        let mut municipalities = 0;
+        let mut others = 0;
+
         self.vouches_by(author).iter().map(move |vouch| {
             let is_municipality = vouch.class() == Class::Municipality;
             let is_own = is_municipality && vouch.ags().map(|ags| ags.county()) == county;
@@ -210,6 +223,7 @@ impl Register {
                 return (*vouch, VouchStatus::Duplicate);
             }
             *used += 1;
+
             let is_eligible =
                 county.is_some() && vouch.publisher() != *author && is_municipality == is_own;
             let claimed = Profile::new(vouch.class(), vouch.ags());
@@ -225,23 +239,29 @@ impl Register {
     }
 
     fn graph(&self) -> Graph {
-        let mut ids: Vec<PublisherId> = (self.profiles.keys().copied())
+        let mut ids: Vec<PublisherId> = self
+            .profiles
+            .keys()
+            .copied()
             .chain(self.starting_points.iter().copied())
             .chain(self.blocked.iter().copied())
             .chain(self.policy.listed())
             .collect();
         ids.sort();
         ids.dedup();
+
         let node = |id: &PublisherId| Node {
             id: *id,
             profile: self.identity(id).copied(),
             fixed_status: self.fixed_status(id),
             is_trustee: self.trustees.contains(id),
-            vouches_for: (self.evaluate_vouches(id))
+            vouches_for: self
+                .evaluate_vouches(id)
                 .filter(|(_, status)| *status == VouchStatus::Effective)
                 .filter_map(|(vouch, _)| ids.binary_search(&vouch.publisher()).ok())
                 .collect(),
         };
+
         // An administrator who asks for more vouches does not want fewer trustees to be enough.
         let follows_trustees = self.policy.quorum() == QUORUM && !self.trustees.is_empty();
         Graph {

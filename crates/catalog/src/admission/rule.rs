@@ -72,12 +72,21 @@ impl Tally {
     ///
     /// A trustee always counts as one, even if another identity with its AGS has vouched before.
     pub(super) fn add(&mut self, county: Ags, is_trustee: bool) -> bool {
-        self.trustees += usize::from(is_trustee);
+        if is_trustee {
+            self.trustees += 1;
+        }
+
         // Counties of the same Land are adjacent in the set.
         let before = self.counties.range(..county).next_back();
         let after = self.counties.range(county..).next();
-        let is_known_land = (before.into_iter().chain(after)).any(|it| it.land() == county.land());
-        self.laender += usize::from(!is_known_land);
+        let is_known_land = before
+            .into_iter()
+            .chain(after)
+            .any(|neighbour| neighbour.land() == county.land());
+        if !is_known_land {
+            self.laender += 1;
+        }
+
         self.counties.insert(county) || is_trustee
     }
 
@@ -89,9 +98,13 @@ impl Tally {
         class: Class,
         need: Thresholds,
     ) -> impl Iterator<Item = UnmetRequirement> + use<> {
-        let (counties, laender, trustees) = (self.counties.len(), self.laender, self.trustees);
+        let counties = self.counties.len();
+        let laender = self.laender;
+        let trustees = self.trustees;
         let has_quorum = counties >= need.counties && laender >= LAENDER_MIN;
         let has_majority = need.trustees.is_some_and(|need| trustees >= need);
+
+        // An array avoids an allocation for each vouch that the search visits.
         let unmet = match class {
             Class::Municipality => [
                 (counties == 0).then_some(UnmetRequirement::OwnCounty),

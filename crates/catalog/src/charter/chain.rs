@@ -105,7 +105,9 @@ impl Chain {
     ///
     /// Returns `None` if no version has that digest.
     pub fn anchored(anchor: &Digest, versions: &[Charter]) -> Option<Self> {
-        let trusted = versions.iter().find(|it| it.digest() == *anchor)?;
+        let trusted = versions
+            .iter()
+            .find(|version| version.digest() == *anchor)?;
         let mut chain = Self::from_versions(trusted.clone(), versions.iter().cloned(), None);
         chain.extend(versions.iter().cloned());
         Some(chain)
@@ -157,18 +159,25 @@ impl Chain {
                 known.extend(version.predecessors());
             }
         }
-        let (mut descendants, mut others) = (Vec::new(), Vec::new());
+
+        let mut descendants = Vec::new();
+        let mut others = Vec::new();
         for version in self.versions() {
             if known.contains(&version.digest()) {
                 continue;
             }
-            if version.predecessors().iter().any(|it| known.contains(it)) {
+            if version
+                .predecessors()
+                .iter()
+                .any(|digest| known.contains(digest))
+            {
                 known.insert(version.digest());
                 descendants.push(version);
             } else {
                 others.push(version);
             }
         }
+
         if descendants.is_empty() && !peer_versions.is_empty() {
             others.clear();
         }
@@ -188,17 +197,26 @@ impl Chain {
         let mut predecessors = vec![&self.current];
         predecessors.extend(merged.map(Self::current));
         predecessors.retain(|version| !version.trustees.is_empty());
-        if predecessors.iter().any(|it| it.network() != self.network()) {
+        if predecessors
+            .iter()
+            .any(|version| version.network() != self.network())
+        {
             return Err(CharterError::Network);
         }
-        if !(predecessors.iter()).all(|it| it.blocked_entries.is_subset(&terms.blocked_entries)) {
+        if !predecessors
+            .iter()
+            .all(|version| version.blocked_entries.is_subset(&terms.blocked_entries))
+        {
             return Err(CharterError::UnblocksEntry);
         }
+
         // The rival is exempt from the checks above, because it may have been signed by retired
         // trustees.
         predecessors.extend(self.rival());
         let proposal = Charter::new(self.network(), &predecessors, terms)?;
-        let known = (self.versions().chain(self.rival()))
+        let known = self
+            .versions()
+            .chain(self.rival())
             .chain(merged.into_iter().flat_map(Self::versions));
         Ok(Self::from_versions(proposal, known.cloned(), None))
     }
@@ -207,7 +225,8 @@ impl Chain {
     /// Trustees should check this before signing.
     pub fn is_well_formed_proposal(&self) -> bool {
         let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
-        let keeps_blocks = |it: &&Charter| it.blocked_entries.is_subset(&self.blocked_entries);
+        let keeps_blocks =
+            |predecessor: &&Charter| predecessor.blocked_entries.is_subset(&self.blocked_entries);
         predecessors.iter().any(keeps_blocks)
             && Charter::new(self.network(), &predecessors, self.terms().clone())
                 .is_ok_and(|rebuilt| rebuilt.digest() == self.digest())
@@ -219,15 +238,19 @@ impl Chain {
     ///
     /// [`CharterError::NotATrustee`] if a key does not belong to a trustee of a preceding version.
     pub fn sign(&mut self, root_keys: &[&SecretKey]) -> Result<(), CharterError> {
-        let trustees: Vec<&Trustee> = (self.known_predecessors(&self.current))
+        let trustees: Vec<&Trustee> = self
+            .known_predecessors(&self.current)
             .flat_map(|predecessor| &predecessor.trustees)
             .collect();
         let is_root_key = |key: &&SecretKey| {
-            (trustees.iter()).any(|it| it.identity.root_keys().contains(&key.public()))
+            trustees
+                .iter()
+                .any(|trustee| trustee.identity.root_keys().contains(&key.public()))
         };
         if root_keys.is_empty() || !root_keys.iter().all(is_root_key) {
             return Err(CharterError::NotATrustee);
         }
+
         self.current = self.current.signed_with(root_keys)?;
         Ok(())
     }
@@ -253,26 +276,34 @@ impl Chain {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));
         offered.dedup_by_key(|version| version.digest());
+
         // Track all reachable versions: a merge may be reachable through only one of its branches.
         let mut reachable = vec![&self.current];
         for version in &offered {
-            if reachable.iter().any(|it| version.is_approved_by(it)) {
+            if reachable
+                .iter()
+                .any(|predecessor| version.is_approved_by(predecessor))
+            {
                 reachable.push(version);
             }
         }
         let current = reachable.pop().unwrap_or(&self.current).clone();
+
         let known_versions = || self.versions().chain(self.rival());
         // After a merge, keep the versions of both branches, because some nodes may still be on
         // either one.
         let lineage = Self::from_versions(current, known_versions().chain(&offered).cloned(), None);
+
         // The digest does not cover signatures, so a peer can strip them. Keep the copy with more
         // approvals.
         let approvals = |version: &Charter| {
-            let predecessors = lineage.known_predecessors(version);
-            predecessors.filter(|it| version.is_approved_by(it)).count()
+            lineage
+                .known_predecessors(version)
+                .filter(|predecessor| version.is_approved_by(predecessor))
+                .count()
         };
         let best_copy = |version: &Charter| {
-            let is_copy = |it: &&Charter| it.digest() == version.digest();
+            let is_copy = |other: &&Charter| other.digest() == version.digest();
             match (known_versions().find(is_copy), offered.iter().find(is_copy)) {
                 (Some(old), Some(new)) if old != new && approvals(new) > approvals(old) => {
                     Some(new)
@@ -283,14 +314,16 @@ impl Chain {
                 (old, _) => old,
             }
         };
+
         let current = best_copy(&lineage.current)
             .unwrap_or(&lineage.current)
             .clone();
         let known = lineage.ancestors.iter().filter_map(best_copy).cloned();
         let mut chain = Self::from_versions(current, known, self.rival.clone());
         if chain.rival.is_none() {
-            chain.rival = offered.into_iter().find(|it| chain.is_rival(it));
+            chain.rival = offered.into_iter().find(|version| chain.is_rival(version));
         }
+
         let is_changed = chain != *self;
         *self = chain;
         is_changed
@@ -307,6 +340,7 @@ impl Chain {
             let key = (version.number(), version.digest());
             sorted.entry(key).or_insert(version);
         }
+
         let mut referenced: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
         // Reserve half of the limit for the current version, the rival and the framing.
         let mut budget = CHAIN_BYTES_MAX / 2;
@@ -322,6 +356,7 @@ impl Chain {
             }
         }
         ancestors.reverse();
+
         let mut chain = Self {
             current,
             ancestors,
@@ -337,11 +372,16 @@ impl Chain {
         !self.contains(&digest)
             && version.number() <= self.number().saturating_add(RIVAL_LEAD_MAX)
             && !self.versions().any(is_predecessor)
-            && (self.known_predecessors(version)).any(|it| version.is_approved_by(it))
+            && self
+                .known_predecessors(version)
+                .any(|predecessor| version.is_approved_by(predecessor))
     }
 
     fn known_predecessors<'a>(&'a self, version: &'a Charter) -> impl Iterator<Item = &'a Charter> {
-        (version.predecessors().iter()).filter_map(|digest| self.get(digest))
+        version
+            .predecessors()
+            .iter()
+            .filter_map(|digest| self.get(digest))
     }
 
     fn get(&self, digest: &Digest) -> Option<&Charter> {

@@ -59,12 +59,14 @@ impl Terms {
     pub fn county_trustees(&self) -> impl Iterator<Item = &Trustee> {
         self.trustees
             .iter()
-            .filter(|it| it.identity.class() == Class::County)
+            .filter(|trustee| trustee.identity.class() == Class::County)
     }
 
     /// Looks up a trustee by id.
     pub fn trustee(&self, publisher: &PublisherId) -> Option<&Trustee> {
-        self.trustees.iter().find(|it| it.publisher() == *publisher)
+        self.trustees
+            .iter()
+            .find(|trustee| trustee.publisher() == *publisher)
     }
 
     /// Whether the entry is on the charter's list of blocked entries. Does not check whether the
@@ -84,7 +86,8 @@ impl Terms {
     /// Demotes a trustee to a former trustee. It remains a member without needing vouches.
     pub fn remove_trustee(&mut self, publisher: &PublisherId) {
         if self.trustee(publisher).is_some() {
-            self.trustees.retain(|it| it.publisher() != *publisher);
+            self.trustees
+                .retain(|trustee| trustee.publisher() != *publisher);
             self.further_members.insert(*publisher);
         }
     }
@@ -110,6 +113,7 @@ impl Terms {
         for blocked in &self.blocked | &other.blocked {
             self.block(blocked);
         }
-        (self.blocked_entries).extend(other.blocked_entries.iter().cloned());
+        self.blocked_entries
+            .extend(other.blocked_entries.iter().cloned());
     }
 }

@@ -110,8 +110,11 @@ impl Payload {
         let number = self.number > 0 && (self.number == 1) == self.predecessors.is_empty();
         let addresses = self.trustees.iter().all(|TrusteeField { addresses, .. }| {
             addresses.len() <= ADDRESSES_MAX
-                && addresses.iter().all(|it| it.len() <= ADDRESS_BYTES_MAX)
+                && addresses
+                    .iter()
+                    .all(|address| address.len() <= ADDRESS_BYTES_MAX)
         });
+
         let rules = [
             ("name", name),
             ("predecessors", predecessors),
@@ -157,28 +160,42 @@ impl Charter {
         predecessors: &[&Self],
         mut terms: Terms,
     ) -> Result<Self, CharterError> {
-        let highest = predecessors.iter().map(|it| it.number()).max();
-        let digests: BTreeSet<Digest> = predecessors.iter().map(|it| it.digest()).collect();
+        let highest = predecessors.iter().map(|version| version.number()).max();
+        let number = highest
+            .unwrap_or(0)
+            .checked_add(1)
+            .ok_or(CharterError::InvalidField("number"))?;
+        let digests: BTreeSet<Digest> = predecessors
+            .iter()
+            .map(|version| version.digest())
+            .collect();
+
         terms.trustees.sort_by_key(Trustee::publisher);
+        let trustees = terms
+            .trustees
+            .into_iter()
+            .map(|trustee| TrusteeField {
+                inception: ByteBuf::from(trustee.identity.bytes()),
+                addresses: trustee.addresses,
+            })
+            .collect();
+        let blocked_entries = terms
+            .blocked_entries
+            .into_iter()
+            .map(|(publisher, slug)| EntryField { slug, publisher })
+            .collect();
         let payload = Payload {
             v: VERSION,
             name: terms.name,
-            number: (highest.unwrap_or(0).checked_add(1))
-                .ok_or(CharterError::InvalidField("number"))?,
+            number,
             blocked: terms.blocked.into_iter().collect(),
             network,
-            trustees: (terms.trustees.into_iter())
-                .map(|trustee| TrusteeField {
-                    inception: ByteBuf::from(trustee.identity.bytes()),
-                    addresses: trustee.addresses,
-                })
-                .collect(),
+            trustees,
             predecessors: digests.into_iter().collect(),
-            blocked_entries: (terms.blocked_entries.into_iter())
-                .map(|(publisher, slug)| EntryField { slug, publisher })
-                .collect(),
+            blocked_entries,
             further_members: terms.further_members.into_iter().collect(),
         };
+
         let bytes = cose::sign(&payload, &[]);
         if bytes.len() > UNSIGNED_BYTES_MAX {
             return Err(CharterError::TooLarge);
@@ -199,6 +216,7 @@ impl Charter {
         {
             return Err(CharterError::UnknownVersion(v));
         }
+
         let signed = cose::sign_payload(bytes, CHARTER_BYTES_MAX)?;
         let payload: Payload =
             decode_extensible(&signed, CHARTER_BYTES_MAX).map_err(CoseError::Payload)?;
@@ -206,17 +224,18 @@ impl Charter {
             return Err(CharterError::UnknownVersion(payload.v));
         }
         payload.check()?;
-        let trustee = |field: TrusteeField| {
-            Ok(Trustee {
+
+        let mut trustees = Vec::new();
+        for field in payload.trustees {
+            trustees.push(Trustee {
                 identity: Arc::new(Identity::verify(&field.inception, payload.network)?),
                 addresses: field.addresses,
-            })
-        };
-        let trustees: Vec<Trustee> =
-            (payload.trustees.into_iter().map(trustee)).collect::<Result<_, CharterError>>()?;
+            });
+        }
         if !trustees.is_sorted_by(|a, b| a.publisher() < b.publisher()) {
             return Err(CharterError::InvalidField("trustees"));
         }
+
         Ok(Self(Arc::new(Parsed {
             bytes: bytes.to_vec(),
             digest: Digest::of(&signed),
@@ -228,7 +247,9 @@ impl Charter {
                 trustees,
                 further_members: payload.further_members.into_iter().collect(),
                 blocked: payload.blocked.into_iter().collect(),
-                blocked_entries: (payload.blocked_entries.into_iter())
+                blocked_entries: payload
+                    .blocked_entries
+                    .into_iter()
                     .map(|entry| (entry.publisher, entry.slug))
                     .collect(),
             },
@@ -277,7 +298,10 @@ impl Charter {
             let keys = trustee.identity.root_keys().iter();
             keys.filter(|key| valid.contains(key)).count() >= trustee.identity.threshold()
         };
-        (predecessor.trustees.iter().filter(has_signed))
+        predecessor
+            .trustees
+            .iter()
+            .filter(has_signed)
             .map(Trustee::publisher)
             .collect()
     }
@@ -296,7 +320,8 @@ impl Charter {
     }
 
     fn root_keys(&self) -> BTreeSet<PublicKey> {
-        (self.trustees.iter())
+        self.trustees
+            .iter()
             .flat_map(|trustee| trustee.identity.root_keys().iter().copied())
             .collect()
     }

@@ -79,7 +79,9 @@ pub fn is_excluded(name: &str) -> bool {
     let name = name.to_lowercase();
     name.starts_with('.')
         || name.starts_with('~')
-        || TEMPORARY_EXTENSIONS.iter().any(|it| name.ends_with(it))
+        || TEMPORARY_EXTENSIONS
+            .iter()
+            .any(|extension| name.ends_with(extension))
         || name.ends_with('~')
         || (name.starts_with('#') && name.ends_with('#'))
         || JUNK_NAMES.contains(&name.as_str())
@@ -99,10 +101,11 @@ pub fn contains_secret(bytes: &[u8]) -> bool {
     let has = |needle: &[u8]| memmem::find(bytes, needle).is_some();
     let is_token = |prefix: &&[u8]| {
         memmem::find_iter(bytes, prefix).any(|offset| {
-            let rest = bytes[offset + prefix.len()..].iter();
-            rest.take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_' || **byte == b'-')
-                .count()
-                >= TOKEN_CHARS_MIN
+            let length = bytes[offset + prefix.len()..]
+                .iter()
+                .take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_' || **byte == b'-')
+                .count();
+            length >= TOKEN_CHARS_MIN
         })
     };
     let is_own_key = bytes.starts_with(b"# kreisnetz ") && has(b"Keep it secret");
@@ -113,24 +116,27 @@ pub fn contains_secret(bytes: &[u8]) -> bool {
 /// this justifies only a warning.
 pub fn assigns_password(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
-    let words = ["password", "passwort", "kennwort"].into_iter();
-    words
+    ["password", "passwort", "kennwort"]
+        .into_iter()
         .flat_map(|word| text.match_indices(word))
         .any(|(start, word)| {
-            let rest = &text[start + word.len()..];
-            let rest = &rest[..rest.floor_char_boundary(PASSWORD_SCAN_BYTES)];
-            let value = rest
-                .trim_start_matches([' ', '\t', '"', '\'', ']'])
-                .strip_prefix(['=', ':', ',']);
-            let value = value
-                .unwrap_or_default()
-                .trim_start_matches([' ', '\t', '"', '\'', '>']);
-            let word = value
-                .split([' ', '"', '\'', ';', '\r', '\n'])
-                .next()
-                .unwrap_or_default();
-            word.starts_with(char::is_alphanumeric) && word.contains(|c: char| c.is_ascii_digit())
+            let value = assigned_value(&text[start + word.len()..]);
+            value.starts_with(char::is_alphanumeric) && value.contains(|c: char| c.is_ascii_digit())
         })
+}
+
+/// Returns the value that the text after a key assigns to it, or an empty string.
+fn assigned_value(after_key: &str) -> &str {
+    let scanned = &after_key[..after_key.floor_char_boundary(PASSWORD_SCAN_BYTES)];
+    let after_operator = scanned
+        .trim_start_matches([' ', '\t', '"', '\'', ']'])
+        .strip_prefix(['=', ':', ','])
+        .unwrap_or_default();
+    after_operator
+        .trim_start_matches([' ', '\t', '"', '\'', '>'])
+        .split([' ', '"', '\'', ';', '\r', '\n'])
+        .next()
+        .unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -50,13 +50,13 @@ pub(super) fn add_manifest(
     root: &mut TreeMap,
     slug: &Slug,
     context: &dyn Context,
-
     issues: &mut Vec<Issue>,
 ) -> Option<Manifest> {
     let Some(Tree::Map(body)) = root.get_mut("body") else {
         return None;
     };
     body.get("files")?;
+
     let before = issues.len();
     let mut found = Vec::new();
     for file in listed(body) {
@@ -68,12 +68,14 @@ pub(super) fn add_manifest(
                 [("path", file.path.to_string())],
             ));
         }
-        let large = files
-            .iter()
-            .filter(|it| file.is_picture && it.size() > IMAGE_BYTES_MAX);
-        issues.extend(large.map(|it| image_too_large(&file.key, it)));
+        for image in &files {
+            if file.is_picture && image.size() > IMAGE_BYTES_MAX {
+                issues.push(image_too_large(&file.key, image));
+            }
+        }
         found.extend(files);
     }
+
     let is_valid = issues[before..]
         .iter()
         .all(|issue| issue.level() != Level::Error);
@@ -82,6 +84,7 @@ pub(super) fn add_manifest(
     } else {
         None
     };
+
     let summary = manifest
         .as_ref()
         .map_or_else(placeholder_summary, Manifest::summary);
@@ -99,46 +102,42 @@ fn image_too_large(at: &Path, file: &ManifestFile) -> Issue {
 }
 
 fn build_manifest(listed: Vec<ManifestFile>, issues: &mut Vec<Issue>) -> Option<Manifest> {
+    let error = match Manifest::new(listed) {
+        Ok(manifest) => return Some(manifest),
+        Err(error) => error,
+    };
+
     let at = Path::from_key("files");
     let bounds =
         |limit: u64, actual: u64| [("limit", limit.to_string()), ("actual", actual.to_string())];
-    match Manifest::new(listed) {
-        Ok(manifest) => return Some(manifest),
+    let issue = match error {
         // The reason for the empty list is reported elsewhere.
-        Err(ManifestError::Empty) => {}
-        Err(ManifestError::TooMany(count)) => issues.push(Issue::new(
-            at,
-            slug::FILES_TOO_MANY,
-            bounds(FILES_MAX as u64, count as u64),
-        )),
-        Err(ManifestError::TooLarge(bytes)) => {
-            issues.push(Issue::new(
-                at,
-                slug::FILES_TOO_LARGE,
-                bounds(crate::manifest::ASSET_BYTES_MAX, bytes),
-            ));
+        ManifestError::Empty => return None,
+        ManifestError::TooMany(count) => {
+            let args = bounds(FILES_MAX as u64, count as u64);
+            Issue::new(at, slug::FILES_TOO_MANY, args)
         }
-        Err(ManifestError::DocumentTooLarge(bytes)) => {
-            issues.push(Issue::new(
-                at,
-                slug::MANIFEST_TOO_LARGE,
-                bounds(MANIFEST_BYTES_MAX as u64, bytes as u64),
-            ));
+        ManifestError::TooLarge(bytes) => {
+            let args = bounds(crate::manifest::ASSET_BYTES_MAX, bytes);
+            Issue::new(at, slug::FILES_TOO_LARGE, args)
         }
-        Err(ManifestError::PathCollision(path)) => issues.push(Issue::new(
-            at,
-            slug::FILE_TWICE,
-            [("path", path.to_string())],
-        )),
-        Err(ManifestError::FileTooLarge { path, size }) => {
+        ManifestError::DocumentTooLarge(bytes) => {
+            let args = bounds(MANIFEST_BYTES_MAX as u64, bytes as u64);
+            Issue::new(at, slug::MANIFEST_TOO_LARGE, args)
+        }
+        ManifestError::PathCollision(path) => {
+            Issue::new(at, slug::FILE_TWICE, [("path", path.to_string())])
+        }
+        ManifestError::FileTooLarge { path, size } => {
             let args = [
                 ("path", path.to_string()),
                 ("limit", FILE_BYTES_MAX.to_string()),
                 ("actual", size.to_string()),
             ];
-            issues.push(Issue::new(at, slug::FILE_TOO_LARGE, args));
+            Issue::new(at, slug::FILE_TOO_LARGE, args)
         }
-    }
+    };
+    issues.push(issue);
     None
 }
 

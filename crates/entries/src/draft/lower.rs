@@ -24,7 +24,6 @@ pub(super) type Resolve<'r> =
 /// State used while converting a draft's TOML values into an entry.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-
     issues: Vec<Issue>,
     failed: Vec<Path>,
 }
@@ -58,7 +57,8 @@ impl<'r> Lowering<'r> {
 
     pub(super) fn entry(mut self, source: &Source, schema: &Schema) -> Lowered {
         let envelope = envelope(schema);
-        let (mut root, mut body) = (TreeMap::default(), TreeMap::default());
+        let mut root = TreeMap::default();
+        let mut body = TreeMap::default();
         for (key, raw) in source.keys() {
             let path = Path::from_key(key);
             let own = schema.body.iter().find(|field| field.name == key);
@@ -75,6 +75,7 @@ impl<'r> Lowering<'r> {
                 }
             }
         }
+
         if !body.is_empty() {
             root.insert("body", Tree::Map(body));
         }
@@ -95,6 +96,7 @@ impl<'r> Lowering<'r> {
             self.report(path.clone(), slug, []);
             return;
         }
+
         match self.value(path, &field.shape, raw) {
             Converted::Tree(tree) => {
                 table.insert(field.name, tree);
@@ -144,16 +146,13 @@ impl<'r> Lowering<'r> {
             (Shape::Term(vocabulary), RawValue::Text(text)) => {
                 text_value(value_of(vocabulary, text))
             }
-
             (Shape::Euro, raw) => self.amount(path, raw),
             (Shape::Bool, RawValue::Bool(value)) => Converted::Tree(Tree::Bool(*value)),
             (Shape::Date | Shape::PastDate, RawValue::Date(date)) => {
                 Converted::Tree(Tree::from(date.as_str()))
             }
             (Shape::Ref(kinds), RawValue::Text(text)) => self.reference(path, &kinds.names(), text),
-
             (Shape::Table(fields), RawValue::Table(keys)) => self.table(path, fields, keys),
-
             (Shape::List { element, .. }, RawValue::List(items)) => self.list(path, element, items),
             (Shape::Digest, RawValue::Text(text)) if text.trim().is_empty() => Converted::Empty,
             (Shape::Digest, RawValue::Text(text)) => {
@@ -181,7 +180,8 @@ impl<'r> Lowering<'r> {
                 if text.contains(char::is_alphabetic) =>
             {
                 text_value(
-                    &county::find(text).map_or_else(|_| text.clone(), |it| it.ags().to_string()),
+                    &county::find(text)
+                        .map_or_else(|_| text.clone(), |county| county.ags().to_string()),
                 )
             }
             (shape, RawValue::Text(text)) if type_name(shape) == "text" => text_value(text),
@@ -220,11 +220,12 @@ impl<'r> Lowering<'r> {
             }
             other => return self.wrong_type(path, &Shape::Euro, other),
         };
+
         // An unquoted `3.500` is ambiguous: 3.5 in TOML, but 3500 in German notation.
         let is_ambiguous = matches!(raw, RawValue::Float(_)) && lenient::integer(&digits).is_some();
-        match lenient::cents(&digits).filter(|_| !is_ambiguous) {
-            Some(cents) => Converted::Tree(Tree::Uint(cents)),
-            None => self.fail(path, slug::BAD_EURO, [("actual", digits)]),
+        match lenient::cents(&digits) {
+            Some(cents) if !is_ambiguous => Converted::Tree(Tree::Uint(cents)),
+            _ => self.fail(path, slug::BAD_EURO, [("actual", digits)]),
         }
     }
 
@@ -234,6 +235,7 @@ impl<'r> Lowering<'r> {
         if keys.iter().all(|(_, raw)| is_empty(raw)) {
             return Converted::Empty;
         }
+
         let mut map = TreeMap::default();
         for (language, raw) in keys {
             let path = path.key(language);
@@ -271,6 +273,7 @@ impl<'r> Lowering<'r> {
         {
             return Converted::Empty;
         }
+
         // Keep a placeholder for every failed item, so that indices match those in the draft.
         let items = converted
             .into_iter()

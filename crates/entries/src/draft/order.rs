@@ -34,24 +34,24 @@ pub fn order(
         .enumerate()
         .map(|(index, draft)| (draft.slug().as_str(), index))
         .collect();
-    let edges: Vec<Vec<Edge>> = drafts
-        .iter()
-        .map(|draft| {
-            let references = draft
-                .references()
-                .into_iter()
-                .filter(|(_, to)| to.publisher().is_none_or(&is_own));
-            let within =
-                references.filter_map(|(path, to)| Some((path, *by_slug.get(to.slug().as_str())?)));
-            within
-                .map(|(path, to)| Edge {
+    let edges_from = |draft: &Draft| {
+        let mut edges = Vec::new();
+        for (path, reference) in draft.references() {
+            if reference.publisher().is_none_or(&is_own)
+                && let Some(&to) = by_slug.get(reference.slug().as_str())
+            {
+                let breakable = is_published(drafts[to].slug());
+                edges.push(Edge {
                     path,
                     to,
-                    breakable: is_published(drafts[to].slug()),
-                })
-                .collect()
-        })
-        .collect();
+                    breakable,
+                });
+            }
+        }
+        edges
+    };
+    let edges: Vec<Vec<Edge>> = drafts.iter().map(edges_from).collect();
+
     let mut pending: BTreeSet<usize> = (0..drafts.len()).collect();
     let mut sorted = Vec::with_capacity(drafts.len());
     while !pending.is_empty() {
@@ -64,13 +64,12 @@ pub fn order(
             .iter()
             .find(|index| !blocked(**index, false))
             .or_else(|| pending.iter().find(|index| !blocked(**index, true)));
-        match next.copied() {
-            Some(index) => {
-                pending.remove(&index);
-                sorted.push(index);
-            }
-            None => return Err(report_cycle(drafts, &edges, &pending)),
-        }
+        let Some(&index) = next else {
+            return Err(report_cycle(drafts, &edges, &pending));
+        };
+
+        pending.remove(&index);
+        sorted.push(index);
     }
     Ok(sorted)
 }
@@ -90,11 +89,13 @@ fn report_cycle(drafts: &[Draft], edges: &[Vec<Edge>], pending: &BTreeSet<usize>
             .find(|edge| pending.contains(&edge.to) && !edge.breakable)
             .map(|edge| edge.to);
     }
+
     let slugs: Vec<&str> = cycle
         .iter()
         .map(|index| drafts[*index].slug().as_str())
         .collect();
     let slugs = slugs.join(", ");
+
     let cycle_edge = |index: &usize| {
         edges[*index]
             .iter()

@@ -63,6 +63,7 @@ impl Source {
             keys: Vec::new(),
             positions: BTreeMap::new(),
         };
+
         if text.len() > DRAFT_BYTES_MAX {
             let args = [
                 ("limit", DRAFT_BYTES_MAX.to_string()),
@@ -71,14 +72,17 @@ impl Source {
             let problem = source.problem(&Issue::new(Path::default(), slug::DRAFT_TOO_LARGE, args));
             return (source, vec![problem]);
         }
+
         let lines = Lines::new(text);
         // U+FFFD marks a decoding failure, so the file was not UTF-8.
         if let Some(at) = text.find(char::REPLACEMENT_CHARACTER) {
             let mut problem = source.problem(&Issue::new(Path::default(), slug::NOT_UTF8, []));
             let SourcePosition { line, column } = lines.position(at);
-            (problem.line, problem.column) = (line, column);
+            problem.line = line;
+            problem.column = column;
             return (source, vec![problem]);
         }
+
         let (table, errors) = DeTable::parse_recoverable(text);
         if errors.is_empty() {
             source.keys = source.table(table.get_ref(), &Path::default(), &lines);
@@ -103,6 +107,7 @@ impl Source {
             .split_once('=')
             .map_or("", |(_, value)| value)
             .trim_start_matches([' ', '[', '{']);
+
         let issue = if value.starts_with(['„', '“', '”', '‚', '‘', '’', '«', '»']) {
             Issue::new(Path::default(), slug::TOML_QUOTES, [])
         } else if line_text.contains('\\') && error.message().contains("escape") {
@@ -120,8 +125,10 @@ impl Source {
                 [("detail", error.message().replace('\n', " "))],
             )
         };
+
         let mut problem = self.problem(&issue);
-        (problem.line, problem.column) = (line, column);
+        problem.line = line;
+        problem.column = column;
         problem
     }
 
@@ -162,17 +169,13 @@ impl Source {
         let mut keys = Vec::new();
         for (key, value) in table {
             let path = path.key(key.get_ref());
-            self.positions.insert(
-                path.clone(),
-                (
-                    lines.position(key.span().start),
-                    lines.position(value.span().start),
-                ),
-            );
-            keys.push((
-                key.get_ref().to_string(),
-                self.value(value.get_ref(), &path, lines),
-            ));
+            let key_start = lines.position(key.span().start);
+            let value_start = lines.position(value.span().start);
+            self.positions
+                .insert(path.clone(), (key_start, value_start));
+
+            let raw = self.value(value.get_ref(), &path, lines);
+            keys.push((key.get_ref().to_string(), raw));
         }
         keys
     }

@@ -54,10 +54,14 @@ impl Entry {
     /// not depend on the current date.
     pub fn read(mut self, author: &Writer) -> SanitisedEntry {
         let needs_upgrade = self.needs_upgrade();
-        let kind = self.kind().filter(|_| !needs_upgrade);
-        let schema = kind.map_or(&tolerant::ANY_KIND, schema::of);
+        let schema = match self.kind() {
+            Some(kind) if !needs_upgrade => schema::of(kind),
+            _ => &tolerant::ANY_KIND,
+        };
         let context = ValidationContext::default().with_author(author);
-        let status = match tolerant::prune(schema, &mut self.root, context) {
+        let pruned = tolerant::prune(schema, &mut self.root, context);
+
+        let status = match pruned {
             _ if needs_upgrade => Status::NeedsUpgrade,
             Ok(hidden) => Status::Readable { hidden },
             Err(issues) => Status::Invalid(issues),

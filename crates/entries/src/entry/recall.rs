@@ -17,7 +17,5 @@ impl<'a> RecallView<'a> {
         reason: lang;
         /// Returns the explanation of why the recall was lifted.
         all_clear: lang;
-
-
     }
 }

@@ -31,8 +31,6 @@ macro_rules! getters {
     (@read $self:ident, $name:ident, lang) => { $self.0.get(stringify!($name)).and_then(LangMap::from_tree) };
     (@read $self:ident, $name:ident, texts) => { $self.0.texts(stringify!($name)).collect() };
     (@read $self:ident, $name:ident, langs) => { $self.0.items(stringify!($name)).iter().filter_map(LangMap::from_tree).collect() };
-
-
     (@read $self:ident, $name:ident, reference) => { EntryRef::from_map($self.0.map(stringify!($name))?) };
 }
 pub(super) use getters;
@@ -255,14 +253,12 @@ impl<'a> AssetView<'a> {
         successor: reference;
         /// Returns the prerequisites for adopting the asset.
         requirements: lang;
-
         /// Returns the accessibility level (vocabulary `accessibility`).
         accessibility: text;
         /// Returns the category of personal data processed (vocabulary `privacy`).
         privacy: text;
         /// Returns what is new in this version.
         release_notes: lang;
-
     }
 
     /// Returns the maintenance type (vocabulary `maintenance`).

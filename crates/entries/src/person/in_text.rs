@@ -64,10 +64,12 @@ fn name_at(previous: &str, word: &str, rest: &[&str]) -> Option<String> {
     if !INTRODUCERS.contains(word.split(['-', ':', '*']).next()?) {
         return None;
     }
+
     if is_in(ROLES, word.trim_end_matches([':', '*'])) {
         let name = name_words(rest.strip_prefix(&["ist"]).unwrap_or(rest));
         return (name.len() >= 2 && !is_institution(&name)).then(|| name.join(" "));
     }
+
     let is_honorific =
         is_in(HONORIFICS, word) && !is_in(NOT_BEFORE_HONORIFIC, &previous.to_lowercase());
     let is_given_name = word.split('-').all(|part| is_in(GIVEN_NAMES, part))
@@ -75,6 +77,7 @@ fn name_at(previous: &str, word: &str, rest: &[&str]) -> Option<String> {
     if !is_honorific && !is_given_name {
         return None;
     }
+
     let name = name_words(rest);
     let is_person = !name.is_empty() && (is_honorific || !is_institution(&name));
     is_person.then(|| format!("{word} {}", name.join(" ")))
@@ -92,12 +95,14 @@ fn name_words<'a>(words: &[&'a str]) -> Vec<&'a str> {
         if !is_capitalised && !is_in(PARTICLES, word) {
             break;
         }
+
         let continues = bare == word || is_initial || is_in(HONORIFICS, word);
         name.push(if continues { word } else { bare });
         if !continues {
             break;
         }
     }
+
     while name.pop_if(|last| is_in(PARTICLES, last)).is_some() {}
     name
 }

@@ -59,14 +59,15 @@ pub fn is_email(text: &str) -> bool {
     let Some((local, domain)) = text.split_once('@') else {
         return false;
     };
+    let Some((labels, tld)) = domain.rsplit_once('.') else {
+        return false;
+    };
+
     let is_label = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-';
     let local_ok = (1..=64).contains(&local.len())
         && local
             .bytes()
             .all(|b| is_label(b) || matches!(b, b'.' | b'+' | b'_'));
-    let Some((labels, tld)) = domain.rsplit_once('.') else {
-        return false;
-    };
     let label_ok = |label: &str| !label.is_empty() && label.bytes().all(is_label);
     local_ok
         && labels.split('.').all(label_ok)
@@ -87,6 +88,7 @@ pub fn owner(address: &str) -> Owner {
     {
         return Owner::Role;
     }
+
     // Matches `max.muster2` and `anna-lena_meyer`, but not `fd.32`.
     let names = local
         .split(['.', '_'])
@@ -127,12 +129,14 @@ pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
         if at.start < from {
             continue;
         }
+
         let before = &text[from..at.start];
         let local = &before[before.trim_end_matches(is_local).len()..];
         let local = local.trim_start_matches(['.', '-']);
         let after = &text[at.end..];
-        let domain = after[..after.len() - after.trim_start_matches(is_domain).len()]
-            .trim_end_matches(['.', '-']);
+        let domain_len = after.len() - after.trim_start_matches(is_domain).len();
+        let domain = after[..domain_len].trim_end_matches(['.', '-']);
+
         if !local.is_empty() && domain.contains('.') && !domain.starts_with('.') {
             found.push((
                 at.start - local.len()..at.end + domain.len(),
@@ -150,14 +154,24 @@ fn at_signs(text: &str) -> impl Iterator<Item = Range<usize>> {
             if marker == "@" {
                 return Some(start..start + 1);
             }
-            let token = text.get(start..start + 4)?.to_ascii_lowercase();
             let end = start + 4;
-            let space = |adjacent: Option<&str>| usize::from(adjacent == Some(" "));
-            let before = start
-                .checked_sub(1)
-                .and_then(|before| text.get(before..start));
-            matches!(token.as_str(), "(at)" | "[at]")
-                .then(|| start - space(before)..end + space(text.get(end..end + 1)))
+            let token = text.get(start..end)?.to_ascii_lowercase();
+            if !matches!(token.as_str(), "(at)" | "[at]") {
+                return None;
+            }
+
+            // The range includes one space on either side.
+            let start = if text[..start].ends_with(' ') {
+                start - 1
+            } else {
+                start
+            };
+            let end = if text[end..].starts_with(' ') {
+                end + 1
+            } else {
+                end
+            };
+            Some(start..end)
         })
 }
 

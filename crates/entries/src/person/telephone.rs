@@ -37,11 +37,11 @@ pub fn significant_digits(number: &str) -> Option<String> {
         .chars()
         .filter(char::is_ascii_digit)
         .collect();
-    let without_country_code = number
-        .trim_start()
-        .starts_with('+')
-        .then(|| digits.get(2..))
-        .flatten();
+    let without_country_code = if number.trim_start().starts_with('+') {
+        digits.get(2..)
+    } else {
+        None
+    };
     let national = digits
         .strip_prefix("0049")
         .or(without_country_code)

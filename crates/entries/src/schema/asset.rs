@@ -196,7 +196,7 @@ fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     let Some((version, previous)) = body.text("version").zip(before.text("version")) else {
         return Vec::new();
     };
-    let is_same = |key| (body.get(key).zip(before.get(key))).map(|(now, then)| now == then);
+    let is_same = |key| Some(body.get(key)? == before.get(key)?);
     if version == previous && is_same("manifest") == Some(false) {
         let args = [("actual", version.to_owned())];
         let path = Path::from_key("version");
@@ -211,7 +211,8 @@ fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
 }
 
 fn rules(check: &mut Check<'_>) {
-    let (body, tasks) = (check.body(), check.root().items("tasks").len());
+    let body = check.body();
+    let tasks = check.root().items("tasks").len();
     if tasks > TASKS_MAX && body.text("type") != Some(AssetType::Strategy.value()) {
         let args = [
             ("limit", TASKS_MAX.to_string()),
@@ -219,11 +220,12 @@ fn rules(check: &mut Check<'_>) {
         ];
         check.report_at(Path::from_key("tasks"), slug::LIST_TOO_LONG, args);
     }
-    let roles = body
+
+    let roles: Vec<_> = body
         .items("files")
         .iter()
-        .filter_map(|file| file.as_map()?.text("role"));
-    let roles = Vec::from_iter(roles);
+        .filter_map(|file| file.as_map()?.text("role"))
+        .collect();
     // Files must come with the terms for using them.
     if body
         .text("licence")

@@ -29,22 +29,26 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<
         path: Path::default(),
         issues: Vec::new(),
     };
+
     let envelope = envelope(schema);
     check.table(root, &envelope, &["body"]);
     check.table(body, schema.body, &[]);
     check.envelope_rules(schema);
     (schema.rules)(&mut check);
+
     if mirror::is_mirrored(root) {
         check
             .issues
             .retain(|issue| ![slug::NO_GERMAN, slug::NO_LICENCE_FILE].contains(&issue.slug()));
     }
+
     // Drop the warning for a name that already caused an error.
-    let rejected = check
+    let rejected: Vec<Path> = check
         .issues
         .iter()
-        .filter(|issue| issue.slug() == slug::PERSON_ROLE);
-    let rejected: Vec<Path> = rejected.map(|issue| issue.path().clone()).collect();
+        .filter(|issue| issue.slug() == slug::PERSON_ROLE)
+        .map(|issue| issue.path().clone())
+        .collect();
     check.issues.retain(|issue| {
         issue.slug() != slug::NAME_IN_TEXT
             || !rejected.iter().any(|path| issue.path().is_within(path))
@@ -178,16 +182,17 @@ impl<'a> Check<'a> {
 
     /// Checks the cross-field rules shared by all entry kinds.
     fn envelope_rules(&mut self, schema: &Schema) {
-        let (issued, modified) = (self.root.text("issued"), self.root.text("modified"));
-        if issued
-            .zip(modified)
-            .is_some_and(|(issued, modified)| issued > modified)
+        if let Some(issued) = self.root.text("issued")
+            && let Some(modified) = self.root.text("modified")
+            && issued > modified
         {
             self.report_at(Path::from_key("issued"), slug::ISSUED_AFTER_MODIFIED, []);
         }
+
         if self.body.get("files").is_some() != self.body.get("manifest").is_some() {
             self.report_at(Path::from_key("files"), slug::MANIFEST_MISMATCH, []);
         }
+
         // ISO dates sort lexicographically.
         if let Some(period) = self.body.map("period")
             && let Some((from, until)) = period.text("from").zip(period.text("until"))
@@ -200,6 +205,7 @@ impl<'a> Check<'a> {
                 args,
             );
         }
+
         let own_slug = self.root.text("slug").unwrap_or_default();
         if schema.singleton && own_slug != schema.name {
             self.report_at(
@@ -215,9 +221,9 @@ impl<'a> Check<'a> {
                 [("expected", own_slug.to_owned())],
             );
         }
-        if let Some(author) = self
-            .author()
-            .filter(|author| !schema.writers.contains(&author.class()))
+
+        if let Some(author) = self.author()
+            && !schema.writers.contains(&author.class())
         {
             let class = author.class_name().to_owned();
             self.report_at(
@@ -245,6 +251,7 @@ impl<'a> Check<'a> {
             );
             return;
         }
+
         for (index, item) in items.iter().enumerate() {
             self.descend(&PathStep::Index(index), |check| {
                 if let Some(first) = items[..index].iter().position(|other| other == item) {

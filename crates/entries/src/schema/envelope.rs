@@ -212,6 +212,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         Field::required("modified", Shape::Date, "zuletzt geändert", "last changed")
             .set_on_publish(),
     ];
+
     fields.retain(|field| match field.name {
         "title" => schema.has_title,
         "continues" => schema.continuable,

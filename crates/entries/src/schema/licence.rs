@@ -65,6 +65,7 @@ pub fn canonical(text: &str) -> Result<String, LicenceError> {
     if PROPRIETARY_NAMES.contains(&slug.strip_prefix("licenseref-").unwrap_or(&slug)) {
         return Ok(PROPRIETARY.to_owned());
     }
+
     let spaced = text.replace('(', " ( ").replace(')', " ) ");
     let words: Vec<String> = spaced.split_whitespace().map(canonical_word).collect();
     let joined = words.join(" ").replace("( ", "(").replace(" )", ")");

@@ -39,17 +39,21 @@ pub(crate) fn understands_critical_fields(schema: &Schema, root: &TreeMap) -> bo
     let Some(crit) = root.get("crit") else {
         return true;
     };
-    let (envelope, issues) = (
-        envelope(schema),
-        errors(schema, root, ValidationContext::default()),
-    );
+    let Tree::List(names) = crit else {
+        return false;
+    };
+
+    let envelope = envelope(schema);
+    let issues = errors(schema, root, ValidationContext::default());
     let is_understood = |name: &str| {
         let mut fields = envelope.iter().chain(schema.body);
         let path = Path::from_key(name);
         fields.any(|field| field.name == name)
             && !issues.iter().any(|issue| issue.path().is_within(&path))
     };
-    matches!(crit, Tree::List(names) if names.iter().all(|name| name.as_text().is_some_and(is_understood)))
+    names
+        .iter()
+        .all(|name| name.as_text().is_some_and(is_understood))
 }
 
 /// Removes unknown and invalid values from an entry, and returns the problems found.
@@ -65,6 +69,7 @@ pub(crate) fn prune(
         is_reader: true,
         ..context
     };
+
     let mut causes = None;
     loop {
         // In later rounds this drops the values that have become empty.
@@ -74,12 +79,20 @@ pub(crate) fn prune(
             retain_known(&mut body, schema.body);
             root.insert("body", Tree::Map(body));
         }
+
         let issues = errors(schema, root, context);
         let mut paths: Vec<Path> = issues.iter().filter_map(path_to_remove).collect();
         // Remove in reverse order to keep list indices valid.
         paths.sort_unstable_by(|a, b| b.cmp(a));
         paths.dedup();
-        let removed = paths.iter().filter(|path| remove(root, path)).count();
+        let mut removed = 0;
+        for path in &paths {
+            if remove(root, path) {
+                removed += 1;
+            }
+        }
+
+        // Later rounds only find consequences of the removals, so report the first round.
         let is_valid = issues.is_empty();
         let first = causes.take().unwrap_or(issues);
         if removed == 0 {

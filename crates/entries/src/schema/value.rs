@@ -40,7 +40,6 @@ impl<'a> Check<'a> {
             }
             (Shape::Ref(_), Tree::Map(map)) => self.reference(map),
             (Shape::Table(fields), Tree::Map(map)) => self.table(map, fields, &[]),
-
             (Shape::List { element, max }, Tree::List(items)) => {
                 self.list(items, *max, |check, item| check.value(item, element))
             }
@@ -96,7 +95,6 @@ impl<'a> Check<'a> {
                 value.len() == 5 && value.parse::<kreisnetz_identity::Ags>().is_ok(),
                 slug::BAD_AGS,
             ),
-
             Shape::Slug => (value.parse::<crate::Slug>().is_ok(), slug::BAD_SLUG),
             Shape::Version => (
                 value.parse::<crate::version::Version>().is_ok(),
@@ -121,17 +119,19 @@ impl<'a> Check<'a> {
         if self.author().is_some_and(|author| author.ags().is_some()) && map.get("de").is_none() {
             self.report(slug::NO_GERMAN, []);
         }
+
         let extra = if super::mirror::is_mirrored(self.root()) {
             MIRRORED_LANGUAGES
         } else {
             &[]
         };
+
         for (language, value) in map.iter() {
+            let is_allowed = LANGUAGES.contains(&language)
+                || extra.contains(&language)
+                || (self.is_reader() && is_token(language));
             self.descend(&PathStep::Key(language.to_owned()), |check| match value {
-                _ if !(LANGUAGES.contains(&language)
-                    || extra.contains(&language)
-                    || check.is_reader() && is_token(language)) =>
-                {
+                _ if !is_allowed => {
                     check.report(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))])
                 }
                 Tree::Text(value) => {
@@ -158,6 +158,7 @@ impl<'a> Check<'a> {
             self.text_error(error);
             return;
         }
+
         let bytes = max.saturating_mul(text::BYTES_PER_CLUSTER);
         let clusters = text::grapheme_count(value);
         if clusters > max {
@@ -174,6 +175,7 @@ impl<'a> Check<'a> {
                 ],
             );
         }
+
         if self.is_reader() {
             return;
         }
@@ -251,7 +253,7 @@ impl<'a> Check<'a> {
                 [("nearest", nearest.to_owned()), actual],
             ),
             None => {
-                let allowed = Vec::from_iter(vocabulary.values()).join(", ");
+                let allowed = vocabulary.values().collect::<Vec<_>>().join(", ");
                 self.report(slug::UNKNOWN_VALUE, [("allowed", allowed), actual]);
             }
         }

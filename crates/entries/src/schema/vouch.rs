@@ -40,10 +40,11 @@ fn check_ags(check: &mut Check<'_>) {
     let Some(class) = check
         .body()
         .text("class")
-        .filter(|it| LEVEL.term(it).is_some())
+        .filter(|class| LEVEL.term(class).is_some())
     else {
         return;
     };
+
     let digits = match class {
         "municipality" => 8,
         "partner" => 0,
