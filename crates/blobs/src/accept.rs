@@ -79,6 +79,7 @@ pub fn accept_manifest(
         return Err(InvalidManifest::Digest);
     }
     let manifest = Manifest::decode(document)?;
+
     let listed = manifest.files().len() as u64;
     if listed != expected.files {
         return Err(InvalidManifest::Files {
@@ -92,6 +93,7 @@ pub fn accept_manifest(
             signed: expected.bytes,
         });
     }
+
     let empty_hash = *blake3::hash(&[]).as_bytes();
     let mut sizes = BTreeMap::from([(empty_hash, 0)]);
     for file in manifest.files() {

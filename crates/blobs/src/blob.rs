@@ -79,7 +79,8 @@ impl Blob {
 
     /// Decodes the whole file from `slice`. Returns `None` if verification fails.
     pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
-        let (ranges, mut content) = (chunk_ranges(&self.groups()), Vec::new());
+        let ranges = chunk_ranges(&self.groups());
+        let mut content = Vec::new();
         for item in DecodeResponseIter::new(self.hash(), self.tree(), slice, &ranges) {
             if let BaoContentItem::Leaf(leaf) = item.ok()? {
                 content.extend_from_slice(&leaf.data);

@@ -78,6 +78,7 @@ impl<'m> Export<'m> {
         let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
         let root = rustix::fs::open(folder, flags, Mode::empty())
             .map_err(|error| ExportError::at(&display_path, error))?;
+
         let mut export = Self {
             manifest,
             folder: folder.to_owned(),
@@ -94,12 +95,13 @@ impl<'m> Export<'m> {
     ///
     /// Fails on the first file that must not be overwritten.
     pub fn missing(&self) -> Result<Vec<&'m ManifestFile>, ExportError> {
-        let is_missing = |file: &&'m ManifestFile| self.is_missing(file).transpose();
-        self.manifest
-            .files()
-            .iter()
-            .filter_map(|file| is_missing(&file).map(|missing| missing.map(|()| file)))
-            .collect()
+        let mut missing = Vec::new();
+        for file in self.manifest.files() {
+            if self.is_missing(file)? {
+                missing.push(file);
+            }
+        }
+        Ok(missing)
     }
 
     /// Writes one file to a temporary path, verifies its digest and renames it into place.
@@ -133,6 +135,7 @@ impl<'m> Export<'m> {
         for file in self.manifest.files() {
             writeln!(target, "{}  {}", hex::encode(file.sha256()), file.path()).map_err(fail)?;
         }
+
         let target = target
             .into_inner()
             .map_err(|error| fail(error.into_error()))?;
@@ -151,13 +154,13 @@ impl<'m> Export<'m> {
         &self.folder
     }
 
-    fn is_missing(&self, file: &ManifestFile) -> Result<Option<()>, ExportError> {
+    fn is_missing(&self, file: &ManifestFile) -> Result<bool, ExportError> {
         let path = file.path().as_str();
         let Some((folder, name)) = self.open_parent(file.path())? else {
-            return Ok(Some(()));
+            return Ok(true);
         };
         match statat(&folder, name, AtFlags::SYMLINK_NOFOLLOW) {
-            Err(Errno::NOENT) => return Ok(Some(())),
+            Err(Errno::NOENT) => return Ok(true),
             Err(error) => return Err(ExportError::at(path, error)),
             Ok(found) if FileType::from_raw_mode(found.st_mode) != FileType::RegularFile => {
                 return Err(ExportError::UnsafePath {
@@ -166,6 +169,7 @@ impl<'m> Export<'m> {
             }
             Ok(_) => {}
         }
+
         let found = openat(
             &folder,
             name,
@@ -176,11 +180,12 @@ impl<'m> Export<'m> {
         let digest = hash::hash(File::from(found), u64::MAX - 1, |_| {})
             .map_err(|error| ExportError::at(path, error))?
             .sha256;
+
         if digest == *file.sha256() {
-            return Ok(None);
+            return Ok(false);
         }
         if self.previous_checksums.get(path) == Some(&digest) {
-            Ok(Some(()))
+            Ok(true)
         } else {
             Err(ExportError::Exists {
                 path: path.to_owned(),
@@ -244,10 +249,12 @@ impl<'m> Export<'m> {
             Err(Errno::NOENT) => return Ok(BTreeMap::new()),
             Err(error) => return Err(ExportError::at(name, error)),
         };
+
         let mut text = String::new();
         file.take(CHECKSUM_FILE_BYTES_MAX)
             .read_to_string(&mut text)
             .map_err(|error| ExportError::at(name, error))?;
+
         let line = |line: &str| {
             let (digest, path) = line.split_once("  ")?;
             let mut bytes = [0; 32];
@@ -260,7 +267,8 @@ impl<'m> Export<'m> {
 
 impl ExportError {
     fn at(path: &str, error: impl Into<io::Error>) -> Self {
-        let (path, source) = (path.to_owned(), error.into());
+        let path = path.to_owned();
+        let source = error.into();
         match source.kind() {
             io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => Self::DiskFull,
             io::ErrorKind::NotADirectory | io::ErrorKind::IsADirectory => Self::UnsafePath { path },

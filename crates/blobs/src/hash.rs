@@ -39,10 +39,12 @@ pub(crate) fn hash(
     limit: u64,
     mut on_progress: impl FnMut(u64),
 ) -> io::Result<FileDigests> {
-    let (mut sha256, mut blake3) = (Sha256::new(), blake3::Hasher::new());
+    let mut sha256 = Sha256::new();
+    let mut blake3 = blake3::Hasher::new();
     let mut source = source.take(limit.saturating_add(1));
     let mut buffer = vec![0; BUFFER_BYTES];
     let mut bytes = 0;
+
     loop {
         let read = match source.read(&mut buffer) {
             Ok(0) => break,
@@ -55,6 +57,7 @@ pub(crate) fn hash(
         bytes += read as u64;
         on_progress(read as u64);
     }
+
     Ok(FileDigests {
         bytes,
         sha256: sha256.finish(),

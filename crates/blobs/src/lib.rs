@@ -13,7 +13,8 @@
 //! ```
 //! use kreisnetz_blobs::{Blob, BlobStore, Limits};
 //!
-//! let (uelzen, coesfeld) = (tempfile::tempdir()?, tempfile::tempdir()?);
+//! let uelzen = tempfile::tempdir()?;
+//! let coesfeld = tempfile::tempdir()?;
 //! let blob = Blob::new(*blake3::hash(b"Radwege").as_bytes(), 7);
 //! let from = BlobStore::open(uelzen.path(), Limits::default())?;
 //! from.import(&blob, &b"Radwege"[..])?;

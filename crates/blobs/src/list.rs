@@ -72,11 +72,13 @@ impl Listing {
                     path: format!("{path}/{}", name.to_string_lossy()),
                 });
             };
+
             let normalised = safe_open::normalise(name);
             let child_path = format!("{path}/{normalised}");
             if normalised != name && safe_open::kind(folder, &normalised, &child_path).is_ok() {
                 return Err(ScanError::NameCollision { path: child_path });
             }
+
             if is_excluded(name)
                 || safe_open::is_symlink(folder, name)
                 || safe_open::is_cache_dir(folder, name)

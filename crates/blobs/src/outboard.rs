@@ -54,9 +54,11 @@ impl Outboard for OutboardFile<'_> {
         let Some((file, offset)) = self.locate(node) else {
             return Ok(None);
         };
-        let (mut left, mut right) = ([0; 32], [0; 32]);
         let mut pair = [0; PAIR_BYTES];
         file.read_exact_at(&mut pair, offset)?;
+
+        let mut left = [0; 32];
+        let mut right = [0; 32];
         left.copy_from_slice(&pair[..32]);
         right.copy_from_slice(&pair[32..]);
         Ok(Some((Hash::from_bytes(left), Hash::from_bytes(right))))

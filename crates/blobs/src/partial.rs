@@ -68,11 +68,13 @@ impl PartialFile {
             file.and_then(|file| file.set_len(bytes).map(|()| file))
                 .map_err(|error| WriteError::at(path, error))
         };
+
         let data = open_with_size(&path, blob.size())?;
         let outboard = match OutboardFile::size(&blob) {
             0 => None,
             bytes => Some(open_with_size(&outboard_path(&path), bytes)?),
         };
+
         let partial = Self {
             blob,
             path,
@@ -97,6 +99,7 @@ impl PartialFile {
         if groups.is_empty() {
             return Ok(());
         }
+
         let ranges = chunk_ranges(groups);
         let mut outboard = OutboardFile::new(&self.blob, self.outboard.as_ref());
         for item in DecodeResponseIter::new(self.blob.hash(), self.blob.tree(), slice, &ranges) {
@@ -129,6 +132,7 @@ impl PartialFile {
             offset: 0,
             write_error: None,
         };
+
         let tree = self.blob.tree();
         let mut stored_groups = lock(&self.state.stored_groups);
         *stored_groups = Some(0);
@@ -137,6 +141,7 @@ impl PartialFile {
             tree,
             OutboardFile::new(&self.blob, self.outboard.as_ref()),
         );
+
         if let Some(error) = tee.write_error {
             return Err(WriteError::at(&self.path, error));
         }
@@ -145,12 +150,12 @@ impl PartialFile {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => return Ok(false),
             Err(error) => return Err(WriteError::at(&self.path, error)),
         };
-        let is_eof = tee
+
+        let surplus = tee
             .source
             .read(&mut [0])
-            .map_err(|error| WriteError::at(&self.path, error))?
-            == 0;
-        let is_match = is_eof && root == self.blob.hash();
+            .map_err(|error| WriteError::at(&self.path, error))?;
+        let is_match = surplus == 0 && root == self.blob.hash();
         if is_match {
             *stored_groups = Some(self.blob.groups().end);
         }
@@ -187,10 +192,8 @@ fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result
     if blob.groups().is_empty() {
         return Ok(0);
     }
-    let (outboard, ranges) = (
-        OutboardFile::new(blob, outboard),
-        chunk_ranges(&blob.groups()),
-    );
+    let outboard = OutboardFile::new(blob, outboard);
+    let ranges = chunk_ranges(&blob.groups());
     match encode_ranges_validated(data, outboard, &ranges, io::sink()) {
         Ok(()) => Ok(blob.groups().end),
         Err(EncodeError::LeafHashMismatch(chunk)) => Ok(chunk.0 / GROUP_CHUNKS),

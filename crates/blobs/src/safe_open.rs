@@ -71,6 +71,7 @@ pub(crate) fn on_disk_name(folder: &OwnedFd, name: &str) -> String {
     if exists || name.is_ascii() {
         return name.to_owned();
     }
+
     let wanted = normalise(name);
     let same = |entry: rustix::io::Result<rustix::fs::DirEntry>| {
         let name = entry.ok()?.file_name().to_str().ok()?.to_owned();

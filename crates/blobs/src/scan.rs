@@ -40,16 +40,19 @@ pub fn scan(
     paths: &[&str],
     mut progress: impl FnMut(Progress),
 ) -> Result<Vec<ScannedFile>, ScanError> {
-    let (root, mut listing) = (safe_open::root(root)?, Listing::default());
+    let root = safe_open::root(root)?;
+    let mut listing = Listing::default();
     for path in paths {
         listing.add(&root, path, &|_| false)?;
     }
+
     let mut state = Progress {
         done: 0,
         total: listing.bytes(),
     };
-    let files = listing.into_parts().0.into_iter();
+    let (files, _) = listing.into_parts();
     files
+        .into_iter()
         .map(|(path, size)| {
             scan_file(&root, path, size, |bytes| {
                 state.done += bytes;
@@ -123,5 +126,6 @@ impl ScannedFile {
 ///
 /// Fails if the path is invalid, is not a regular file or cannot be opened.
 pub fn open_beneath(root: &Path, path: &str) -> Result<std::fs::File, ScanError> {
-    Ok(safe_open::file(&safe_open::root(root)?, path)?.0)
+    let (file, _) = safe_open::file(&safe_open::root(root)?, path)?;
+    Ok(file)
 }

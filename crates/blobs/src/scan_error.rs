@@ -56,7 +56,8 @@ pub enum ScanError {
 impl ScanError {
     /// Converts an I/O error at `path`.
     pub(crate) fn at(path: &str, error: impl Into<io::Error>) -> Self {
-        let (path, source) = (path.to_owned(), error.into());
+        let path = path.to_owned();
+        let source = error.into();
         if source.kind() == io::ErrorKind::NotFound {
             Self::NotFound { path }
         } else {

@@ -139,15 +139,15 @@ impl BlobStore {
             );
         }
         let state = Arc::clone(lock(&self.partials).entry(*blob).or_default());
+
         // A crash between the two renames in `finish` leaves the outboard at its final path.
-        let (final_outboard, partial_outboard) = (
-            outboard_path(&self.complete_path(blob)),
-            outboard_path(&self.partial_path(blob)),
-        );
+        let final_outboard = outboard_path(&self.complete_path(blob));
+        let partial_outboard = outboard_path(&self.partial_path(blob));
         if final_outboard.exists() && !partial_outboard.exists() {
             fs::rename(&final_outboard, &partial_outboard)
                 .map_err(|error| WriteError::at(&partial_outboard, error))?;
         }
+
         PartialFile::open(&self.folder.join("partial"), *blob, state)
     }
 
@@ -164,19 +164,23 @@ impl BlobStore {
                 partial.sync()?;
             }
         }
+
         if blobs.len() > INDIVIDUAL_SYNCS_MAX && !finished.is_empty() {
             self.sync_all()?;
         }
+
         let _guard = lock(&self.rename_lock);
         // Another thread may have finished the same file in the meantime.
         for blob in finished.iter().filter(|blob| !self.is_complete(blob)) {
-            let (from, to) = (self.partial_path(blob), self.complete_path(blob));
+            let from = self.partial_path(blob);
+            let to = self.complete_path(blob);
             if OutboardFile::size(blob) > 0 {
                 rename(&outboard_path(&from), &outboard_path(&to))?;
             }
             rename(&from, &to)?;
             lock(&self.partials).remove(blob);
         }
+
         if finished.is_empty() {
             Ok(())
         } else {
@@ -243,7 +247,8 @@ impl BlobStore {
     /// Marks a corrupt file as incomplete, so that a later download can repair it.
     fn demote(&self, blob: &Blob) -> io::Result<()> {
         let _guard = lock(&self.rename_lock);
-        let (from, to) = (self.complete_path(blob), self.partial_path(blob));
+        let from = self.complete_path(blob);
+        let to = self.partial_path(blob);
         if !from.exists() {
             return Ok(());
         }

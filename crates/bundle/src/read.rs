@@ -112,6 +112,7 @@ impl<R: Read> Reader<R> {
         if !prefix.ends_with(VERSION) {
             return Err(OpenError::NewerVersion);
         }
+
         let mut checksum = RunningDigest::default();
         checksum.update(&prefix);
         let Frame::Record(record) = frames::read(&mut source)? else {
@@ -119,6 +120,7 @@ impl<R: Read> Reader<R> {
         };
         let network = record::parse_begin(&record).ok_or(OpenError::NotABundle)?;
         frames::hash_record(&mut checksum, &record);
+
         let mut reader = Self {
             source,
             checksum,
@@ -139,12 +141,14 @@ impl<R: Read> Reader<R> {
         while let Some(record) = self.next_record()? {
             let is_chunk = record::peek_kind(&record) == Some(kind::CHARTER)
                 && self.charter.len() <= CHAIN_BYTES_MAX;
-            match is_chunk.then(|| record::parse_charter(&record)).flatten() {
-                Some(chunk) if !chunk.is_empty() => self.charter.extend(chunk),
-                _ => {
-                    self.lookahead = Some(record);
-                    break;
-                }
+            if is_chunk
+                && let Some(chunk) = record::parse_charter(&record)
+                && !chunk.is_empty()
+            {
+                self.charter.extend(chunk);
+            } else {
+                self.lookahead = Some(record);
+                break;
             }
         }
         Ok(())
@@ -179,12 +183,14 @@ impl<R: Read> Reader<R> {
         let Some(record) = self.next_record()? else {
             return Ok(self.end());
         };
+
         self.parts += 1;
+        if self.parts > PARTS_MAX {
+            self.state = State::Ended(Integrity::Altered);
+            return Ok(self.end());
+        }
+
         match record::peek_kind(&record) {
-            _ if self.parts > PARTS_MAX => {
-                self.state = State::Ended(Integrity::Altered);
-                Ok(self.end())
-            }
             Some(kind::TRAILER) => {
                 let integrity = self.check_trailer(&record)?;
                 self.state = State::Ended(integrity);
@@ -234,6 +240,7 @@ impl<R: Read> Reader<R> {
             return refused(None, Refusal::Malformed);
         };
         let publisher = PublisherId::from(Digest::of(&inception));
+
         let Some(record) = self.next_record_until(kind::INCEPTION)? else {
             return refused(Some(publisher), Refusal::Truncated);
         };
@@ -294,6 +301,7 @@ impl<R: Read> Reader<R> {
         if let Some(record) = self.lookahead.take() {
             return Ok(Some(record));
         }
+
         let integrity = loop {
             let record = match frames::read(&mut self.source)? {
                 Frame::Record(record) => record,

@@ -104,7 +104,9 @@ impl Bundle {
         if expected_network.is_some_and(|known| known != network) {
             return Err(VerifyError::WrongNetwork { found: network });
         }
-        let (mut catalogs, mut refused) = (Vec::new(), Vec::new());
+
+        let mut catalogs = Vec::new();
+        let mut refused = Vec::new();
         let integrity = loop {
             match reader.next_part()? {
                 Part::Catalog(header) => match reader.verify_catalog(&header)? {
@@ -123,6 +125,7 @@ impl Bundle {
             }
             progress(catalogs.len() + refused.len());
         };
+
         Ok(BundleReport {
             network,
             catalogs,
@@ -170,6 +173,7 @@ impl<R: Read> Reader<R> {
             Ok(verified) => verified,
             Err(refusal) => return Ok(Err(refusal)),
         };
+
         Ok(match self.read_body(head)? {
             Body::Complete(delta) => {
                 let absent = delta.absent_slugs();

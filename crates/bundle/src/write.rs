@@ -88,10 +88,12 @@ impl<W: Write> Writer<W> {
             return Err(WriteError::Order);
         }
         self.last_publisher = Some(identity.publisher());
+
         self.write_record(&Response::Inception(identity.bytes().to_vec()).encode())?;
         for record in DeltaFrames::opening(head.bytes(), Since::Start, leaves) {
             self.write_record(&record)?;
         }
+
         let mut body = DeltaFrames::entries();
         for entry in entries {
             self.entries += 1;
@@ -102,24 +104,25 @@ impl<W: Write> Writer<W> {
         for record in body.finish() {
             self.write_record(&record)?;
         }
+
         self.catalogs += 1;
         Ok(())
     }
 
     /// Writes the trailer and returns the totals.
     pub fn finish(mut self) -> io::Result<Totals> {
-        let (catalogs, entries) = (self.catalogs, self.entries);
         let trailer = Trailer {
-            catalogs,
-            entries,
+            catalogs: self.catalogs,
+            entries: self.entries,
             bytes: self.checksum.bytes(),
             sha256: self.checksum.digest(),
         };
         self.write_record(&trailer.encode())?;
         self.target.flush()?;
+
         Ok(Totals {
-            catalogs,
-            entries,
+            catalogs: self.catalogs,
+            entries: self.entries,
             bytes: self.checksum.bytes(),
             sha256: self.checksum.digest(),
         })

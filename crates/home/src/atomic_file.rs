@@ -23,6 +23,7 @@ impl AtomicFile {
     /// A leftover file is replaced rather than reused, since it could be a symlink.
     pub fn create(target: &Path, mode: u32) -> Result<Self, Failure> {
         reject_dash(target)?;
+
         let mut name = target.as_os_str().to_owned();
         name.push(".unfinished");
         let path = PathBuf::from(name);
@@ -31,6 +32,7 @@ impl AtomicFile {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(failed(error)),
             _ => {}
         }
+
         let file = File::options()
             .read(true)
             .write(true)
@@ -38,6 +40,7 @@ impl AtomicFile {
             .mode(mode)
             .open(&path)
             .map_err(failed)?;
+
         Ok(Self {
             _scratch: Scratch::mark(&path),
             path,

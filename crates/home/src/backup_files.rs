@@ -75,10 +75,9 @@ pub fn list(folder: &Path) -> Result<Vec<BackupItem>, Failure> {
             .file_name()
             .and_then(|name| name.to_str())
             .is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(SUFFIX));
-        if let Some(metadata) = path
-            .symlink_metadata()
-            .ok()
-            .filter(|metadata| is_ours && metadata.is_file())
+        if is_ours
+            && let Ok(metadata) = path.symlink_metadata()
+            && metadata.is_file()
         {
             notes.push(BackupItem {
                 file: path.display().to_string(),
@@ -86,6 +85,7 @@ pub fn list(folder: &Path) -> Result<Vec<BackupItem>, Failure> {
             });
         }
     }
+
     notes.sort_by(|a, b| b.file.cmp(&a.file));
     Ok(notes)
 }

@@ -102,6 +102,7 @@ impl DiskSpace {
         if reserved > bytes {
             return self.shrink(bytes);
         }
+
         let missing = bytes - reserved;
         if missing == 0
             || self
@@ -110,6 +111,7 @@ impl DiskSpace {
         {
             return Ok(());
         }
+
         let file = File::options()
             .create(true)
             .append(true)
@@ -181,6 +183,7 @@ fn preallocate(mut file: File, reserved: u64, bytes: u64) -> io::Result<()> {
         Err(Errno::OPNOTSUPP | Errno::NOSYS) => {}
         done => return Ok(done?),
     }
+
     // Avoid zeros, for which some file systems allocate no blocks.
     let block = [0x5a; 64 * 1024];
     let mut remaining = bytes - reserved;

@@ -45,6 +45,7 @@ impl Failpoint {
         if self.action().is_some_and(|action| action == "hang") {
             std::thread::sleep(Duration::MAX);
         }
+
         let Some(delay) = self
             .action()
             .and_then(|micros| micros.parse().ok())
@@ -52,6 +53,7 @@ impl Failpoint {
         else {
             return write();
         };
+
         let is_writing = Arc::new(Mutex::new(true));
         let seen = Arc::clone(&is_writing);
         std::thread::spawn(move || {
@@ -63,6 +65,7 @@ impl Failpoint {
                 std::thread::sleep(Duration::MAX);
             }
         });
+
         let written = write();
         *is_writing.lock().unwrap_or_else(PoisonError::into_inner) = false;
         written

@@ -23,8 +23,8 @@ impl Home {
         let folder = std::path::absolute(self.root()).unwrap_or_default();
         let found = folder
             .ancestors()
-            .find_map(|it| rustix::fs::statfs(it).ok());
-        match found.and_then(|it| u32::try_from(it.f_type).ok()) {
+            .find_map(|ancestor| rustix::fs::statfs(ancestor).ok());
+        match found.and_then(|stats| u32::try_from(stats.f_type).ok()) {
             Some(kind) => self.blame(kind, failure),
             None => failure,
         }
@@ -32,7 +32,8 @@ impl Home {
 
     fn blame(&self, kind: u32, failure: Failure) -> Failure {
         use ErrorCode::{Internal, PermissionDenied, StoreDamaged};
-        match (UNSUITABLE.iter().find(|it| it.0 == kind), failure.code()) {
+        let unsuitable = UNSUITABLE.iter().find(|(f_type, _)| *f_type == kind);
+        match (unsuitable, failure.code()) {
             (Some((_, name)), Internal | PermissionDenied | StoreDamaged) => {
                 Failure::new(ErrorCode::ConfigInvalid)
                     .detail("file_system")

@@ -40,18 +40,16 @@ pub(super) fn read_key_with_mask(
         }
         _ => io_failure(path, &error),
     })?;
+
     // Check the open file rather than the path, to avoid a TOCTOU race.
-    let mode = file
-        .metadata()
-        .map_err(|error| io_failure(path, &error))?
-        .permissions()
-        .mode()
-        & 0o7777;
+    let metadata = file.metadata().map_err(|error| io_failure(path, &error))?;
+    let mode = metadata.permissions().mode() & 0o7777;
     if mode & forbidden != 0 {
         return Err(Failure::new(ErrorCode::PermissionDenied)
             .with("path", path.display())
             .with("mode", format!("{mode:04o}")));
     }
+
     // Preallocate, since reallocation would leave copies of the secret in memory.
     let mut text = Zeroizing::new(String::with_capacity(KEY_FILE_BYTES_MAX + 1));
     let key = match file

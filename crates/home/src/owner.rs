@@ -116,12 +116,14 @@ impl Home {
             return Ok(());
         };
         let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
+
         // Parent directories must be traversable, and only root may be able to write to them.
         // Otherwise another user could swap in a symlink.
         let is_root_only = |path: &Path| {
             fs::metadata(path)
                 .is_ok_and(|metadata| metadata.uid() == 0 && metadata.mode() & 0o023 == 0o001)
         };
+
         let first_missing = folder
             .ancestors()
             .take_while(|path| path.symlink_metadata().is_err())
@@ -142,10 +144,12 @@ impl Home {
         };
         let folder = fs::metadata(self.root()).ok().map(owner_of)?;
         // A container volume belongs to root regardless of who uses it, so check the store's owner.
-        let store = (folder.user == 0)
-            .then(|| fs::metadata(self.store()).ok().map(owner_of))
-            .flatten();
-        Some(store.unwrap_or(folder))
+        if folder.user == 0
+            && let Ok(store) = fs::metadata(self.store())
+        {
+            return Some(owner_of(store));
+        }
+        Some(folder)
     }
 
     fn owner_for_root(&self) -> Option<Owner> {
@@ -213,12 +217,11 @@ impl Home {
         };
         let mut program = Command::new(SELF_EXE);
         program.args(arguments).arg0("kreisnetz");
-        Err(owner.exec_failure(
-            &program
-                .gid(owner.unprivileged_group())
-                .uid(owner.user)
-                .exec(),
-        ))
+        let error = program
+            .gid(owner.unprivileged_group())
+            .uid(owner.user)
+            .exec();
+        Err(owner.exec_failure(&error))
     }
 
     /// Like [`Self::become_owner`], but the user who ran `sudo` stays the real user, as in a setuid
@@ -233,12 +236,15 @@ impl Home {
         let Some(user) = uzers::get_user_by_uid(id.unwrap_or(0)) else {
             return self.become_owner(&[]);
         };
+
         let groups = user.groups().unwrap_or_default();
-        let groups = Vec::from_iter(groups.iter().map(|it| Gid::from_raw(it.gid())));
-        let (uid, gid) = (
-            Uid::from_raw(owner.user),
-            Gid::from_raw(owner.unprivileged_group()),
-        );
+        let groups: Vec<_> = groups
+            .iter()
+            .map(|group| Gid::from_raw(group.gid()))
+            .collect();
+        let uid = Uid::from_raw(owner.user);
+        let gid = Gid::from_raw(owner.unprivileged_group());
+
         // These calls affect only this thread, but `exec` ends all others.
         let error = set_thread_groups(&groups)
             .and_then(|()| set_thread_res_gid(Gid::from_raw(user.primary_group_id()), gid, gid))
@@ -255,11 +261,14 @@ impl Home {
     /// Runs `work`, which accesses a `path` that the user has named, with her rights. A path inside
     /// the home is accessed as the home's owner.
     pub fn as_user<T>(&self, path: &Path, work: impl FnOnce() -> T) -> T {
-        let (owner, group) = (geteuid(), getegid());
-        let is_inside = std::path::absolute(path).is_ok_and(|it| it.starts_with(self.root()));
+        let owner = geteuid();
+        let group = getegid();
+        let is_inside =
+            std::path::absolute(path).is_ok_and(|absolute| absolute.starts_with(self.root()));
         if owner == getuid() || is_inside {
             return work();
         }
+
         let switch = |user, group| {
             let switched = set_thread_res_gid(None, Some(group), None)
                 .and_then(|()| set_thread_res_uid(None, Some(user), None));
@@ -268,6 +277,7 @@ impl Home {
                 "a thread can always take its real or saved ids"
             );
         };
+
         switch(getuid(), getgid());
         let result = work();
         switch(owner, group);

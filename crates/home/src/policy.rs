@@ -26,7 +26,10 @@ impl Decision {
             Self::Allow => data.local = LocalRule::Allowed,
             Self::Block => data.local = LocalRule::Blocked,
             Self::Ignore => data.ignored = true,
-            Self::Forget => (data.local, data.ignored) = (LocalRule::None, false),
+            Self::Forget => {
+                data.local = LocalRule::None;
+                data.ignored = false;
+            }
         }
     }
 }
@@ -118,8 +121,10 @@ pub fn parse_decision(word: Option<&str>) -> Result<Decision, Failure> {
 
 /// Returns the command that restores the rule in `before`, or `None` if no single command can.
 pub fn undo_command(before: &TrustData) -> Option<String> {
+    if before.ignored {
+        return None;
+    }
     let rule = match before.local {
-        _ if before.ignored => return None,
         LocalRule::None => "forget",
         LocalRule::Allowed => "allow",
         LocalRule::Blocked => "block",
@@ -152,11 +157,13 @@ pub fn plan(
             .with("path", path.display())
             .with("why", reason)
     };
+
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if is_absent(path, &error) => HEADING.to_owned(),
         Err(error) => return Err(io_failure(path, &error)),
     };
+
     let text = apply_decision(&text, publisher, decision).map_err(invalid)?;
     let (policy, _) = parse(&text).map_err(invalid)?;
     Ok((policy, text))
@@ -171,6 +178,7 @@ fn apply_decision(
         .parse()
         .map_err(|error: toml_edit::TomlError| error.to_string())?;
     let id = publisher.to_string();
+
     // The latest decision wins, so remove the id from conflicting lists.
     let (add_to, remove_from): (Option<&str>, &[&str]) = match decision {
         Decision::Allow => (Some("allow"), &["block", "ignored"]),
@@ -178,6 +186,7 @@ fn apply_decision(
         Decision::Ignore => (Some("ignored"), &[]),
         Decision::Forget => (None, &["allow", "block", "ignored"]),
     };
+
     for list in remove_from.iter().copied().chain(add_to) {
         let item = document
             .entry(list)
@@ -200,12 +209,14 @@ fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
             .map_or(1, |span| 1 + text[..span.start].matches('\n').count());
         format!("line {line}: {}", error.message())
     })?;
+
     let quorum = file.quorum.unwrap_or(QUORUM);
     if quorum < QUORUM {
         return Err(format!(
             "quorum = {quorum}: a node may ask for more vouchers than {QUORUM}, never for fewer"
         ));
     }
+
     let policy = Policy::default()
         .with_quorum(quorum)
         .allowing(parse_ids(&file.allow)?)

@@ -89,6 +89,7 @@ pub fn list(home: &Path) -> Listing {
         #[serde(rename = "values")]
         _values: BTreeMap<String, String>,
     }
+
     #[derive(Deserialize)]
     struct Summary {
         kind: String,
@@ -97,23 +98,28 @@ pub fn list(home: &Path) -> Listing {
         state: String,
         changed: Moment,
     }
-    let (mut submitted, mut returned, mut damaged) = (Vec::new(), BTreeSet::new(), Vec::new());
+
     let event = |summary: &Summary, id: &str| format!("{id} {}", summary.changed);
+
+    let mut submitted = Vec::new();
+    let mut returned = BTreeSet::new();
+    let mut damaged = Vec::new();
     let ids = ids(home).inspect_err(|_| damaged.push(home.join(FOLDER)));
     for id in ids.unwrap_or_default() {
         let Ok(stored) = read::<Stored>(home, &id) else {
             damaged.extend(path(home, &id));
             continue;
         };
-        let summary = stored.map(|stored| stored.summary);
-        returned.extend(
-            summary
-                .iter()
-                .filter(|it| it.state == "returned")
-                .map(|it| event(it, &id)),
-        );
-        submitted.extend(summary.filter(|it| it.state == "submitted").zip(Some(id)));
+        let Some(Stored { summary, .. }) = stored else {
+            continue;
+        };
+        if summary.state == "returned" {
+            returned.insert(event(&summary, &id));
+        } else if summary.state == "submitted" {
+            submitted.push((summary, id));
+        }
     }
+
     damaged.sort();
     submitted.sort_by_key(|(summary, id)| (summary.changed, id.clone()));
     let events = submitted

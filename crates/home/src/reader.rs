@@ -38,16 +38,20 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
             require_absent(&home.index())?;
         }
     }
+
     create_folder(home.root(), FOLDER_MODE)?;
     let _lock = HomeLock::acquire(home)?;
     for path in [home.store(), home.signing_key(), home.identity()] {
         require_absent(&path)?;
     }
-    let (path, unfinished) = (home.store(), home.run_dir().join("store.unfinished"));
+
+    let path = home.store();
+    let unfinished = home.run_dir().join("store.unfinished");
     remove_file(&unfinished)?;
     remove_file(&home.sync_record())?;
     replace(&home.charter(), PLAIN_MODE, &charter.encode())?;
     replace(&home.reader_marker(), PLAIN_MODE, b"")?;
+
     Store::create(&unfinished, charter.network())
         .map(drop)
         .map_err(|error| open_failure(&unfinished, &error))?;
@@ -87,6 +91,7 @@ pub fn remove(home: &Home, created: &[PathBuf]) -> Result<(), Failure> {
     if !home.reader_marker().exists() {
         return Ok(());
     }
+
     for path in created {
         if path == home.root() {
             // Fails if the folder contains other files, which are not ours to delete.

@@ -27,7 +27,9 @@ static WRITER: Mutex<()> = Mutex::new(());
 pub fn read(home: &Home) -> Result<Vec<String>, Failure> {
     let path = home.resolve(FILE_NAME);
     match read_text(&path, FILE_BYTES_MAX) {
-        Ok(text) => Ok((text.lines().map(normalise))
+        Ok(text) => Ok(text
+            .lines()
+            .map(normalise)
             .filter(|words| !words.is_empty())
             .collect()),
         Err(error) if is_absent(&path, &error) => Ok(Vec::new()),
@@ -42,7 +44,9 @@ pub fn read(home: &Home) -> Result<Vec<String>, Failure> {
 /// `usage` if the search is too long or the list is full, or an I/O failure.
 pub fn set(home: &Home, words: &str, is_saved: bool) -> Result<(), Failure> {
     let _writer = WRITER.lock().unwrap_or_else(PoisonError::into_inner);
-    let (mut searches, words) = (read(home)?, normalise(words));
+    let mut searches = read(home)?;
+    let words = normalise(words);
+
     if !is_saved {
         searches.retain(|saved| *saved != words);
     } else if !words.is_empty() && !searches.contains(&words) {
@@ -53,12 +57,14 @@ pub fn set(home: &Home, words: &str, is_saved: bool) -> Result<(), Failure> {
         }
         searches.push(words);
     }
+
     let text = searches.join("\n") + "\n";
     replace(&home.resolve(FILE_NAME), PLAIN_MODE, text.as_bytes())
 }
 
 fn normalise(words: &str) -> String {
-    Vec::from_iter(terminal::line(words).split_whitespace()).join(" ")
+    let line = terminal::line(words);
+    line.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

@@ -25,6 +25,7 @@ impl Home {
                 _ => io_failure(&path, &error),
             }
         })?;
+
         Signer::new(identity, &delegation, key).map_err(|error| {
             let key = self.signing_key_in_use();
             let failure = missing().detail("undelegated").with("key", key.display());

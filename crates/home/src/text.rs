@@ -27,6 +27,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
             None => Ok(text.into_owned()),
         };
     }
+
     let Err(error) = std::str::from_utf8(body) else {
         return Err(DecodeError { line: 1 });
     };
@@ -34,10 +35,9 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
     if bom_len > 0 || body.contains(&0) || has_utf8_letters(body) {
         return Err(DecodeError { line });
     }
-    Ok(WINDOWS_1252
-        .decode_without_bom_handling(body)
-        .0
-        .into_owned())
+
+    let (text, _) = WINDOWS_1252.decode_without_bom_handling(body);
+    Ok(text.into_owned())
 }
 
 /// Whether `bytes` contains a Latin letter or a punctuation mark in UTF-8. Other valid sequences

@@ -112,6 +112,7 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
             .hint(detail)
             .with("file", path.display())
     };
+
     if let Some(DecodeError { line }) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
         return rejected("not_text").with("line", line);
     }
@@ -126,6 +127,7 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
         }
         None => {}
     }
+
     let code = match error.kind() {
         ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => ErrorCode::PermissionDenied,
         ErrorKind::AlreadyExists => ErrorCode::Exists,

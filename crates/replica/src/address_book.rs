@@ -94,18 +94,20 @@ impl AddressBook {
     /// Skips trustees that have replaced their keys, because the old keys may be stolen.
     pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
         let derived = self.store_view.derived();
-        let has_recovered = |id| derived.head(&id).is_some_and(|it| it.epoch != FIRST_EPOCH);
-        let trustees = membership.charter.trustees.iter();
-        trustees
-            .filter(|it| {
-                membership.is_member_or_own(&it.publisher()) && !has_recovered(it.publisher())
-            })
-            .flat_map(|it| {
-                contacts_of(it)
-                    .into_iter()
-                    .map(|node| (it.publisher(), node))
-            })
-            .collect()
+        let has_recovered = |id| {
+            derived
+                .head(&id)
+                .is_some_and(|head| head.epoch != FIRST_EPOCH)
+        };
+
+        let mut nodes = Vec::new();
+        for trustee in &membership.charter.trustees {
+            let id = trustee.publisher();
+            if membership.is_member_or_own(&id) && !has_recovered(id) {
+                nodes.extend(contacts_of(trustee).into_iter().map(|node| (id, node)));
+            }
+        }
+        nodes
     }
 
     /// Returns the addresses of all trustees in the charter, for dialling.
@@ -120,7 +122,7 @@ impl AddressBook {
     pub fn unblocked_contacts(membership: &MembershipView) -> Vec<Contact> {
         let trustees = membership.charter.trustees.iter();
         trustees
-            .filter(|it| !membership.is_blocked(&it.publisher()))
+            .filter(|trustee| !membership.is_blocked(&trustee.publisher()))
             .flat_map(contacts_of)
             .collect()
     }
@@ -167,7 +169,8 @@ impl AddressBook {
     ///
     /// We always sync with these nodes directly, so that other peers cannot withhold a recall.
     pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
-        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        let derived = self.store_view.derived();
+        let membership = self.store_view.membership();
         let used = derived
             .adoptions
             .by_adopter(membership.own)
@@ -177,6 +180,7 @@ impl AddressBook {
         if providers.is_empty() {
             return BTreeMap::new();
         }
+
         let cache = self.refresh(&membership);
         let nodes_of =
             |id: PublisherId| Some((id, cache.get(&id)?.contacts().map(Contact::peer).collect()));
@@ -186,8 +190,11 @@ impl AddressBook {
     /// Returns the nodes of publishers that have been inactive for a long time.
     fn silent_peers(&self, now: Timestamp) -> BTreeSet<PeerId> {
         let derived = self.store_view.derived();
-        let is_silent =
-            |id: &PublisherId| derived.publisher(id).is_some_and(|it| it.is_silent(now));
+        let is_silent = |id: &PublisherId| {
+            derived
+                .publisher(id)
+                .is_some_and(|known| known.is_silent(now))
+        };
         let cache = self.refresh(&self.store_view.membership());
         let silent = cache.iter().filter(|(id, _)| is_silent(id));
         silent
@@ -213,6 +220,7 @@ impl AddressBook {
         let charter = &membership.charter;
         let digest = charter.digest();
         cache.retain(|id, cached| membership.is_member_or_own(id) && cached.charter == digest);
+
         for (id, known) in derived
             .publishers
             .iter()
@@ -246,9 +254,12 @@ impl AddressBook {
             .trustee(publisher)
             .map(contacts_of)
             .unwrap_or_default();
-        let node = |node: PeerView<'_>| {
+
+        let proven_node = |node: PeerView<'_>| {
             let contact = Contact::of(node.peer_id()?, node.addresses()).ok()?;
-            let is_proven = confirmed.iter().any(|it| it.peer() == contact.peer())
+            let is_proven = confirmed
+                .iter()
+                .any(|listed| listed.peer() == contact.peer())
                 || node.proof().is_some_and(|proof| {
                     contact.has_signed(&LocalNode::statement(publisher), &proof)
                 });
@@ -257,7 +268,7 @@ impl AddressBook {
                 storage_gib: node.storage_gib(),
             })
         };
-        view.nodes().filter_map(node).collect()
+        view.nodes().filter_map(proven_node).collect()
     }
 
     fn read(
@@ -275,6 +286,7 @@ impl AddressBook {
             .as_ref()
             .and_then(Leaf::entry)
             .map(|(digest, _)| digest);
+
         let nodes = match (before, entry) {
             (Some(before), _) if before.entry == entry => before.nodes.clone(),
             (_, Some(digest)) => reader
@@ -284,6 +296,7 @@ impl AddressBook {
                 .unwrap_or_default(),
             (_, None) => Vec::new(),
         };
+
         Ok(CachedNodes {
             rank,
             charter: charter.digest(),
@@ -332,10 +345,9 @@ pub async fn forward_changes(
     mut charter: Arc<Chain>,
     stop: CancellationToken,
 ) {
-    let (mut changes, mut memberships) = (
-        book.store_view.changes(),
-        book.store_view.membership_changes(),
-    );
+    let mut changes = book.store_view.changes();
+    let mut memberships = book.store_view.membership_changes();
+
     let reading = book.clone();
     let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
         return;
@@ -344,6 +356,7 @@ pub async fn forward_changes(
     if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
         return;
     }
+
     let mut seen = book.store_view.membership();
     loop {
         tokio::select! {
@@ -351,9 +364,11 @@ pub async fn forward_changes(
             changed = changes.changed() => if changed.is_err() { return },
             changed = memberships.changed() => if changed.is_err() { return },
         }
+
         let mut forwarded = book.forwarded.lock().await;
         let before = forwarded.take();
-        let (reading, start) = (book.clone(), Instant::now());
+        let reading = book.clone();
+        let start = Instant::now();
         let admitted = Arc::clone(&seen);
         let read = tokio::task::spawn_blocking(move || {
             let membership = reading.store_view.membership();
@@ -369,6 +384,7 @@ pub async fn forward_changes(
             return;
         };
         let pause = throttle::pause_after(start.elapsed(), DEBOUNCE);
+
         let forward = async {
             if !Arc::ptr_eq(&charter, &membership.charter) {
                 charter = Arc::clone(&membership.charter);
@@ -391,9 +407,11 @@ pub async fn forward_changes(
         if forward.await.is_err() {
             return;
         }
+
         *forwarded = entries;
         drop(forwarded);
-        (followed, seen) = (providers, membership);
+        followed = providers;
+        seen = membership;
         tokio::select! {
             () = stop.cancelled() => return,
             () = tokio::time::sleep(pause) => {}

@@ -46,7 +46,8 @@ impl AssetFiles {
 
     /// Returns the files that `entry` declares, or `None` if it has none.
     pub fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
-        let (summary, licence) = (entry.manifest()?, entry.asset().and_then(|it| it.licence()));
+        let summary = entry.manifest()?;
+        let licence = entry.asset().and_then(|asset| asset.licence());
         let promised = ManifestSummary {
             digest: summary.digest(),
             bytes: summary.bytes(),
@@ -55,7 +56,8 @@ impl AssetFiles {
         Some(Self {
             subject: (publisher, entry.slug().clone()),
             summary: promised,
-            is_free: licence.is_some_and(|it| licence::family(it) != Family::NotOpen),
+            is_free: licence
+                .is_some_and(|expression| licence::family(expression) != Family::NotOpen),
         })
     }
 }

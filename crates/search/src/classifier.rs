@@ -1,6 +1,7 @@
 //! Assigns a short German text to one of several classes, each given by its typical phrases.
 
 use crate::analysis::{self, Language, Word, compound, stem};
+
 /// A stem of this length is not inside another word by chance.
 const DISTINCT_LETTERS: usize = 7;
 
@@ -17,7 +18,7 @@ impl Classifier {
         let phrase = |text| {
             let tokens = analysis::tokenize_query(text);
             let forms = tokens.iter().filter_map(analysis::Token::as_one_word);
-            Vec::from_iter(forms.map(|form| form.german.clone()))
+            forms.map(|form| form.german.clone()).collect::<Vec<_>>()
         };
         let classes = classes
             .into_iter()
@@ -29,37 +30,58 @@ impl Classifier {
 
     /// Returns the index of the class whose phrases cover most letters of `text`, if any occurs.
     pub fn classify(&self, text: &str) -> Option<usize> {
-        let stems = |word: &str| {
-            let words = compound::parts(word).into_iter().chain([word]);
-            Vec::from_iter(words.map(|it| stem::word(it.to_owned(), Language::German).stem))
-        };
-        let text = analysis::surfaces(text, Language::German);
-        let text = Vec::from_iter(text.iter().map(|word| (word, stems(word))));
-        let score = |phrases: &Vec<Vec<Word>>| {
-            // The letters of each word of the text that a phrase covers.
-            let mut covered = vec![0; text.len()];
-            for phrase in phrases {
-                let positions = phrase.iter().map(|word| {
-                    text.iter().position(|(surface, stems)| {
-                        stems.contains(&word.stem)
-                            || word.stem.len() >= DISTINCT_LETTERS && surface.contains(&word.stem)
-                    })
-                });
-                for (at, word) in positions
-                    .collect::<Option<Vec<_>>>()
-                    .into_iter()
-                    .flatten()
-                    .zip(phrase)
-                {
-                    covered[at] = covered[at].max(word.surface.len());
-                }
-            }
-            covered.into_iter().sum::<usize>()
-        };
-        let scores = self.classes.iter().map(score).enumerate().rev();
-        let (index, score) = scores.max_by_key(|(_, score)| *score)?;
+        let surfaces = analysis::surfaces(text, Language::German);
+        let words: Vec<_> = surfaces.into_iter().map(TextWord::new).collect();
+
+        let scores = self
+            .classes
+            .iter()
+            .map(|phrases| covered_letters(&words, phrases));
+        // Reversed, so that the first class wins a tie.
+        let (index, score) = scores.enumerate().rev().max_by_key(|(_, score)| *score)?;
         (score > 0).then_some(index)
     }
+}
+
+/// A word of the text to classify.
+struct TextWord {
+    surface: String,
+    /// The stems of the word and of its parts.
+    stems: Vec<String>,
+}
+
+impl TextWord {
+    fn new(surface: String) -> Self {
+        let stems = compound::parts(&surface)
+            .into_iter()
+            .chain([surface.as_str()])
+            .map(|part| stem::word(part.to_owned(), Language::German).stem)
+            .collect();
+        Self { surface, stems }
+    }
+
+    fn contains(&self, word: &Word) -> bool {
+        self.stems.contains(&word.stem)
+            || (word.stem.len() >= DISTINCT_LETTERS && self.surface.contains(&word.stem))
+    }
+}
+
+/// Counts the letters of `text` that are covered by the phrases whose words all occur in it.
+fn covered_letters(text: &[TextWord], phrases: &[Vec<Word>]) -> usize {
+    let mut covered = vec![0; text.len()];
+    for phrase in phrases {
+        let positions: Option<Vec<usize>> = phrase
+            .iter()
+            .map(|word| text.iter().position(|written| written.contains(word)))
+            .collect();
+        let Some(positions) = positions else {
+            continue;
+        };
+        for (at, word) in positions.into_iter().zip(phrase) {
+            covered[at] = word.surface.len().max(covered[at]);
+        }
+    }
+    covered.into_iter().sum()
 }
 
 #[cfg(test)]

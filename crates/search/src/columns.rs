@@ -46,6 +46,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
         let unready = columns.bool(column::UNREADY)?;
         let references = columns.str(column::REFERENCE)?;
         let publishers = columns.bytes(column::PUBLISHER)?;
+
         let mut by_ordinal = Vec::new();
         if let Some(publishers) = &publishers {
             let mut keys = publishers.dictionary().stream()?;
@@ -54,6 +55,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
                 by_ordinal.push(*numbers.entry(keys.key().to_vec()).or_insert(next));
             }
         }
+
         let publisher = |document| {
             let ordinal = publishers.as_ref()?.ords().first(document)?;
             by_ordinal.get(ordinal as usize).copied()
@@ -77,6 +79,7 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
             }
         }));
     }
+
     Ok(Table {
         rows,
         publishers: numbers,

@@ -27,12 +27,13 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
             None => vec![true; segment.max_doc() as usize],
         };
         if let Some(alive) = segment.alive_bitset() {
-            (0..)
-                .zip(&mut live)
-                .for_each(|(document, live)| *live &= alive.is_alive(document));
+            for (document, is_live) in (0..).zip(&mut live) {
+                *is_live &= alive.is_alive(document);
+            }
         }
         admitted.append(&mut live);
     }
+
     for (publisher, slug) in &query.excluded {
         let term = snapshot.fields.key_term(publisher, slug);
         snapshot.for_each_with(&term, |document| admitted[document] = false)?;
@@ -46,13 +47,15 @@ pub(crate) fn visibilities(
     query: &Query,
     matches: impl Fn(usize) -> bool,
 ) -> tantivy::Result<Vec<Option<Visibility>>> {
-    let [since, now] = [query.updated_since, query.now].map(|time| time.unwrap_or(i64::MIN));
+    let since = query.updated_since.unwrap_or(i64::MIN);
+    let now = query.now.unwrap_or(i64::MIN);
+
     let rows = snapshot.rows()?.iter().enumerate();
     let states = rows.map(|(document, row)| {
         if !matches(document) {
             return None;
         }
-        let visibility = if query.hide_expired & (row.expires < now) {
+        let visibility = if query.hide_expired && row.expires < now {
             Visibility::Hidden
         } else {
             Visibility::Visible
@@ -83,9 +86,11 @@ fn published_by(
 ) -> tantivy::Result<Vec<bool>> {
     let documents = segment.max_doc();
     let publishers = segment.fast_fields().bytes(column::PUBLISHER)?;
-    let Some(publishers) = publishers.filter(|_| !set.is_empty()) else {
-        return Ok(vec![false; documents as usize]);
+    let publishers = match publishers {
+        Some(publishers) if !set.is_empty() => publishers,
+        _ => return Ok(vec![false; documents as usize]),
     };
+
     let mut in_set = Vec::with_capacity(publishers.num_terms());
     let mut stream = publishers.dictionary().stream()?;
     while stream.advance() {
@@ -94,6 +99,7 @@ fn published_by(
     if !in_set.contains(&false) {
         return Ok(vec![true; documents as usize]);
     }
+
     let is_in_set = |document| in_set.get(publishers.ords().first(document)? as usize);
     Ok((0..documents)
         .map(|document| is_in_set(document) == Some(&true))

@@ -1,14 +1,13 @@
 //! Converts a `Document` to a tantivy document.
 
-use crate::{DocumentId, glossary};
 use std::collections::BTreeSet;
 
 use tantivy::TantivyDocument;
 
 use crate::document::{Document, Family, LocalText};
 use crate::limits::{FACET_VALUE_BYTES_MAX, SNIPPET_SOURCE_BYTES_MAX};
-use crate::names;
 use crate::schema::{self, FACET_SEPARATOR, Fields};
+use crate::{DocumentId, glossary, names};
 
 /// Name of the facet that holds the entry's kind. Every document has it.
 const KIND: &str = "kind";
@@ -28,11 +27,13 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     if let Some(expires) = document.expires {
         doc.add_i64(fields.expires, expires);
     }
+
     doc.add_u64(fields.adopters, document.adopters_confirmed);
     doc.add_bool(fields.evaluated, document.is_evaluated);
     doc.add_bool(fields.author_counted, document.is_author_counted);
     doc.add_bool(fields.was_in_use, document.has_unconfirmed_use);
     doc.add_bool(fields.unready, document.is_unready);
+
     for name in names::document_terms(document) {
         doc.add_u64(fields.name, name);
     }
@@ -46,8 +47,11 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
         (fields.part_of, part_of),
         (fields.report_on, report_on),
     ] {
-        values.iter().for_each(|value| doc.add_u64(field, *value));
+        for value in values {
+            doc.add_u64(field, *value);
+        }
     }
+
     for facet in facets(document) {
         doc.add_text(fields.facet, facet);
     }
@@ -58,12 +62,10 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     {
         doc.add_text(fields.link, link);
     }
+
     doc.add_text(fields.labels.field, &document.labels);
-    for text in document
-        .texts
-        .iter()
-        .chain(&glossary::translate(&document.texts))
-    {
+    let translation = glossary::translate(&document.texts);
+    for text in document.texts.iter().chain(&translation) {
         let texts = [&text.title, &text.other, &text.summary, &text.description];
         for (class, text) in fields.classes.iter().zip(texts) {
             doc.add_text(class.field, text);

@@ -25,21 +25,23 @@ pub(crate) struct FacetTable {
 
 impl FacetTable {
     pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Self> {
-        let (mut ids, mut starts, mut values) = (BTreeMap::new(), vec![0], Vec::new());
+        let mut ids = BTreeMap::new();
+        let mut starts = vec![0];
+        let mut values: Vec<u32> = Vec::new();
         for segment in segments {
             let Some(column) = segment.fast_fields().str(column::FACET)? else {
                 starts.extend((0..segment.max_doc()).map(|_| values.len() as u32));
                 continue;
             };
+
             let mut by_ordinal = Vec::new();
             let mut names = column.dictionary().stream()?;
             while names.advance() {
                 let next = ids.len() as u32;
-                by_ordinal.push(
-                    *ids.entry(String::from_utf8_lossy(names.key()).into_owned())
-                        .or_insert(next),
-                );
+                let name = String::from_utf8_lossy(names.key()).into_owned();
+                by_ordinal.push(*ids.entry(name).or_insert(next));
             }
+
             for document in 0..segment.max_doc() {
                 values.extend(
                     column
@@ -49,9 +51,12 @@ impl FacetTable {
                 starts.push(values.len() as u32);
             }
         }
+
         values.shrink_to_fit();
         let mut totals = vec![0; ids.len()];
-        values.iter().for_each(|value| totals[*value as usize] += 1);
+        for value in &values {
+            totals[*value as usize] += 1;
+        }
         Ok(Self {
             totals,
             ids,
@@ -71,23 +76,34 @@ impl FacetTable {
         represented: &[Member],
     ) -> FacetCounts {
         let mut counts = self.count_values(visible);
+
+        // The hit for which each value was last counted, so that it counts once per hit.
         let mut counted_for = vec![usize::MAX; counts.len()];
         for group in represented.chunk_by(|a, b| a.solution == b.solution) {
             let solution = group[0].solution;
             for value in self.values_of(solution) {
                 counted_for[*value as usize] = solution;
             }
-            for value in group.iter().flat_map(|it| self.values_of(it.document)) {
-                let before = std::mem::replace(&mut counted_for[*value as usize], solution);
-                counts[*value as usize] += u64::from(before != solution);
+            for value in group
+                .iter()
+                .flat_map(|member| self.values_of(member.document))
+            {
+                let value = *value as usize;
+                if counted_for[value] != solution {
+                    counted_for[value] = solution;
+                    counts[value] += 1;
+                }
             }
         }
+
         for member in folded {
             for value in self.values_of(member.document) {
-                counts[*value as usize] +=
-                    u64::from(!self.values_of(member.solution).contains(value));
+                if !self.values_of(member.solution).contains(value) {
+                    counts[*value as usize] += 1;
+                }
             }
         }
+
         let mut facets = FacetCounts::new();
         for (facet, id) in &self.ids {
             let count = counts[*id as usize];
@@ -100,6 +116,7 @@ impl FacetTable {
                     .push((value.to_owned(), count));
             }
         }
+
         for values in facets.values_mut() {
             values.sort_by_key(|(_, count)| Reverse(*count));
             values.truncate(FACET_VALUES_MAX);
@@ -112,13 +129,17 @@ impl FacetTable {
         let all = self.starts.len() - 1;
         if documents.len() <= all / 2 {
             let mut counts = vec![0; self.totals.len()];
-            documents
-                .iter()
-                .flat_map(|document| self.values_of(*document))
-                .for_each(|value| counts[*value as usize] += 1);
+            for document in documents {
+                for value in self.values_of(*document) {
+                    counts[*value as usize] += 1;
+                }
+            }
             return counts;
         }
-        let (mut counts, mut next) = (self.totals.clone(), 0);
+
+        // With most documents selected, it is cheaper to subtract the others from the totals.
+        let mut counts = self.totals.clone();
+        let mut next = 0;
         for document in documents.iter().copied().chain([all]) {
             for value in &self.values[self.starts[next] as usize..self.starts[document] as usize] {
                 counts[*value as usize] -= 1;

@@ -33,11 +33,12 @@ pub(crate) fn members(segments: &[(usize, &SegmentReader)]) -> tantivy::Result<V
             }
         }
     }
+
     let members = links
         .iter()
         .filter_map(|(&document, &(parent, is_folded))| {
-            let ancestors =
-                std::iter::successors(Some(parent), |document_id| Some(links.get(document_id)?.0));
+            let parent_of = |child: &usize| links.get(child).map(|(parent, _)| *parent);
+            let ancestors = std::iter::successors(Some(parent), parent_of);
             // Chains that are cyclic or too long have no solution.
             let solution = ancestors
                 .take(DEPTH_MAX)
@@ -58,12 +59,14 @@ pub(crate) fn solutions(
     groups: &[Vec<u64>],
 ) -> tantivy::Result<Vec<Vec<usize>>> {
     let anchors = groups.iter().flatten();
-    let mut documents: HashMap<u64, Option<usize>> = anchors.map(|it| (*it, None)).collect();
+    let mut documents: HashMap<u64, Option<usize>> =
+        anchors.map(|anchor| (*anchor, None)).collect();
     for (anchor, document) in values(segments, column::ANCHOR)? {
         if let Some(slot) = documents.get_mut(&anchor) {
             *slot = Some(document);
         }
     }
+
     let resolve = |group: &Vec<u64>| -> Vec<usize> {
         let found = group.iter().filter_map(|anchor| *documents.get(anchor)?);
         found.collect()

@@ -44,8 +44,12 @@ pub(crate) fn translate(texts: &[LocalText]) -> Option<LocalText> {
         text.lang.starts_with("de")
             && [&text.summary, &text.description]
                 .iter()
-                .any(|it| analysis::language_of(it) == Some(Language::German))
+                .any(|passage| analysis::language_of(passage) == Some(Language::German))
     };
+    if texts.iter().any(is_german) {
+        return None;
+    }
+
     let translate = |class: fn(&LocalText) -> &String| {
         let mut german = Vec::new();
         for text in texts {
@@ -55,7 +59,8 @@ pub(crate) fn translate(texts: &[LocalText]) -> Option<LocalText> {
         german.dedup();
         german.join("\n")
     };
-    (!texts.iter().any(is_german)).then(|| LocalText {
+
+    Some(LocalText {
         lang: "de".to_owned(),
         title: String::new(),
         summary: translate(|text| &text.summary),

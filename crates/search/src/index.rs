@@ -63,6 +63,7 @@ impl Index {
             ))
             .map_err(|error| open_error(dir, error));
         }
+
         probe_files(dir).map_err(|error| directory_error(dir, &error))?;
         let inner = tantivy::Index::open(directory).map_err(|error| open_error(dir, error))?;
         verify(&inner, dir)?;

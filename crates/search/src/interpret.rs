@@ -92,6 +92,7 @@ impl<'a> Interpreter<'a> {
         if token.joined.is_none() && token.parts.len() == 1 && ways.is_empty() {
             ways = self.corrected(&token.parts[0])?;
         }
+
         if token.parts.len() > 1 && !token.has_e_prefix() {
             let mut parts = Vec::new();
             for part in &token.parts {
@@ -115,9 +116,8 @@ impl<'a> Interpreter<'a> {
         let mut ways = Vec::new();
         if let (Some(first), Some(second)) = (first.as_one_word(), second.as_one_word()) {
             for link in LINKS {
-                ways.extend(self.meanings(&Form::new(
-                    &[&first.original, link, &second.original].concat(),
-                ))?);
+                let joined = Form::new(&[&first.original, link, &second.original].concat());
+                ways.extend(self.meanings(&joined)?);
             }
         }
         Ok(ways)
@@ -133,8 +133,10 @@ impl<'a> Interpreter<'a> {
             splits.extend(halves(form).into_iter().map(Vec::from));
         }
         if token.parts.len() > 1 {
-            splits = vec![token.parts[usize::from(token.has_e_prefix())..].to_vec()];
+            let first = if token.has_e_prefix() { 1 } else { 0 };
+            splits = vec![token.parts[first..].to_vec()];
         }
+
         for mut parts in splits {
             parts.retain(|part| words::is_specific(&part.german));
             let mut everywhere = Vec::new();
@@ -149,6 +151,7 @@ impl<'a> Interpreter<'a> {
                 ways.push(all(everywhere, LIKELY));
             }
         }
+
         let labels = &self.corpus.snapshot.fields.labels;
         let labelled = token
             .parts
@@ -171,41 +174,41 @@ impl<'a> Interpreter<'a> {
         in_compounds: bool,
         classes: &[TextClass],
     ) -> tantivy::Result<Alternatives> {
-        let part = in_compounds.then(|| (part_term(&form.german), COMPOUND));
+        let mut terms = Vec::from(word_terms(form).map(|term| (term, 1.0)));
+        if in_compounds {
+            terms.push((part_term(&form.german), COMPOUND));
+        }
+
         let mut ways = Vec::new();
-        for (term, factor) in word_terms(form)
-            .map(|term| (term, 1.0))
-            .into_iter()
-            .chain(part)
-        {
+        for (term, factor) in terms {
             if self.corpus.may_contain(&term)? && self.corpus.frequency(&term)? > 0 {
-                ways.push(any(
-                    classes
-                        .iter()
-                        .map(|class| term_query(class, &term, factor))
-                        .collect(),
-                    1.0,
-                ));
+                let in_classes = classes.iter().map(|class| term_query(class, &term, factor));
+                ways.push(any(in_classes.collect(), 1.0));
                 self.terms.insert(term);
             }
         }
+        if ways.is_empty() {
+            return Ok(Vec::new());
+        }
+
         // The two stems of a word are one match.
-        Ok(Vec::from_iter(
-            (!ways.is_empty()).then(|| Box::new(DisjunctionMaxQuery::new(ways)) as _),
-        ))
+        let best: Box<dyn Query> = Box::new(DisjunctionMaxQuery::new(ways));
+        Ok(vec![best])
     }
 
     /// Matches a word, its listed synonyms and its closest administrative terms.
     fn meanings(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
         let mut ways = self.word(form, true, self.classes)?;
+
         let synonyms = self.synonyms.get(&form.german.stem).iter();
-        let synonyms = synonyms.map(|it| (it.form.clone(), !it.excludes_compounds, CLOSE));
+        let synonyms =
+            synonyms.map(|synonym| (synonym.form.clone(), !synonym.excludes_compounds, CLOSE));
         let closest = thesaurus::equivalents(&form.german)
             .into_iter()
-            .flat_map(|it| &it.closest);
-        for (other, in_compounds, factor) in
-            synonyms.chain(closest.map(|it| (Form::new(it), true, LIKELY)))
-        {
+            .flat_map(|equivalents| &equivalents.closest)
+            .map(|term| (Form::new(term), true, LIKELY));
+
+        for (other, in_compounds, factor) in synonyms.chain(closest) {
             if other.german.stem != form.german.stem
                 && let found = self.word(&other, in_compounds, self.classes)?
                 && !found.is_empty()
@@ -226,40 +229,46 @@ impl<'a> Interpreter<'a> {
                 self.synonyms
                     .get(&half.german.stem)
                     .iter()
-                    .map(|it| &it.form)
+                    .map(|synonym| &synonym.form)
             };
-            let others = synonyms(&first)
-                .map(|it| [it, &second])
-                .chain(synonyms(&second).map(|it| [&first, it]));
-            let others = Vec::from_iter(others);
+            let others: Vec<_> = synonyms(&first)
+                .map(|synonym| [synonym, &second])
+                .chain(synonyms(&second).map(|synonym| [&first, synonym]))
+                .collect();
+
             for [first, second] in &others {
                 for link in LINKS {
                     let joined = Form::new(&[&first.original, link, &second.original].concat());
                     let found = self.word(&joined, true, self.classes)?;
-                    ways.extend((!found.is_empty()).then(|| any(found, CLOSE)));
+                    if !found.is_empty() {
+                        ways.push(any(found, CLOSE));
+                    }
                 }
             }
+
             for pair in others.into_iter().chain([[&first, &second]]) {
-                let [one, other] = pair.map(|half| &half.german.stem);
-                for class in self.classes {
-                    for stems in [[one, other], [other, one]] {
-                        let phrase = PhraseQuery::new(
-                            stems
-                                .map(|stem| Term::from_field_text(class.field, stem))
-                                .into(),
-                        );
-                        // A phrase has the weight of two words.
-                        if self.corpus.may_contain(one)?
-                            && self.corpus.may_contain(other)?
-                            && !self.corpus.matches(&phrase)?.is_empty()
-                        {
-                            ways.push(Box::new(BoostQuery::new(
-                                Box::new(phrase),
-                                class.weight * CLOSE / 2.0,
-                            )));
-                            self.terms.extend(stems.map(String::clone));
-                        }
-                    }
+                ways.extend(self.neighbours(pair)?);
+            }
+        }
+        Ok(ways)
+    }
+
+    /// Matches two words that stand next to each other, in either order.
+    fn neighbours(&mut self, pair: [&Form; 2]) -> tantivy::Result<Alternatives> {
+        let [one, other] = pair.map(|half| &half.german.stem);
+        let mut ways: Alternatives = Vec::new();
+        for class in self.classes {
+            for stems in [[one, other], [other, one]] {
+                let terms = stems.map(|stem| Term::from_field_text(class.field, stem));
+                let phrase = PhraseQuery::new(terms.into());
+                if self.corpus.may_contain(one)?
+                    && self.corpus.may_contain(other)?
+                    && !self.corpus.matches(&phrase)?.is_empty()
+                {
+                    // A phrase has the weight of two words.
+                    let weight = class.weight * CLOSE / 2.0;
+                    ways.push(Box::new(BoostQuery::new(Box::new(phrase), weight)));
+                    self.terms.extend(stems.map(String::clone));
                 }
             }
         }
@@ -268,7 +277,7 @@ impl<'a> Interpreter<'a> {
 
     /// Matches the words that are one typing error away, unless `form` is a known word.
     fn corrected(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
-        let (typed, mut ways) = (&form.german.surface, Vec::new());
+        let typed = &form.german.surface;
         let is_listed = |form: &Form| {
             thesaurus::equivalents(&form.german).is_some()
                 || !self.synonyms.get(&form.german.stem).is_empty()
@@ -279,10 +288,12 @@ impl<'a> Interpreter<'a> {
             || is_listed(form)
             || !thesaurus::similar_words(&form.german).is_empty()
         {
-            return Ok(ways);
+            return Ok(Vec::new());
         }
-        let (mut tried, mut candidates) = (BTreeSet::new(), Vec::new());
-        for other in edits(typed).iter().map(|it| Form::new(it)) {
+
+        let mut tried = BTreeSet::new();
+        let mut candidates = Vec::new();
+        for other in edits(typed).iter().map(|edit| Form::new(edit)) {
             let [german, english] = word_terms(&other);
             // Short stems coincide by chance.
             if german.len() >= *TYPO_LETTERS.start()
@@ -296,6 +307,8 @@ impl<'a> Interpreter<'a> {
                 candidates.push(other);
             }
         }
+
+        let mut ways = Vec::new();
         for other in candidates.into_iter().take(CORRECTIONS_MAX) {
             let found = self.meanings(&other)?;
             if !found.is_empty() {
@@ -308,15 +321,13 @@ impl<'a> Interpreter<'a> {
 
     /// Matches the loose equivalents of a word in our own list.
     fn listed_words(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
+        let Some(equivalents) = thesaurus::equivalents(&form.german) else {
+            return Ok(Vec::new());
+        };
         let mut ways = Vec::new();
-        for other in thesaurus::equivalents(&form.german)
-            .iter()
-            .flat_map(|it| &it.loose)
-        {
-            ways.push(any(
-                self.word(&Form::new(other), true, self.classes)?,
-                LIKELY,
-            ));
+        for other in &equivalents.loose {
+            let found = self.word(&Form::new(other), true, self.classes)?;
+            ways.push(any(found, LIKELY));
         }
         Ok(ways)
     }
@@ -327,27 +338,25 @@ impl<'a> Interpreter<'a> {
         if form.original.starts_with(char::is_lowercase) {
             for derived in stem::derivations(&form.german.surface)
                 .iter()
-                .filter(|it| words::is_specific(it))
+                .filter(|derived| words::is_specific(derived))
             {
                 let derived = Form::new(&derived.surface);
                 ways.push(any(self.meanings(&derived)?, LIKELY));
                 ways.extend(self.listed_words(&derived)?);
             }
         }
+
         // Our own list gives the meaning in an office. The thesaurus mixes all meanings.
-        if thesaurus::equivalents(&form.german).is_none_or(|it| !it.is_explained) {
+        if thesaurus::equivalents(&form.german).is_none_or(|listed| !listed.is_explained) {
             let similar = thesaurus::similar_words(&form.german)
                 .into_iter()
-                .take(SIMILAR_WORDS_MAX);
-            for other in similar
+                .take(SIMILAR_WORDS_MAX)
                 .map(Form::new)
-                .filter(|it| words::is_specific(&it.german))
-            {
+                .filter(|other| words::is_specific(&other.german));
+            for other in similar {
                 let in_compounds = other.german.stem.len() > PREFIX_LETTERS_MIN;
-                ways.push(any(
-                    self.word(&other, in_compounds, self.subject_classes())?,
-                    VAGUE,
-                ));
+                let found = self.word(&other, in_compounds, self.subject_classes())?;
+                ways.push(any(found, VAGUE));
             }
         }
         Ok(ways)
@@ -356,6 +365,10 @@ impl<'a> Interpreter<'a> {
     /// Matches the words that start with `form`, such as a name that was not typed to its end.
     fn longer_words(&self, form: &Form) -> Alternatives {
         let start = &form.german.stem;
+        if start.len() < PREFIX_LETTERS_MIN {
+            return Vec::new();
+        }
+
         let range = |class: &TextClass| {
             let term = |text: &str| Term::from_field_text(class.field, text);
             let range = RangeQuery::new(
@@ -364,11 +377,7 @@ impl<'a> Interpreter<'a> {
             );
             Box::new(ConstScoreQuery::new(Box::new(range), class.weight)) as _
         };
-        self.subject_classes()
-            .iter()
-            .filter(|_| start.len() >= PREFIX_LETTERS_MIN)
-            .map(range)
-            .collect()
+        self.subject_classes().iter().map(range).collect()
     }
 }
 
@@ -396,14 +405,17 @@ fn edits(word: &str) -> Vec<String> {
         if let Some(rest) = after.get(2..) {
             edits.push([before, &after[1..2], &after[..1], rest].concat());
         }
-        edits.extend(after.get(1..).map(|rest| [before, rest].concat()));
+        if let Some(rest) = after.get(1..) {
+            edits.push([before, rest].concat());
+        }
         for letter in 'a'..='z' {
             edits.push(format!("{before}{letter}{after}"));
             // In a short word, another letter mostly makes another word.
-            let rest = after
-                .get(1..)
-                .filter(|_| word.len() > *TYPO_LETTERS.start());
-            edits.extend(rest.map(|rest| format!("{before}{letter}{rest}")));
+            if word.len() > *TYPO_LETTERS.start()
+                && let Some(rest) = after.get(1..)
+            {
+                edits.push(format!("{before}{letter}{rest}"));
+            }
         }
     }
     edits

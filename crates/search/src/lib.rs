@@ -53,7 +53,6 @@ mod snippet;
 mod spelling;
 mod synonyms;
 mod tokenizer;
-
 mod writer;
 
 pub use analysis::thesaurus::THESAURUS_NOTICE;

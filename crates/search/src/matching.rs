@@ -71,6 +71,7 @@ impl Matches {
             return Err(SearchError::TooLong { bytes: text.len() });
         }
         let tokens = significant_tokens(text)?;
+
         let mut matches = Self {
             by_document: vec![None; corpus.admitted.len()],
             ..Self::default()
@@ -99,8 +100,9 @@ impl Matches {
                 ..found
             };
             let own = &mut self.by_document[member.solution];
-            if let Some(own) = own
-                .filter(|own| own.tier >= inherited.tier && own.source as usize == member.solution)
+            if let Some(own) = *own
+                && own.tier >= inherited.tier
+                && own.source as usize == member.solution
             {
                 inherited.source = own.source;
             }
@@ -124,7 +126,8 @@ impl Matches {
         };
         let is_noun =
             |token: &Token| !is_generic(token) && token.text.starts_with(char::is_uppercase);
-        let (has_specific, has_noun) = (!tokens.iter().all(is_generic), tokens.iter().any(is_noun));
+        let has_specific = !tokens.iter().all(is_generic);
+        let has_noun = tokens.iter().any(is_noun);
 
         let mut interpreter = Interpreter::new(corpus, synonyms);
         let mut ways = tokens
@@ -137,6 +140,7 @@ impl Matches {
                 ways[second].push(way);
             }
         }
+
         let typed = tokens.iter().map(|token| &token.text);
         for word in typed.chain(&interpreter.found_synonyms) {
             if !self.words.contains(word) {
@@ -144,7 +148,9 @@ impl Matches {
             }
         }
 
-        let (mut hits, mut related, mut optional) = (Vec::new(), Vec::new(), Vec::new());
+        let mut hits = Vec::new();
+        let mut related = Vec::new();
+        let mut optional = Vec::new();
         for (token, mut ways) in tokens.iter().zip(ways) {
             if has_specific && is_generic(token) {
                 optional.push(any(ways, GENERIC_FACTOR));
@@ -152,36 +158,37 @@ impl Matches {
             }
             hits.push(any(ways.iter().map(|way| way.box_clone()).collect(), 1.0));
             ways.extend(interpreter.related(token)?);
-            related.push(any(
-                ways,
-                if has_noun && !is_noun(token) {
-                    NON_NOUN_FACTOR
-                } else {
-                    1.0
-                },
-            ));
+            let factor = if has_noun && !is_noun(token) {
+                NON_NOUN_FACTOR
+            } else {
+                1.0
+            };
+            related.push(any(ways, factor));
         }
+
         let complete =
-            BooleanQuery::intersection(related.iter().map(|it| it.box_clone()).collect());
+            BooleanQuery::intersection(related.iter().map(|query| query.box_clone()).collect());
         related.push(Box::new(BoostQuery::new(
             Box::new(complete),
             COMPLETE_FACTOR,
         )));
+
         for (tier, required) in [
             (Tier::Related, BooleanQuery::union(related)),
             (Tier::Hit, BooleanQuery::intersection(hits)),
         ] {
-            let mut clauses = Vec::from_iter(
-                optional
-                    .iter()
-                    .map(|query| (Occur::Should, query.box_clone())),
-            );
+            let mut clauses: Vec<_> = optional
+                .iter()
+                .map(|query| (Occur::Should, query.box_clone()))
+                .collect();
             clauses.push((Occur::Must, Box::new(required)));
             for (document, score) in corpus.matches(&BooleanQuery::new(clauses))? {
                 self.set(document, tier, score);
             }
         }
-        (self.terms, self.corrections) = (interpreter.terms, interpreter.corrections);
+
+        self.terms = interpreter.terms;
+        self.corrections = interpreter.corrections;
         Ok(())
     }
 
@@ -195,6 +202,7 @@ impl Matches {
                     found.score *= EXACT_TITLE_FACTOR;
                 }
             })?;
+
         for name in names::query_terms(text) {
             corpus.snapshot.for_each_with(&term(name), |document| {
                 if corpus.admitted[document] {

@@ -106,7 +106,6 @@ pub struct Hit {
     pub score: f64,
     /// Excerpt showing the match.
     pub snippet: Snippet,
-
     /// Set if the query matched a related document instead of the hit itself. Holds that document's
     /// publisher and slug.
     pub found_in: Option<(PublisherKey, String)>,

@@ -103,10 +103,10 @@ struct Collector<'a> {
 impl Collector<'_> {
     #[inline]
     fn push(&mut self, hit: Ranked<u32>) {
+        let (_, _, document) = hit;
+        let publisher = self.dealer.publisher(document) as usize;
         let misses = |cutoff: &Option<Ranked<u32>>| cutoff.as_ref().is_some_and(|last| hit > *last);
-        if misses(&self.cutoff)
-            || misses(&self.publisher_cutoffs[self.dealer.publisher(hit.2) as usize])
-        {
+        if misses(&self.cutoff) || misses(&self.publisher_cutoffs[publisher]) {
             return;
         }
         self.hits.push(hit);
@@ -121,7 +121,8 @@ impl Collector<'_> {
             self.cutoff = dealt.kept.iter().max().copied();
         }
         for hit in dealt.rest.into_iter().rev() {
-            self.publisher_cutoffs[self.dealer.publisher(hit.2) as usize] = Some(hit);
+            let (_, _, document) = hit;
+            self.publisher_cutoffs[self.dealer.publisher(document) as usize] = Some(hit);
         }
         self.hits = dealt.kept;
     }
@@ -137,19 +138,23 @@ pub(crate) fn page(
     if query.limit == 0 {
         return Ok(Vec::new());
     }
+
     let keep = query.offset + query.limit.min(HITS_MAX);
-    let (rows, weights) = (snapshot.rows()?, weights(snapshot, query)?);
+    let rows = snapshot.rows()?;
+    let weights = weights(snapshot, query)?;
     let abandoned = abandoned(snapshot, query)?;
-    let mut ranked: Vec<Ranked<String>> = Vec::new();
     let dealer = Dealer::new(snapshot.table()?, query, keep);
+
+    let mut ranked: Vec<Ranked<String>> = Vec::new();
     let mut cutoff = None;
     for (first, segment) in snapshot.segments() {
-        let segment_hits;
-        (segment_hits, hits) =
-            hits.split_at(hits.partition_point(|at| *at < first + segment.max_doc() as usize));
+        let end = first + segment.max_doc() as usize;
+        let (segment_hits, later_hits) = hits.split_at(hits.partition_point(|at| *at < end));
+        hits = later_hits;
         let Some(references) = segment.fast_fields().str(column::REFERENCE)? else {
             continue;
         };
+
         let mut best = Collector {
             dealer: &dealer,
             hits: Vec::new(),
@@ -161,18 +166,6 @@ pub(crate) fn page(
                 continue;
             };
             let row = &rows[document];
-            let boost = boost_factor(row, query.now);
-            // Dampen the boost for related entries, which may be off topic.
-            let boost = if found.tier == Tier::Related {
-                boost.sqrt()
-            } else {
-                boost
-            };
-            let boost = if abandoned[document] {
-                boost * ABANDONED_FACTOR
-            } else {
-                boost
-            };
             let key = SortKey {
                 weight: weights.get(document).copied().unwrap_or_default(),
                 sort_value: match query.sort {
@@ -182,26 +175,42 @@ pub(crate) fn page(
                 },
                 tier: found.tier,
                 is_ready: !row.is_unready,
-                score: (f64::from(found.score) * boost * SCORE_STEPS + 0.5) as i64,
+                score: boosted_score(found, row, abandoned[document], query.now),
             };
             best.push((Reverse(key), row.reference, document));
         }
+
         best.prune();
         for (key, ordinal, document) in best.hits {
             let mut reference = String::new();
             references.ord_to_str(ordinal.into(), &mut reference)?;
             ranked.push((key, reference, document));
         }
+
         let dealt = dealer.deal(ranked);
         ranked = dealt.kept;
         if dealt.is_full {
             cutoff = ranked.iter().max().map(|(key, ..)| (*key, u32::MAX, 0));
         }
     }
+
     let page = ranked.into_iter().take(keep).skip(query.offset);
     Ok(page
         .map(|(Reverse(key), _, document)| (document, key.score as f64 / SCORE_STEPS))
         .collect())
+}
+
+/// Returns the final score of a match, in units of `1 / SCORE_STEPS`.
+fn boosted_score(found: Match, row: &Row, is_abandoned: bool, now: Option<i64>) -> i64 {
+    let mut boost = boost_factor(row, now);
+    // Dampen the boost for related entries, which may be off topic.
+    if found.tier == Tier::Related {
+        boost = boost.sqrt();
+    }
+    if is_abandoned {
+        boost *= ABANDONED_FACTOR;
+    }
+    (f64::from(found.score) * boost * SCORE_STEPS + 0.5) as i64
 }
 
 /// Returns each document's weight from [`Query::weights`]. Missing weights are 0.
@@ -220,12 +229,17 @@ fn weights(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<u32>> {
 /// updated.
 #[allow(clippy::cast_precision_loss)]
 fn boost_factor(row: &Row, now: Option<i64>) -> f64 {
-    let others = row.adopters.saturating_sub(row.is_author_counted.into());
+    let others = if row.is_author_counted {
+        row.adopters.saturating_sub(1)
+    } else {
+        row.adopters
+    };
     let by_adopters = match others {
         0 if row.was_in_use && !row.is_author_counted => UNCONFIRMED_USE_BOOST,
         0 => 0.0,
         _ => (BOOST_PER_DOUBLING * (1.0 + f64::from(others)).log2()).min(ADOPTER_BOOST_MAX),
     };
+
     let age = now.map_or(f64::INFINITY, |now| {
         now.saturating_sub(row.updated).max(0) as f64
     });
@@ -234,7 +248,7 @@ fn boost_factor(row: &Row, now: Option<i64>) -> f64 {
     } else {
         0.0
     };
-    1.0 + by_adopters
-        + by_evaluation
-        + RECENCY_BOOST * (1.0 - age / RECENCY_WINDOW_SECONDS).max(0.0)
+    let by_recency = RECENCY_BOOST * (1.0 - age / RECENCY_WINDOW_SECONDS).max(0.0);
+
+    1.0 + by_adopters + by_evaluation + by_recency
 }

@@ -1,11 +1,11 @@
 //! Index schema, field weights and format version.
 
-use crate::{DocumentId, tokenizer};
 use tantivy::Term;
 use tantivy::schema::{FAST, Field, INDEXED, STORED, STRING, Schema, TextOptions};
 use tantivy::schema::{IndexRecordOption, TextFieldIndexing};
 
 use crate::document::PublisherKey;
+use crate::{DocumentId, tokenizer};
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
@@ -105,6 +105,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
     let stems = TextFieldIndexing::default()
         .set_tokenizer(tokenizer::LABELS_NAME)
         .set_index_option(IndexRecordOption::WithFreqs);
+
     let mut class = |name, indexing: &TextFieldIndexing, weight, typical_terms| {
         let field = builder.add_text_field(
             name,
@@ -123,6 +124,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         class("description", &words, 1.0, 240),
     ];
     let labels = class("labels", &stems, 1.0, 24);
+
     let fields = Fields {
         id: builder.add_u64_field(column::ID, INDEXED | FAST),
         fingerprint: builder.add_u64_field(column::FINGERPRINT, FAST),

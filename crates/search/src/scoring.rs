@@ -21,7 +21,7 @@ pub(crate) struct Corpus<'a> {
 
 impl<'a> Corpus<'a> {
     pub(crate) fn new(snapshot: &'a Snapshot, admitted: &'a [bool]) -> Self {
-        let documents = admitted.iter().filter(|it| **it).count() as u64;
+        let documents = admitted.iter().filter(|is_admitted| **is_admitted).count() as u64;
         Self {
             snapshot,
             admitted,
@@ -43,12 +43,14 @@ impl<'a> Corpus<'a> {
         if let Some(known) = self.frequencies.borrow().get(stem) {
             return Ok(*known);
         }
-        let (classes, part) = (self.snapshot.fields.classes.iter(), format!("+{stem}"));
+
+        let part = format!("+{stem}");
+        let classes = self.snapshot.fields.classes.iter();
         let terms = classes
             .flat_map(|class| [stem, &part].map(|text| Term::from_field_text(class.field, text)));
-        let frequency = self
-            .collect(&BooleanQuery::new_multiterms_query(terms.collect()), false)?
-            .len() as u64;
+        let query = BooleanQuery::new_multiterms_query(terms.collect());
+        let frequency = self.collect(&query, false)?.len() as u64;
+
         self.frequencies
             .borrow_mut()
             .insert(stem.to_owned(), frequency);
@@ -59,12 +61,8 @@ impl<'a> Corpus<'a> {
     /// [`Self::frequency`], but it includes the documents that are deleted or not admitted.
     pub(crate) fn may_contain(&self, term: &str) -> tantivy::Result<bool> {
         for class in &self.snapshot.fields.classes {
-            if self
-                .snapshot
-                .searcher
-                .doc_freq(&Term::from_field_text(class.field, term))?
-                > 0
-            {
+            let in_class = Term::from_field_text(class.field, term);
+            if self.snapshot.searcher.doc_freq(&in_class)? > 0 {
                 return Ok(true);
             }
         }

@@ -41,6 +41,7 @@ pub(crate) fn execute(
 ) -> Result<SearchResults, SearchError> {
     let admitted = document_filter::admitted(snapshot, query)?;
     let mut matches = Matches::find_all(&query.text, &Corpus::new(snapshot, &admitted), synonyms)?;
+
     let members = if query.collapse {
         snapshot.members()?
     } else {
@@ -52,6 +53,7 @@ pub(crate) fn execute(
     if has_words {
         matches.inherit(&families::fold(&solutions, |at| admitted[at]), &admitted);
     }
+
     let tier = |document: usize| matches.by_document[document].map(|found| found.tier);
     let search_from = |lowest| {
         let visibility =
@@ -68,20 +70,20 @@ pub(crate) fn execute(
 
     let search = search_from(Tier::Hit)?;
     let selection = search.select(None)?;
+
     let mut related = Vec::new();
     if has_words && query.offset == 0 && query.limit > 0 {
         let mut documents = search_from(Tier::Related)?.select(None)?.visible;
         documents.retain(|document| tier(*document) == Some(Tier::Related));
-        related = search.page(
-            &documents,
-            &Query {
-                limit: RELATED_MAX,
-                sort: Sort::Relevance,
-                weights: Vec::new(),
-                ..query.clone()
-            },
-        )?;
+        let related_query = Query {
+            limit: RELATED_MAX,
+            sort: Sort::Relevance,
+            weights: Vec::new(),
+            ..query.clone()
+        };
+        related = search.page(&documents, &related_query)?;
     }
+
     Ok(SearchResults {
         total: selection.visible.len() as u64,
         hidden_expired: selection.hidden_expired,
@@ -97,10 +99,10 @@ impl Search<'_> {
     /// Applies all facet filters except the one named by `ignored_facet`.
     fn select(&self, ignored_facet: Option<&str>) -> tantivy::Result<Selection> {
         let mut passing = self.visibility.clone();
-        for (name, values) in self
-            .filters()
-            .filter(|(name, _)| Some(String::as_str(name)) != ignored_facet)
-        {
+        for (name, values) in self.filters() {
+            if ignored_facet == Some(name.as_str()) {
+                continue;
+            }
             let mut narrowed = vec![None; passing.len()];
             for value in values {
                 let term = self.snapshot.fields.facet_term(name, value);
@@ -109,6 +111,7 @@ impl Search<'_> {
             }
             passing = narrowed;
         }
+
         let is_named = |document: usize| {
             self.matches.by_document[document].is_some_and(|found| found.tier == Tier::Named)
         };
@@ -123,6 +126,7 @@ impl Search<'_> {
                 collapsed.push(*member);
             }
         }
+
         let mut represented = families::fold(self.solutions, |document| {
             passing[document] == Some(Visibility::Visible)
         });
@@ -130,6 +134,7 @@ impl Search<'_> {
         for member in &represented {
             passing[member.document] = None;
         }
+
         Ok(Selection {
             represented,
             visible: (0..passing.len())
@@ -161,23 +166,23 @@ impl Search<'_> {
             &selection.collapsed,
             &selection.represented,
         );
+
         // No need to recount if the filters removed nothing.
-        if selection.visible.len() + selection.collapsed.len() + selection.represented.len()
-            == self
-                .visibility
-                .iter()
-                .filter(|state| **state == Some(Visibility::Visible))
-                .count()
-        {
+        let selected =
+            selection.visible.len() + selection.collapsed.len() + selection.represented.len();
+        let unfiltered = self
+            .visibility
+            .iter()
+            .filter(|state| **state == Some(Visibility::Visible))
+            .count();
+        if selected == unfiltered {
             return Ok(facets);
         }
+
         for (name, _) in self.filters() {
             let wider = self.select(Some(name))?;
-            facets.extend(
-                table
-                    .count(&wider.visible, &wider.collapsed, &wider.represented)
-                    .remove_entry(name),
-            );
+            let mut counts = table.count(&wider.visible, &wider.collapsed, &wider.represented);
+            facets.extend(counts.remove_entry(name));
         }
         Ok(facets)
     }
@@ -194,14 +199,16 @@ impl Search<'_> {
         let source =
             self.matches.by_document[document].map_or(document, |found| found.source as usize);
         let stored = self.snapshot.stored(document)?;
-        let member = (source != document)
-            .then(|| self.snapshot.stored(source))
-            .transpose()?;
-        let passages = Vec::from_iter(
-            stored
-                .get_all(fields.passage)
-                .filter_map(|value| value.as_str()),
-        );
+        let member = if source == document {
+            None
+        } else {
+            Some(self.snapshot.stored(source)?)
+        };
+
+        let passages: Vec<_> = stored
+            .get_all(fields.passage)
+            .filter_map(|value| value.as_str())
+            .collect();
         let (publisher, slug) = self.key(&stored);
         Ok(Hit {
             publisher,

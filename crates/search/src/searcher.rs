@@ -1,12 +1,12 @@
 //! Read access to the index.
 
-use crate::DocumentId;
 use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use tantivy::schema::{IndexRecordOption, Value};
 use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
 
+use crate::DocumentId;
 use crate::document::PublisherKey;
 use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORE_CACHE_BLOCKS};
 use crate::query::{Query, SearchError, SearchResults};
@@ -105,10 +105,9 @@ impl Searcher {
         limit: usize,
         mut is_admitted: impl FnMut(&PublisherKey) -> bool,
     ) -> Result<Vec<(PublisherKey, String)>, SearchError> {
-        let (snapshot, term) = (
-            self.snapshot(),
-            Term::from_field_text(self.fields.link, link),
-        );
+        let snapshot = self.snapshot();
+        let term = Term::from_field_text(self.fields.link, link);
+
         let mut found = Vec::new();
         for (number, segment) in (0..).zip(snapshot.searcher.segment_readers()) {
             let Some(mut postings) = segment
@@ -120,21 +119,21 @@ impl Searcher {
             let Some(publishers) = segment.fast_fields().bytes(column::PUBLISHER)? else {
                 continue;
             };
+
             let mut key = Vec::new();
             while postings.doc() != TERMINATED && found.len() < limit {
                 let document = postings.doc();
                 postings.advance();
-                let Some(publisher) = publishers
-                    .ords()
-                    .first(document)
-                    .filter(|_| !segment.is_deleted(document))
-                else {
+                if segment.is_deleted(document) {
+                    continue;
+                }
+                let Some(ordinal) = publishers.ords().first(document) else {
                     continue;
                 };
-                publishers.ord_to_bytes(publisher, &mut key)?;
-                if let Some(publisher) = PublisherKey::try_from(key.as_slice())
-                    .ok()
-                    .filter(&mut is_admitted)
+
+                publishers.ord_to_bytes(ordinal, &mut key)?;
+                if let Ok(publisher) = PublisherKey::try_from(key.as_slice())
+                    && is_admitted(&publisher)
                 {
                     let stored: TantivyDocument =
                         snapshot.searcher.doc(DocAddress::new(number, document))?;

@@ -39,13 +39,17 @@ pub(crate) fn deal<T>(
             *hits = if block == *latest { *hits + 1 } else { 1 };
             *latest = block;
         }
+
         if block == blocks.len() {
             blocks.push(Vec::new());
         }
         blocks[block].push(hit);
         // A block cannot fill up before the previous one.
-        first_open += usize::from(blocks[block].len() == BLOCK_HITS);
+        if blocks[block].len() == BLOCK_HITS {
+            first_open += 1;
+        }
     }
+
     let mut dealt = Dealt {
         kept: Vec::new(),
         rest: Vec::new(),

@@ -17,7 +17,6 @@ pub(crate) type Groups<T> = Arc<Vec<Vec<T>>>;
 pub(crate) struct Snapshot {
     pub(crate) searcher: tantivy::Searcher,
     pub(crate) fields: Arc<Fields>,
-
     members: OnceLock<Vec<Member>>,
     /// Cache for the `solutions` method. Each pair is a recent argument and its result.
     solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
@@ -66,7 +65,9 @@ impl Snapshot {
             let index = segment.inverted_index(term.field())?;
             if let Some(mut block) = index.read_block_postings(term, IndexRecordOption::Basic)? {
                 while !block.docs().is_empty() {
-                    (block.docs().iter()).for_each(|document| visit(first + *document as usize));
+                    for document in block.docs() {
+                        visit(first + *document as usize);
+                    }
                     block.advance();
                 }
             }

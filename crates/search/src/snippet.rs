@@ -1,10 +1,11 @@
 //! Snippet selection and highlighting.
 
+use std::collections::BTreeSet;
+use std::ops::Range;
+
 use crate::analysis::{Language, fold::fold, groups};
 use crate::limits::SNIPPET_CHARS_MAX;
 use crate::{Snippet, tokenizer};
-use std::collections::BTreeSet;
-use std::ops::Range;
 
 /// Number of characters shown before the first match.
 const CHARS_BEFORE_MATCH: usize = 40;
@@ -24,6 +25,7 @@ pub(crate) fn build(
         .map(|(lang, text)| (lang, collapse_whitespace(text)))
         .collect();
     passages.sort_by_key(|(lang, _)| (preferred != Some(*lang), *lang != "de"));
+
     let matched = passages
         .iter()
         .map(|(_, text)| (text, matches(text, highlights)))
@@ -43,7 +45,9 @@ fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
     let starts = highlights
         .iter()
         .map(|term| term.trim_start_matches(['+', '~']));
-    let starts = Vec::from_iter(starts.map(|stem| &stem[..stem.floor_char_boundary(3)]));
+    let starts: Vec<_> = starts
+        .map(|stem| &stem[..stem.floor_char_boundary(3)])
+        .collect();
     let is_marked = |raw: &str| {
         // Most words can be ruled out without splitting them.
         let folded = fold(raw, Language::German);
@@ -52,23 +56,24 @@ fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
                 .iter()
                 .any(|term| highlights.contains(term))
     };
+
     let mut marks = Vec::new();
     for group in groups::split(text) {
         let before = marks.len();
-        marks.extend(
-            group
-                .parts
-                .iter()
-                .filter(|part| is_marked(&text[(*part).clone()]))
-                .cloned(),
-        );
+        for part in &group.parts {
+            if is_marked(&text[part.clone()]) {
+                marks.push(part.clone());
+            }
+        }
+
+        // If no part of a hyphenated word matches, their concatenation still may.
         if let [first, .., last] = &group.parts[..]
             && marks.len() == before
-            && is_marked(&String::from_iter(
-                group.parts.iter().map(|part| &text[part.clone()]),
-            ))
         {
-            marks.push(first.start..last.end);
+            let joined: String = group.parts.iter().map(|part| &text[part.clone()]).collect();
+            if is_marked(&joined) {
+                marks.push(first.start..last.end);
+            }
         }
     }
     marks
@@ -82,11 +87,11 @@ fn truncate(text: &str, matches: Vec<Range<usize>>) -> Snippet {
             matches,
         };
     }
+
     let window = window(text, matches.first().map_or(0, |first| first.start));
-    let (before, after) = (
-        if window.start > 0 { "… " } else { "" },
-        if window.end < text.len() { " …" } else { "" },
-    );
+    let before = if window.start > 0 { "… " } else { "" };
+    let after = if window.end < text.len() { " …" } else { "" };
+
     let inside = matches
         .into_iter()
         .filter(|range| range.start >= window.start && range.end <= window.end);

@@ -47,21 +47,23 @@ impl Synonyms {
     /// A valid line has 2 to 12 single words. A file larger than [`SYNONYMS_BYTES_MAX`] is ignored
     /// entirely.
     pub fn parse(text: &str) -> (Self, Vec<SynonymsError>) {
-        let (mut synonyms, mut errors) = (Self::default(), Vec::new());
         if text.len() > SYNONYMS_BYTES_MAX {
-            return (
-                synonyms,
-                vec![SynonymsError {
-                    line: 1,
-                    reason: "the file is too large",
-                }],
-            );
+            let error = SynonymsError {
+                line: 1,
+                reason: "the file is too large",
+            };
+            return (Self::default(), vec![error]);
         }
+
+        let mut synonyms = Self::default();
+        let mut errors = Vec::new();
         // Strip the byte order mark added by Windows editors.
         for (number, line) in text.trim_start_matches('\u{feff}').lines().enumerate() {
             let line = line.split('#').next().unwrap_or_default().trim();
+            if line.is_empty() {
+                continue;
+            }
             match parse_group(line) {
-                _ if line.is_empty() => {}
                 Ok(words) => synonyms.add(&words),
                 Err(reason) => errors.push(SynonymsError {
                     line: number + 1,
@@ -114,7 +116,10 @@ fn parse_synonym(word: &str) -> Option<Synonym> {
     let mut parts = analysis::tokenize_query(word)
         .into_iter()
         .flat_map(|typed| typed.parts);
-    let form = parts.next().filter(|_| parts.next().is_none())?;
+    let form = parts.next()?;
+    if parts.next().is_some() {
+        return None;
+    }
     Some(Synonym {
         form,
         excludes_compounds: word.starts_with(NO_COMPOUNDS_PREFIX),

@@ -29,8 +29,9 @@ pub(crate) fn part_term(word: &Word) -> String {
 pub(crate) fn terms(raw: &str) -> Vec<String> {
     let form = Form::new(raw);
     let parts = compound::parts(&form.german.surface).into_iter();
-    let mut terms =
-        Vec::from_iter(parts.map(|part| part_term(&stem::word(part.to_owned(), Language::German))));
+    let mut terms: Vec<_> = parts
+        .map(|part| part_term(&stem::word(part.to_owned(), Language::German)))
+        .collect();
     terms.sort_unstable();
     terms.dedup();
     terms.extend(word_terms(&form));
@@ -54,8 +55,10 @@ impl Tokenizer for WordTokenizer {
                 ..Token::default()
             };
             if !place.may_be_compound {
-                return tokens.extend(word_terms(&Form::new(raw)).map(token));
+                tokens.extend(word_terms(&Form::new(raw)).map(token));
+                return;
             }
+
             if self.cache.len() == CACHED_MAX {
                 self.cache.clear();
             }

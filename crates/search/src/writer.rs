@@ -1,16 +1,16 @@
 //! Adds and removes documents, and commits the changes.
 
-use crate::DocumentId;
 use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
-use tantivy::query::TermSetQuery;
 
 use tantivy::directory::error::LockError;
 use tantivy::index::{SegmentId, SegmentMeta};
 use tantivy::indexer::IndexWriterOptions;
+use tantivy::query::TermSetQuery;
 use tantivy::{IndexWriter, TantivyError, Term};
 
+use crate::DocumentId;
 use crate::document::Document;
 use crate::entry;
 use crate::limits::WRITER_BUFFER_BYTES;

@@ -99,21 +99,28 @@ pub(crate) fn record(
     if merged.is_none() && (is_known || listed.len() >= LISTED_MAX) {
         return Ok(false);
     }
+
     own_heads.insert(head.digest().as_bytes(), merged.is_some())?;
-    if let Some(prev) = head.prev.filter(|_| merged.is_some()) {
+    if let Some(prev) = head.prev
+        && merged.is_some()
+    {
         // Mark the previous head as merged too. Otherwise a peer could replay the previous head to
         // restore a recall that the new head has lifted.
         own_heads.insert(prev.as_bytes(), true)?;
     }
+
     let stored = stored_head(transaction, &head.publisher)?;
     let stored_seq = stored.as_ref().map_or(0, |stored| stored.claims().seq);
-    if let Some(stored) = stored.filter(|_| alarm.heads.count == 0) {
+    if let Some(stored) = stored
+        && alarm.heads.count == 0
+    {
         let leaves = read_leaves(&transaction.open_table(LEAVES)?, &head.publisher)?;
         add_trusted(transaction, &head.publisher, &leaves)?;
         let key = (head.publisher, stored.digest());
         superseded::insert(transaction, LAST_OWN, key, (stored.bytes(), leaves))?;
         alarm.has_trusted = true;
     }
+
     let mut foreign = ForeignHead {
         rank: head.rank(),
         issued: head.issued,
@@ -140,6 +147,7 @@ pub(crate) fn record(
             .cloned()
             .collect();
     }
+
     if let Some(index) = index {
         alarm.heads.listed[index] = foreign;
     } else {
@@ -149,6 +157,7 @@ pub(crate) fn record(
             alarm.heads.listed.remove(LISTED_MAX / 2);
         }
     }
+
     let bytes = kreisnetz_canonical::encode(&alarm);
     record::write(&mut transaction.open_table(META)?, META_ALARM, &bytes)?;
     Ok(true)
@@ -182,9 +191,11 @@ pub(crate) fn clear(
     }
     meta.remove(META_ALARM)?;
     drop(meta);
+
     let mut trusted = transaction.open_table(TRUSTED)?;
     entries::release(transaction, &trusted_rows(&trusted)?)?;
     trusted.retain(|_, _| false)?;
+
     let last_own = superseded::list(&transaction.open_table(LAST_OWN)?, None)?;
     for (key, _) in last_own {
         superseded::remove(transaction, LAST_OWN, key)?;
@@ -234,11 +245,11 @@ fn add_trusted(
     leaves: &[Leaf],
 ) -> Result<(), StorageError> {
     let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, own)?;
-    let leaves = Vec::from_iter(
-        leaves
-            .iter()
-            .map(|leaf| mask_blocked(leaf.clone(), &blocked)),
-    );
+    let leaves: Vec<_> = leaves
+        .iter()
+        .map(|leaf| mask_blocked(leaf.clone(), &blocked))
+        .collect();
+
     let mut table = transaction.open_table(TRUSTED)?;
     let mut replaced = Vec::new();
     for leaf in &leaves {
@@ -246,6 +257,7 @@ fn add_trusted(
             replaced.push(decode_leaf(old.value())?);
         }
     }
+
     entries::retain(transaction, &leaves, &BTreeMap::new())?;
     entries::release(transaction, &replaced)
 }

@@ -78,6 +78,7 @@ pub(crate) fn apply(
     if !identities::contains(transaction, &head.publisher)? {
         return Ok(Err(Rejection::IdentityMissing));
     }
+
     let current = previous
         .as_ref()
         .map_or(Base::EMPTY, |current| Base::from_head(current.bytes()));
@@ -92,6 +93,7 @@ pub(crate) fn apply(
     if let Some(slug) = find_missing_entry(transaction, update, &difference, &blocked)? {
         return Ok(Err(Rejection::EntryMissing(slug)));
     }
+
     let is_new_epoch = previous
         .as_ref()
         .is_some_and(|current| current.claims().epoch < head.epoch);
@@ -101,6 +103,7 @@ pub(crate) fn apply(
         }
         _ => false,
     };
+
     if previous.is_some() {
         erasure::erase(transaction, &head.publisher, &difference)?;
     }
@@ -115,6 +118,7 @@ pub(crate) fn apply(
         update.entries(),
         &difference.refcount_deltas,
     )?;
+
     // Drop old losing catalogs last. The update may refer to entries that are retained only by
     // those catalogs.
     if has_loser {
@@ -125,6 +129,7 @@ pub(crate) fn apply(
             .remove(head.publisher.as_bytes())?;
         superseded::trim(transaction, LOSERS, &head.publisher, 0)?;
     }
+
     write_head(transaction, head)?;
     Ok(Ok(ApplyOutcome::Stored {
         changed: difference.put.len() + difference.removed.len(),
@@ -164,10 +169,11 @@ fn find_missing_entry(
 ) -> Result<Option<Slug>, StorageError> {
     let index = transaction.open_table(ENTRY_PLACES)?;
     for leaf in &difference.put {
-        let Some((digest, _)) = leaf.entry().filter(|_| !blocked.contains(leaf.slug())) else {
-            continue;
-        };
-        if !update.entries().contains_key(&digest) && !entries::contains(&index, &digest)? {
+        if let Some((digest, _)) = leaf.entry()
+            && !blocked.contains(leaf.slug())
+            && !update.entries().contains_key(&digest)
+            && !entries::contains(&index, &digest)?
+        {
             return Ok(Some(leaf.slug().clone()));
         }
     }
@@ -213,6 +219,7 @@ fn write_head(transaction: &WriteTransaction, head: &Verified<Head>) -> Result<(
         .insert(publisher, head.bytes())?;
     let mut history = transaction.open_table(HEAD_HISTORY)?;
     history.insert((publisher, head.epoch, head.seq), head.bytes())?;
+
     if record::read(&transaction.open_table(META)?, META_OWN)? == Some(*publisher) {
         return Ok(());
     }

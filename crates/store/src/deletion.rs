@@ -25,21 +25,25 @@ impl Store {
         blocked: &BTreeSet<(PublisherId, Slug)>,
     ) -> Result<Vec<(PublisherId, Slug)>, StorageError> {
         let transaction = database::begin_write(self.database())?;
-        let (mut added, mut has_bytes) = (Vec::new(), false);
+        let mut added = Vec::new();
         for (publisher, slug) in blocked {
             let key = (publisher.as_bytes(), slug.as_str());
             if transaction.open_table(BLOCKED)?.insert(key, ())?.is_none() {
                 added.push((*publisher, slug.clone()));
             }
         }
-        for batch in added.chunk_by(|a, b| a.0 == b.0) {
+
+        let mut has_bytes = false;
+        for batch in added.chunk_by(|(a, _), (b, _)| a == b) {
+            let (publisher, _) = &batch[0];
             let slugs = batch.iter().map(|(_, slug)| slug.clone()).collect();
-            delete_entries(&transaction, &batch[0].0, &slugs)?;
-            has_bytes |= stored_head(&transaction, &batch[0].0)?.is_some();
+            delete_entries(&transaction, publisher, &slugs)?;
+            has_bytes |= stored_head(&transaction, publisher)?.is_some();
         }
         if has_bytes {
             erasure::require_rewrite(&transaction)?;
         }
+
         if !added.is_empty() {
             transaction.commit()?;
         }
@@ -63,9 +67,13 @@ impl Store {
         {
             return Ok(None);
         }
+
         let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, publisher)?;
         let leaves = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
-        let leaves = Vec::from_iter(leaves.into_iter().map(|leaf| mask_blocked(leaf, &blocked)));
+        let leaves: Vec<_> = leaves
+            .into_iter()
+            .map(|leaf| mask_blocked(leaf, &blocked))
+            .collect();
         entries::release(&transaction, &leaves)?;
         superseded::trim(&transaction, LOSERS, publisher, 0)?;
         remove_rows(&transaction, publisher)?;
@@ -86,7 +94,6 @@ impl Store {
     ) -> Result<(), StorageError> {
         let transaction = database::begin_write(self.database())?;
         let mut table = transaction.open_table(FORMER)?;
-
         table.retain(|_, _| false)?;
         for (publisher, since) in former {
             table.insert(publisher.as_bytes(), since.as_seconds())?;
@@ -130,16 +137,16 @@ fn delete_entries(
     if stored_head(transaction, publisher)?.is_none() {
         return Ok(());
     }
+
     erasure::detach(transaction, publisher, slugs)?;
     if erasure::is_own(transaction, publisher)? {
         alarm::drop_lost(transaction, slugs)?;
         superseded::omit(transaction, LAST_OWN, publisher, slugs)?;
     }
+
     let mut live = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
     live.retain(|leaf| leaf.entry().is_some() && slugs.contains(leaf.slug()));
-    entries::release(transaction, &live)?;
-
-    Ok(())
+    entries::release(transaction, &live)
 }
 
 fn remove_rows(

@@ -16,7 +16,6 @@ pub(crate) struct Difference<'a> {
     /// New or changed leaves, sorted by slug.
     pub(crate) put: Vec<&'a Leaf>,
     pub(crate) removed: Vec<Slug>,
-
     /// Slugs with a new revision number but unchanged content.
     pub(crate) renumbered: BTreeSet<Slug>,
     /// Change in the reference count of each entry.
@@ -31,7 +30,6 @@ impl<'a> Difference<'a> {
             refcount_deltas: refcount_changes(&put, &[], blocked),
             put,
             removed: Vec::new(),
-
             renumbered: BTreeSet::new(),
         }
     }
@@ -57,13 +55,13 @@ impl<'a> Difference<'a> {
                 old.push(decode_leaf(bytes.value())?);
             }
         }
+
         let put: Vec<&Leaf> = update.changed().iter().collect();
         let refcount_deltas = refcount_changes(&put, &old, blocked);
         Ok(Self {
             renumbered: renumbered(&put, &old),
             put,
             removed: update.removed().to_vec(),
-
             refcount_deltas,
         })
     }
@@ -80,7 +78,9 @@ impl<'a> Difference<'a> {
             let leaf = decode_leaf(row?.1.value())?;
             before.insert(leaf.slug().clone(), leaf);
         }
-        let (mut put, mut old) = (Vec::new(), Vec::new());
+
+        let mut put = Vec::new();
+        let mut old = Vec::new();
         for leaf in update.leaves() {
             match before.remove(leaf.slug()) {
                 Some(stored) if stored == *leaf => {}
@@ -90,6 +90,7 @@ impl<'a> Difference<'a> {
                 }
             }
         }
+
         let removed = before.keys().cloned().collect();
         old.extend(before.into_values());
         let refcount_deltas = refcount_changes(&put, &old, blocked);
@@ -97,7 +98,6 @@ impl<'a> Difference<'a> {
             renumbered: renumbered(&put, &old),
             put,
             removed,
-
             refcount_deltas,
         })
     }
@@ -107,8 +107,8 @@ impl<'a> Difference<'a> {
 /// and `old`. `new` must be sorted by slug.
 fn renumbered(new: &[&Leaf], old: &[Leaf]) -> BTreeSet<Slug> {
     let is_unchanged = |old: &&Leaf| {
-        let by_comparison = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());
-        by_comparison.is_ok_and(|index| new[index].content() == old.content())
+        let found = new.binary_search_by_key(&old.slug(), |leaf| leaf.slug());
+        found.is_ok_and(|index| new[index].content() == old.content())
     };
     old.iter()
         .filter(is_unchanged)
@@ -121,7 +121,14 @@ fn refcount_changes(
     old: &[Leaf],
     blocked: &BTreeSet<Slug>,
 ) -> BTreeMap<Digest, i64> {
-    let stored = |leaf: &Leaf| leaf.entry().filter(|_| !blocked.contains(leaf.slug()));
+    let stored = |leaf: &Leaf| {
+        if blocked.contains(leaf.slug()) {
+            None
+        } else {
+            leaf.entry()
+        }
+    };
+
     // A map is built faster from sorted keys.
     let mut referenced: Vec<Digest> = new
         .iter()
@@ -132,6 +139,7 @@ fn refcount_changes(
         .chunk_by(Digest::eq)
         .map(|same| (same[0], same.len() as i64))
         .collect();
+
     for (digest, _) in old.iter().filter_map(stored) {
         *refcount_deltas.entry(digest).or_default() -= 1;
     }

@@ -5,7 +5,7 @@ use std::ops::Bound;
 
 use kreisnetz_catalog::Leaf;
 use kreisnetz_identity::Digest;
-use redb::{ReadableTable, WriteTransaction};
+use redb::{ReadableTable, Table, WriteTransaction};
 
 use crate::tables::{ENTRIES, ENTRY_PLACES, Id, META, META_REFERENCES};
 use crate::{StorageError, record};
@@ -19,16 +19,16 @@ pub(crate) fn update_refcounts<'a>(
     received: &BTreeMap<Digest, Vec<u8>>,
     changes: &BTreeMap<Digest, i64>,
 ) -> Result<(), StorageError> {
-    let (mut index, mut entries) = (
-        transaction.open_table(ENTRY_PLACES)?,
-        transaction.open_table(ENTRIES)?,
-    );
+    let mut index = transaction.open_table(ENTRY_PLACES)?;
+    let mut entries = transaction.open_table(ENTRIES)?;
+
     let change: i64 = changes.values().sum();
     if change != 0 {
         let mut meta = transaction.open_table(META)?;
         let total = total_references(&meta, &index)?.saturating_add_signed(change);
         record::write(&mut meta, META_REFERENCES, &total.to_be_bytes())?;
     }
+
     // Iterate in digest order, which is the fastest insertion order for `ENTRY_PLACES`.
     let mut new = Vec::new();
     for (digest, delta) in changes.iter().filter(|(_, delta)| **delta != 0) {
@@ -56,9 +56,26 @@ pub(crate) fn update_refcounts<'a>(
             }
         }
     }
+
+    append_entries(&mut entries, &mut new, leaf_order)?;
+    for entry in new {
+        let position = entry.position.ok_or_else(corrupt_index)?;
+        index.insert(entry.digest.as_bytes(), (position, entry.refcount))?;
+    }
+    Ok(())
+}
+
+/// Appends the entries in `new` to the table in `leaf_order`, and sets their positions. `new` must
+/// be sorted by digest.
+fn append_entries<'a>(
+    entries: &mut Table<'_, u64, &'static [u8]>,
+    new: &mut [NewEntry<'_>],
+    leaf_order: impl IntoIterator<Item = &'a Leaf>,
+) -> Result<(), StorageError> {
     let mut next = entries
         .last()?
         .map_or(0, |(position, _)| position.value() + 1);
+
     // Assign all positions before writing, because writing evicts `new` from the CPU cache.
     let mut positioned = Vec::with_capacity(new.len());
     for (digest, _) in leaf_order.into_iter().filter_map(Leaf::entry) {
@@ -70,18 +87,12 @@ pub(crate) fn update_refcounts<'a>(
             next += 1;
         }
     }
+
     let mut cursor = entries.upper_bound_mut(Bound::<u64>::Unbounded)?;
     for (position, bytes) in positioned {
         cursor.insert_before(position, bytes)?;
     }
-    cursor.close()?;
-    for entry in new {
-        index.insert(
-            entry.digest.as_bytes(),
-            (entry.position.ok_or_else(corrupt_index)?, entry.refcount),
-        )?;
-    }
-    Ok(())
+    Ok(cursor.close()?)
 }
 
 /// Returns the sum of the reference counts of all entries.

@@ -32,21 +32,16 @@ impl LeafCache {
     }
 
     pub(crate) fn insert(&self, update: &VerifiedUpdate) {
-        let (head, mut catalogs) = (update.head(), self.lock());
+        let head = update.head();
+        let mut catalogs = self.lock();
         catalogs.retain(|(publisher, _)| *publisher != head.publisher);
         if update.tree().count() < LEAVES_MIN {
             return;
         }
-        catalogs.push_back((
-            head.publisher,
-            StoredCatalog::new(Base::from_head(head.bytes()), update.tree().clone()),
-        ));
-        while catalogs
-            .iter()
-            .map(|(_, catalog)| catalog.tree().count())
-            .sum::<usize>()
-            > LEAVES_MAX
-        {
+
+        let catalog = StoredCatalog::new(Base::from_head(head.bytes()), update.tree().clone());
+        catalogs.push_back((head.publisher, catalog));
+        while leaf_count(&catalogs) > LEAVES_MAX {
             catalogs.pop_front();
         }
     }
@@ -54,4 +49,11 @@ impl LeafCache {
     fn lock(&self) -> MutexGuard<'_, Catalogs> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+fn leaf_count(catalogs: &Catalogs) -> usize {
+    catalogs
+        .iter()
+        .map(|(_, catalog)| catalog.tree().count())
+        .sum()
 }

@@ -21,7 +21,8 @@ pub(crate) fn expire(
     transaction: &WriteTransaction,
     now: Timestamp,
 ) -> Result<(usize, usize), StorageError> {
-    let (mut started, mut removed) = (0, 0);
+    let mut started = 0;
+    let mut removed = 0;
     let losers = superseded::list(&transaction.open_table(LOSERS)?, None)?;
     for (key, since) in losers {
         match since.map(Timestamp::from_seconds) {
@@ -45,9 +46,9 @@ impl Reader {
     pub fn losers(&self) -> Result<Vec<Signed<Head>>, ReadError> {
         let mut heads = Vec::new();
         for row in self.begin()?.open_table(LOSERS)?.iter()? {
-            heads.push(
-                parse_head(row?.1.value().1).map_err(|_| StorageError::corrupt("invalid head"))?,
-            );
+            let (_, row) = row?;
+            let (_, head, _, _) = row.value();
+            heads.push(parse_head(head).map_err(|_| StorageError::corrupt("invalid head"))?);
         }
         Ok(heads)
     }

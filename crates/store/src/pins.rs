@@ -41,17 +41,21 @@ pub(crate) fn replace(
     let mut table = transaction.open_table(KEPT)?;
     let pinned = versions(&table)?;
     let wanted: BTreeSet<PinnedVersion> = wanted.iter().take(PINNED_MAX).cloned().collect();
+
     let mut changes: BTreeMap<Digest, i64> = BTreeMap::new();
     for version in wanted.difference(&pinned) {
+        let (_, _, digest) = version;
         if can_pin(transaction, version)? {
             table.insert(key(version), ())?;
-            *changes.entry(version.2).or_default() += 1;
+            *changes.entry(*digest).or_default() += 1;
         }
     }
     for version in pinned.difference(&wanted) {
+        let (_, _, digest) = version;
         table.remove(key(version))?;
-        *changes.entry(version.2).or_default() -= 1;
+        *changes.entry(*digest).or_default() -= 1;
     }
+
     entries::update_refcounts(transaction, [], &BTreeMap::new(), &changes)?;
     Ok(!changes.is_empty())
 }
@@ -68,21 +72,25 @@ pub(crate) fn release(
         versions.push(decode(row?.0.value())?);
     }
     let mut changes: BTreeMap<Digest, i64> = BTreeMap::new();
-    for version in versions.iter().filter(|(_, slug, _)| slugs.contains(slug)) {
-        table.remove(key(version))?;
-        *changes.entry(version.2).or_default() -= 1;
+    for version in &versions {
+        let (_, slug, digest) = version;
+        if slugs.contains(slug) {
+            table.remove(key(version))?;
+            *changes.entry(*digest).or_default() -= 1;
+        }
     }
     entries::update_refcounts(transaction, [], &BTreeMap::new(), &changes)
 }
 
 /// Whether an entry version is stored and neither erased nor blocked.
 fn can_pin(transaction: &WriteTransaction, version: &PinnedVersion) -> Result<bool, StorageError> {
-    let entry = (version.0.as_bytes(), version.1.as_str());
+    let (publisher, slug, digest) = version;
+    let entry = (publisher.as_bytes(), slug.as_str());
     let leaves = transaction.open_table(LEAVES)?;
     let leaf = leaves.get(entry)?.map(|leaf| decode_leaf(leaf.value()));
     Ok(!leaf.transpose()?.is_some_and(|leaf| leaf.is_erased())
         && transaction.open_table(BLOCKED)?.get(entry)?.is_none()
-        && entries::contains(&transaction.open_table(ENTRY_PLACES)?, &version.2)?)
+        && entries::contains(&transaction.open_table(ENTRY_PLACES)?, digest)?)
 }
 
 fn key((publisher, slug, digest): &PinnedVersion) -> (&[u8; 32], &str, &[u8; 32]) {

@@ -73,10 +73,9 @@ pub fn publish(
     if let Some(put) = puts.find(|put| blocked.contains(put.slug())) {
         return Err(PublishError::Blocked(put.slug().clone()));
     }
-    let (prev, stored) = (
-        reader.head_with_identity(signer.identity())?,
-        reader.catalog(&signer.publisher())?,
-    );
+
+    let prev = reader.head_with_identity(signer.identity())?;
+    let stored = reader.catalog(&signer.publisher())?;
     let floor = match &prev {
         Some(prev) if prev.has_delegation(signer.delegation()) => {
             purge_floor(reader, prev, stored.tree(), issued)?
@@ -84,6 +83,7 @@ pub fn publish(
         Some(prev) => return Err(PublishError::DelegationChanged { epoch: prev.epoch }),
         None => 0,
     };
+
     let is_ordinary = changes.iter().any(|change| match change {
         Change::Put { kind, .. } => !RESERVE_KINDS.contains(&kind.as_str()),
         Change::Withdraw { .. } => false,
@@ -92,6 +92,7 @@ pub fn publish(
     if is_ordinary && revision.grows(stored.tree()) {
         revision.check(CatalogLimits::of(signer.identity().class()).ordinary())?;
     }
+
     let own = OwnUpdate::sign(reader, signer, revision, &stored, issued)?;
     let mut batch = store.batch()?;
     own.put(&mut batch, signer)?;
@@ -129,11 +130,11 @@ pub fn recover(
         }
         .into());
     }
-    let (revision, stored) = (
-        Revision::first_of_epoch(leaves, entries)?,
-        reader.catalog(&signer.publisher())?,
-    );
+
+    let revision = Revision::first_of_epoch(leaves, entries)?;
+    let stored = reader.catalog(&signer.publisher())?;
     let own = OwnUpdate::sign(reader, signer, revision, &stored, issued)?;
+
     let mut batch = store.batch()?;
     own.put(&mut batch, signer)?;
     alarm::clear(batch.transaction(), None)?;
@@ -176,8 +177,9 @@ impl OwnUpdate {
     }
 
     fn record(&self, batch: &mut WriteBatch<'_>) -> Result<(), StorageError> {
-        let (head, transaction) = (self.update.head(), batch.transaction());
-        transaction
+        let head = self.update.head();
+        batch
+            .transaction()
             .open_table(OWN_HEADS)?
             .insert(head.digest().as_bytes(), true)?;
         Ok(())

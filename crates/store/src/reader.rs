@@ -343,6 +343,7 @@ impl Reader {
             Some(known) if known.bytes() == bytes.value() => known.clone(),
             _ => verified_head(bytes.value(), identity)?,
         };
+
         let leaves = match self.leaf_cache.get(Base::from_head(head.bytes())) {
             Some(catalog) => catalog
                 .tree()

@@ -53,6 +53,7 @@ pub fn inspect_head(
             reader.head_with_identity(signer.identity())?.as_ref(),
             signer,
         );
+
     if is_unmerged {
         let mut batch = store.batch()?;
         if alarm::record(batch.transaction(), head, now, None)? {
@@ -88,12 +89,12 @@ pub fn repair(
     if delta.head.epoch < signer.epoch() || reader.is_merged(&delta.head.digest())? {
         return Ok(RepairOutcome::Unchanged);
     }
-    let (own, stored) = (
-        reader.head_with_identity(signer.identity())?,
-        reader.catalog(&signer.publisher())?,
-    );
+
+    let own = reader.head_with_identity(signer.identity())?;
+    let stored = reader.catalog(&signer.publisher())?;
     let is_new_delegation =
         !delta.head.has_delegation(signer.delegation()) || delegation_changed(own.as_ref(), signer);
+
     let mut omitted = reader.blocked_slugs(&signer.publisher())?;
     if !is_new_delegation {
         // Peers do not serve erased entries, and the erasure wins the merge anyway.
@@ -108,34 +109,32 @@ pub fn repair(
     if is_new_delegation {
         return adopt_new_delegation(store, foreign, stored.base());
     }
+
     let own = own.filter(|own| own.has_delegation(signer.delegation()));
     let ours = if own.is_some() { stored.leaves() } else { &[] };
     let (winner, winner_leaves) = match &own {
         Some(own) if own.rank() > foreign.head().rank() => (own, ours),
         _ => (foreign.head(), foreign.leaves()),
     };
+
     let merge = own
         .as_ref()
         .map(|own| Merge::new((own, ours), (foreign.head(), foreign.leaves())));
-    let revision = merge
-        .filter(|merge| merge.leaves != winner_leaves)
-        .map(|merge| {
-            Revision::merged(
-                winner,
-                &merge,
-                foreign.entries().values().cloned().collect(),
-            )
-        });
-    let signed = match revision {
-        Some(Ok(revision))
-            if revision
-                .check(CatalogLimits::of(signer.identity().class()))
-                .is_ok() =>
-        {
-            Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?)
+    let signed = if let Some(merge) = merge
+        && merge.leaves != winner_leaves
+    {
+        let entries = foreign.entries().values().cloned().collect();
+        let limits = CatalogLimits::of(signer.identity().class());
+        match Revision::merged(winner, &merge, entries) {
+            Ok(revision) if revision.check(limits).is_ok() => {
+                Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?)
+            }
+            // The merged catalog would exceed a limit, so the winner is kept as it is.
+            Ok(_) | Err(RevisionError::SeqExhausted) => None,
+            Err(error) => return Err(error.into()),
         }
-        Some(Ok(_) | Err(RevisionError::SeqExhausted)) | None => None,
-        Some(Err(error)) => return Err(error.into()),
+    } else {
+        None
     };
     let result = signed
         .as_ref()

@@ -107,7 +107,8 @@ fn copy_table<K: Key + 'static, V: Value + 'static>(
     to: &WriteTransaction,
     table: TableDefinition<'_, K, V>,
 ) -> Result<(), StorageError> {
-    let (source, mut target) = (from.open_table(table)?, to.open_table(table)?);
+    let source = from.open_table(table)?;
+    let mut target = to.open_table(table)?;
     let mut cursor = target.upper_bound_mut(Bound::<K::SelfType<'_>>::Unbounded)?;
     for row in source.iter()? {
         let (key, value) = row?;

@@ -52,7 +52,8 @@ pub(crate) fn mask_blocked(leaf: Leaf, blocked: &BTreeSet<Slug>) -> Leaf {
     if leaf.entry().is_none() || !blocked.contains(leaf.slug()) {
         return leaf;
     }
-    let (slug, kind) = (leaf.slug().clone(), leaf.kind().to_owned());
+    let slug = leaf.slug().clone();
+    let kind = leaf.kind().to_owned();
     Leaf::withdrawn(slug, kind, leaf.rev(), BLOCKED_REASON.to_owned())
 }
 

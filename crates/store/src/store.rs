@@ -281,7 +281,6 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     transaction.open_table(ENTRY_PLACES)?;
     transaction.open_table(IDENTITIES)?;
     transaction.open_table(PEER_MEMORY)?;
-
     transaction.open_table(CONFLICTS)?;
     transaction.open_table(LOSERS)?;
     transaction.open_table(OWN_HEADS)?;
@@ -291,6 +290,7 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     transaction.open_table(LAST_OWN)?;
     transaction.open_table(FORMER)?;
     pins::create_table(&transaction)?;
+
     let mut meta = transaction.open_table(META)?;
     record::write(&mut meta, META_FORMAT, &FORMAT.to_be_bytes())?;
     record::write(&mut meta, META_NETWORK, network.as_bytes())?;

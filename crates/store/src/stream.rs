@@ -107,6 +107,7 @@ impl DeltaStream {
         if let Some(bytes) = self.scan.take(digest)? {
             return Ok(bytes);
         }
+
         let missing = || ReadError::Corrupt(format!("entry {digest} is missing"));
         let (position, _) = self
             .index
@@ -122,6 +123,7 @@ impl DeltaStream {
                 .ok_or_else(missing)?
                 .value(),
         )?;
+
         if self.scan.rest.is_none() || self.scan.misses >= MISSES_MAX {
             self.scan = Scan::starting_at(&self.entries, position + 1)?;
         }
@@ -137,11 +139,11 @@ impl Iterator for DeltaStream {
         loop {
             let leaf = self.leaves.get(self.next)?;
             self.next += 1;
-            let Some((digest, _)) = leaf.entry().filter(|_| !self.omitted.contains(leaf.slug()))
-            else {
-                continue;
-            };
-            return Some(self.read(&digest));
+            if let Some((digest, _)) = leaf.entry()
+                && !self.omitted.contains(leaf.slug())
+            {
+                return Some(self.read(&digest));
+            }
         }
     }
 }

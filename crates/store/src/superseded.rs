@@ -29,12 +29,17 @@ pub(crate) struct SupersededCatalog {
 
 impl SupersededCatalog {
     fn decode((since, head, leaves, omitted): SupersededRow<'_>) -> Result<Self, StorageError> {
-        let (leaves, omitted) = (leaves.into_iter(), omitted.into_iter());
         Ok(Self {
             since,
             head: head.to_vec(),
-            leaves: leaves.map(decode_leaf).collect::<Result<_, _>>()?,
-            omitted: omitted.map(decode_slug).collect::<Result<_, _>>()?,
+            leaves: leaves
+                .into_iter()
+                .map(decode_leaf)
+                .collect::<Result<_, _>>()?,
+            omitted: omitted
+                .into_iter()
+                .map(decode_slug)
+                .collect::<Result<_, _>>()?,
         })
     }
 
@@ -108,7 +113,8 @@ pub(crate) fn list(
             PublisherId::from_bytes(*publisher),
             Digest::from_bytes(*head),
         );
-        catalogs.push((key, value.value().0));
+        let (since, ..) = value.value();
+        catalogs.push((key, since));
     }
     Ok(catalogs)
 }

@@ -63,6 +63,7 @@ impl BlobStore {
         let blob = Blob::from(file);
         let (mut data, _) = self.open_complete(&blob)?.ok_or(ReadError::Incomplete)?;
         let modified = data.metadata()?.modified()?;
+
         let entry = self.checksums.entry(blob);
         let mut cached = lock(&entry);
         let sha256 = match *cached {
@@ -78,6 +79,7 @@ impl BlobStore {
                 digests.sha256
             }
         };
+
         if sha256 == *file.sha256() {
             Ok(data)
         } else {

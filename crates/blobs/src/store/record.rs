@@ -162,11 +162,14 @@ pub(super) fn path(folder: &Path, id: &Digest) -> PathBuf {
 
 /// Reads all records. Fails if one is unreadable, since garbage collection would delete its files.
 pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
-    let (records, mut all) = (folder.join("kept"), BTreeMap::new());
+    let records = folder.join("kept");
+    let mut all = BTreeMap::new();
     let failed = |error| WriteError::at(&records, error);
     for file in fs::read_dir(&records).map_err(failed)? {
-        if let Ok(id) = file.map_err(failed)?.file_name().to_string_lossy().parse() {
-            all.extend(read(folder, &id)?.map(|(kept, _)| (id, kept)));
+        if let Ok(id) = file.map_err(failed)?.file_name().to_string_lossy().parse()
+            && let Some((kept, _)) = read(folder, &id)?
+        {
+            all.insert(id, kept);
         }
     }
     Ok(all)
@@ -191,6 +194,7 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
     let held = files
         .filter(|(_, is_held)| **is_held == 1)
         .map(|(file, _)| file.into());
+
     let kept = Kept {
         set: FileSet {
             publisher: record.publisher,
@@ -218,7 +222,7 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
         .iter()
         .map(|file| u8::from(kept.holds(&file.into())));
     let record = Record {
-        held: ByteBuf::from(Vec::from_iter(held)),
+        held: ByteBuf::from(held.collect::<Vec<_>>()),
         slug: kept.set.slug.clone(),
         valid: kept.valid,
         erased: kept.retention.is_erased,
@@ -227,6 +231,7 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
         received: kept.received,
         publisher: kept.set.publisher,
     };
+
     let path = path(folder, &kept.set.id());
     let temp = path.with_extension("new");
     let write = || {
@@ -246,7 +251,9 @@ impl Kept {
     /// Marks the files of `manifest` that `is_received` selects as held.
     pub(super) fn hold(&mut self, manifest: &Manifest, is_received: impl Fn(&Blob) -> bool) {
         let files = manifest.files().iter().map(Blob::from);
-        let held = BTreeSet::from_iter(files.filter(|blob| self.holds(blob) || is_received(blob)));
+        let held: BTreeSet<_> = files
+            .filter(|blob| self.holds(blob) || is_received(blob))
+            .collect();
         self.received = self.received.max(held.iter().map(Blob::size).sum());
         self.held = fingerprints(held.into_iter());
     }
@@ -260,6 +267,6 @@ pub(super) fn fingerprint(blob: &Blob) -> u64 {
 }
 
 fn fingerprints(blobs: impl Iterator<Item = Blob>) -> Arc<[u64]> {
-    let sorted = BTreeSet::from_iter(blobs.map(|blob| fingerprint(&blob)));
+    let sorted: BTreeSet<_> = blobs.map(|blob| fingerprint(&blob)).collect();
     sorted.into_iter().collect()
 }

@@ -61,7 +61,13 @@ impl BlobStore {
         quota: u64,
     ) -> Result<(), RoomError> {
         let mut records = lock(&self.kept);
-        let claimed = |kept: &Kept| kept.claimed * u64::from(kept.set.publisher == publisher);
+        let claimed = |kept: &Kept| {
+            if kept.set.publisher == publisher {
+                kept.claimed
+            } else {
+                0
+            }
+        };
         let needed = claimed_bytes(summary.bytes, summary.files);
         let excess = needed
             .saturating_add(sum_of_copies(&records, claimed))
@@ -83,31 +89,9 @@ impl BlobStore {
         let mut kept = match records.get(&set.id()) {
             Some(_) if purpose != Purpose::REQUESTED => return Ok(()),
             Some(kept) => kept.clone(),
-            None => {
-                let is_version = |other: &&Kept| {
-                    (other.set.publisher, &other.set.slug) == (set.publisher, &set.slug)
-                        && !other.retention.is_erased
-                };
-                let versions = Vec::from_iter(records.values().filter(is_version));
-                let mut kept = Kept {
-                    set: set.clone(),
-                    retention: Retention {
-                        purpose,
-                        is_erased: false,
-                        audience: Audience::Everybody,
-                    },
-                    received: 0,
-                    manifest_bytes: manifest.encode().len() as u64,
-                    valid: None,
-                    claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
-                    held: Arc::default(),
-                };
-                kept.hold(manifest, |blob| {
-                    versions.iter().any(|other| other.holds(blob))
-                });
-                kept
-            }
+            None => new_record(&records, set, manifest, purpose),
         };
+
         kept.retention.purpose = purpose;
         self.save(&mut records, kept, manifest)
     }
@@ -137,7 +121,7 @@ impl BlobStore {
 
     /// Records that all bytes of `blobs` were received for a file set.
     pub fn hold(&self, id: &Digest, blobs: &[Blob]) -> Result<(), WriteError> {
-        let blobs = BTreeSet::from_iter(blobs);
+        let blobs: BTreeSet<_> = blobs.iter().collect();
         self.update(&mut lock(&self.kept), id, |kept, manifest| {
             kept.hold(manifest, |blob| blobs.contains(blob));
         })
@@ -170,7 +154,8 @@ impl BlobStore {
         self.update(&mut lock(&self.kept), id, |kept, _| {
             kept.valid = Some(is_valid);
             if !is_valid {
-                (kept.held, kept.received) = (Arc::default(), 0);
+                kept.held = Arc::default();
+                kept.received = 0;
             }
         })
     }
@@ -239,12 +224,15 @@ impl BlobStore {
                 Err(ReceiveError::Write(error)) => return Err(error.into()),
             }
         }
+
         let bytes = blob.offset(groups.end) - blob.offset(groups.start);
         let purpose = lock(&self.kept).get_mut(id).map(|kept| {
             kept.received = kept.claimed.min(kept.received + bytes);
             kept.retention.purpose
         });
-        purpose.map_or(Ok(()), |purpose| self.make_room(purpose, 0))?;
+        if let Some(purpose) = purpose {
+            self.make_room(purpose, 0)?;
+        }
         Ok(true)
     }
 
@@ -259,25 +247,25 @@ impl BlobStore {
 
     fn collect(&self, records: &Records) -> Result<usize, WriteError> {
         // One vector each, because a set of names for every file would fragment the heap for good.
-        let (mut held, mut awaited) = (Vec::<u64>::new(), Vec::new());
+        let mut held: Vec<u64> = Vec::new();
+        let mut awaited = Vec::new();
         for (id, kept) in records {
             held.extend(kept.held.iter());
             // An erased set is no longer downloaded.
-            if let Some(manifest) = self.manifest(id)?.filter(|_| !kept.retention.is_erased) {
-                awaited.extend(
-                    manifest
-                        .files()
-                        .iter()
-                        .map(Blob::from)
-                        .filter(|blob| !kept.holds(blob)),
-                );
+            if let Some(manifest) = self.manifest(id)?
+                && !kept.retention.is_erased
+            {
+                let blobs = manifest.files().iter().map(Blob::from);
+                awaited.extend(blobs.filter(|blob| !kept.holds(blob)));
             }
         }
+
         held.sort_unstable();
         awaited.sort_unstable();
         let is_held = |blob: &Blob| held.binary_search(&fingerprint(blob)).is_ok();
         let is_listed = |blob: &Blob| is_held(blob) || awaited.binary_search(blob).is_ok();
         lock(&self.partials).retain(|blob, _| is_listed(blob));
+
         // A crash can leave a temporary record behind, which contains file names.
         sweep(&self.folder.join("kept"), |name| {
             name.parse().is_ok_and(|id| records.contains_key(&id))
@@ -285,10 +273,10 @@ impl BlobStore {
         let files = sweep(&self.folder.join("files"), |name| {
             Blob::from_file_name(name).as_ref().is_some_and(is_held)
         })?;
-        Ok(files
-            + sweep(&self.folder.join("partial"), |name| {
-                Blob::from_file_name(name).as_ref().is_some_and(is_listed)
-            })?)
+        let partials = sweep(&self.folder.join("partial"), |name| {
+            Blob::from_file_name(name).as_ref().is_some_and(is_listed)
+        })?;
+        Ok(files + partials)
     }
 
     fn disk_shortage(&self, bytes: u64) -> Result<u64, WriteError> {
@@ -308,15 +296,18 @@ impl BlobStore {
     ) -> Result<Vec<Digest>, RoomError> {
         let limit = self.limits.total;
         let used = sum_of_copies(records, Kept::size).saturating_add(bytes);
-        let over_total = used.saturating_sub(limit) * u64::from(purpose.is_copy());
+        let over_total = if purpose.is_copy() {
+            used.saturating_sub(limit)
+        } else {
+            0
+        };
         let over_disk = self.disk_shortage(bytes)?;
-        victims(records, purpose, over_total.max(over_disk), Kept::size).ok_or(
-            if over_total > over_disk {
-                RoomError::Total { limit }
-            } else {
-                WriteError::DiskFull.into()
-            },
-        )
+
+        match victims(records, purpose, over_total.max(over_disk), Kept::size) {
+            Some(victims) => Ok(victims),
+            None if over_total > over_disk => Err(RoomError::Total { limit }),
+            None => Err(WriteError::DiskFull.into()),
+        }
     }
 
     fn evict(&self, records: &mut Records, victims: &[Digest]) -> Result<(), WriteError> {
@@ -341,11 +332,8 @@ impl BlobStore {
         id: &Digest,
         change: impl FnOnce(&mut Kept, &Manifest),
     ) -> Result<(), WriteError> {
-        let Some((mut kept, (_, manifest))) = records
-            .get(id)
-            .cloned()
-            .zip(record::read(&self.folder, id)?)
-        else {
+        let stored = record::read(&self.folder, id)?;
+        let (Some(mut kept), Some((_, manifest))) = (records.get(id).cloned(), stored) else {
             return Ok(());
         };
         change(&mut kept, &manifest);
@@ -362,6 +350,34 @@ impl BlobStore {
         records.insert(kept.set.id(), kept);
         sync_folder(&self.folder.join("kept"))
     }
+}
+
+/// Creates the record of a file set, which holds the files that other versions of its entry hold.
+fn new_record(records: &Records, set: &FileSet, manifest: &Manifest, purpose: Purpose) -> Kept {
+    let is_version = |other: &&Kept| {
+        other.set.publisher == set.publisher
+            && other.set.slug == set.slug
+            && !other.retention.is_erased
+    };
+    let versions: Vec<_> = records.values().filter(is_version).collect();
+
+    let mut kept = Kept {
+        set: set.clone(),
+        retention: Retention {
+            purpose,
+            is_erased: false,
+            audience: Audience::Everybody,
+        },
+        received: 0,
+        manifest_bytes: manifest.encode().len() as u64,
+        valid: None,
+        claimed: claimed_bytes(manifest.bytes(), manifest.files().len() as u64),
+        held: Arc::default(),
+    };
+    kept.hold(manifest, |blob| {
+        versions.iter().any(|other| other.holds(blob))
+    });
+    kept
 }
 
 fn sum_of_copies(records: &Records, size: impl Fn(&Kept) -> u64) -> u64 {
@@ -382,9 +398,14 @@ fn victims(
     let priority = |kept: &Kept| kept.retention.purpose.priority();
     let is_candidate =
         |kept: &Kept| excess > 0 && priority(kept) < purpose.priority() && size(kept) > 0;
-    let mut candidates = Vec::from_iter(records.iter().filter(|(_, kept)| is_candidate(kept)));
+    let mut candidates: Vec<_> = records
+        .iter()
+        .filter(|(_, kept)| is_candidate(kept))
+        .collect();
     candidates.sort_by_key(|(_, kept)| priority(kept));
-    let (mut candidates, mut victims) = (candidates.into_iter(), Vec::new());
+
+    let mut candidates = candidates.into_iter();
+    let mut victims = Vec::new();
     while excess > 0 {
         let (id, kept) = candidates.next()?;
         excess = excess.saturating_sub(size(kept));
@@ -402,7 +423,10 @@ fn sweep(folder: &Path, is_wanted: impl Fn(&str) -> bool) -> Result<usize, Write
         let root = name.strip_suffix(".tree").unwrap_or(&name);
         if !is_wanted(root) {
             fs::remove_file(file.path()).map_err(|error| WriteError::at(&file.path(), error))?;
-            count += usize::from(root == name);
+            // A hash tree does not count as a file of its own.
+            if root == name {
+                count += 1;
+            }
         }
     }
     Ok(count)

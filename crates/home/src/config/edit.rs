@@ -37,17 +37,20 @@ impl LoadedConfig {
         let path = self.file(system);
         let before = read(&path)?;
         let after = with_value(&before, key, text)?;
+
         let mut layers = Layers::default();
         layers.parse(&path, &after, if system { SYSTEM } else { HOME });
         finish(layers, self.sources.clone())?;
         if dry_run {
             return Ok(self.clone());
         }
+
         // The system-wide settings belong to root; the node's user cannot write them.
         if system && let Some(folder) = path.parent().filter(|folder| !folder.exists()) {
             create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
             set_mode(folder, SYSTEM_FOLDER_MODE)?;
         }
+
         let add_hint = |failure: Failure| {
             if system && failure.code() == ErrorCode::PermissionDenied {
                 failure.hint("system")
@@ -90,6 +93,7 @@ pub fn find(name: &str) -> Result<&'static Key, Failure> {
 fn with_value(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
     let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("key", key.name);
     let mut document: DocumentMut = before.parse().map_err(invalid)?;
+
     let (section, name) = key.parts();
     let value: toml_edit::Value = key.parse(text).to_string().parse().map_err(invalid)?;
     let table = document
@@ -98,13 +102,16 @@ fn with_value(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
     let table = table
         .as_table_like_mut()
         .ok_or_else(|| Failure::new(ErrorCode::ConfigInvalid).with("key", section))?;
+
     match table.get_mut(name).and_then(Item::as_value_mut) {
         Some(existing) => {
             let decor = existing.decor().clone();
             *existing = value;
             *existing.decor_mut() = decor;
         }
-        None => drop(table.insert(name, Item::Value(value))),
+        None => {
+            table.insert(name, Item::Value(value));
+        }
     }
     Ok(document.to_string())
 }

@@ -148,7 +148,11 @@ pub fn proxy_authority(url: &str) -> Option<Authority> {
     let uri = url.parse::<Uri>().ok()?.into_parts();
     let is_http = uri.scheme.is_none_or(|scheme| scheme == Scheme::HTTP);
     let has_path = uri.path_and_query.is_some_and(|path| path != "/");
-    uri.authority.filter(|_| is_http && !has_path)
+    if is_http && !has_path {
+        uri.authority
+    } else {
+        None
+    }
 }
 
 /// Any multiaddress, including DNS names.
@@ -211,10 +215,15 @@ pub(super) const BASE_PATH: Format = Format::new("config_wrong_base_path", is_ba
 
 /// Splits an HTTP or HTTPS URL into its origin and the rest.
 pub(super) fn split_url(text: &str) -> Option<(&str, &str)> {
-    let rest = (text.strip_prefix("https://")).or_else(|| text.strip_prefix("http://"))?;
+    let rest = text
+        .strip_prefix("https://")
+        .or_else(|| text.strip_prefix("http://"))?;
     let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
     let is_plain = |c: char| c.is_ascii_alphanumeric() || ".-:[]".contains(c);
-    (!host.is_empty() && host.chars().all(is_plain)).then(|| text.split_at(text.len() - path.len()))
+    if host.is_empty() || !host.chars().all(is_plain) {
+        return None;
+    }
+    Some(text.split_at(text.len() - path.len()))
 }
 
 /// Whether `text` is empty or a plain absolute URL path.

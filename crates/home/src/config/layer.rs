@@ -98,19 +98,25 @@ impl Layers {
             Err(error) => {
                 let problem = problem(file, "config_syntax", [("detail", error.message().into())]);
                 let line = line_of(text, error.span());
-                return self.problems.push(problem.at(line, None));
+                self.problems.push(problem.at(line, None));
+                return;
             }
         };
+
         let line_in = |table: &dyn TableLike, name: &str| {
             line_of(text, table.key(name).and_then(toml_edit::Key::span))
         };
         let unknown_key = |name: &str, line| {
-            let known = keys().map(|key| match name.contains('.') {
-                true => key.name.to_owned(),
-                false => key.parts().0.to_owned(),
+            let known = keys().map(|key| {
+                if name.contains('.') {
+                    return key.name.to_owned();
+                }
+                let (section, _) = key.parts();
+                section.to_owned()
             });
             unknown_name(file, "config_unknown_key", name, known).at(line, None)
         };
+
         for (section, item) in document.iter() {
             let is_known = SECTIONS.iter().any(|known| known.name == section);
             // A copy of an older sample file may contain the header of a removed section.
@@ -120,8 +126,10 @@ impl Layers {
                 self.problems.push(unknown_key(section, line));
                 continue;
             };
+
             for (name, item) in table.iter() {
-                let (line, name) = (line_in(table, name), format!("{section}.{name}"));
+                let line = line_in(table, name);
+                let name = format!("{section}.{name}");
                 let value = item
                     .as_value()
                     .and_then(|value| value.to_string().trim().parse().ok())
@@ -188,10 +196,10 @@ pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
 
 /// Returns the name that `input` is most likely a typo of, if any.
 pub fn nearest(input: &str, names: impl Iterator<Item = String>) -> Option<String> {
-    let near = names
+    let (distance, name) = names
         .map(|name| (strsim::osa_distance(input, &name), name))
         .min()?;
-    (near.0 <= 1 + input.chars().count() / 4).then_some(near.1)
+    (distance <= 1 + input.chars().count() / 4).then_some(name)
 }
 
 fn unknown_name(

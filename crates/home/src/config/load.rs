@@ -49,7 +49,8 @@ impl Sources {
     /// Returns the settings folder of the node's systemd instance, or `None` if the node does not
     /// run as one.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
-        Instance::of_home(&self.location.home).map(|it| it.settings_folder(&self.system))
+        Instance::of_home(&self.location.home)
+            .map(|instance| instance.settings_folder(&self.system))
     }
 }
 
@@ -109,6 +110,7 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
             }
         }
     }
+
     let home = Home::new(&sources.location.home);
     // Root skips this file: the home's owner could have replaced it with a symlink to a file that
     // only root can read.
@@ -119,6 +121,7 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
             read => read?,
         }
     }
+
     layers.apply_environment(&sources.variables);
     Ok(layers)
 }
@@ -156,7 +159,9 @@ impl LoadedConfig {
     pub fn reload(&self) -> Result<ReloadOutcome, Failure> {
         let mut loaded = load(self.sources.clone())?;
         loaded.proxy()?;
-        let (mut changed, mut needs_restart) = (Vec::new(), Vec::new());
+
+        let mut changed = Vec::new();
+        let mut needs_restart = Vec::new();
         for (new, old) in loaded.entries.iter_mut().zip(&self.entries) {
             if new.value == old.value {
                 continue;
@@ -168,6 +173,7 @@ impl LoadedConfig {
                 new.clone_from(old);
             }
         }
+
         loaded.config = deserialize_config(&loaded.entries)?;
         Ok(ReloadOutcome {
             loaded,
@@ -253,8 +259,10 @@ impl LoadedConfig {
     /// Returns the value of a `KREISNETZ_TEST_` variable. Builds without debug assertions refuse to
     /// load settings that contain one.
     pub fn test_variable(&self, name: &str) -> Option<&str> {
-        let value = self.variables().get(name).map(String::as_str);
-        value.filter(|_| cfg!(debug_assertions))
+        if !cfg!(debug_assertions) {
+            return None;
+        }
+        self.variables().get(name).map(String::as_str)
     }
 
     /// Returns the clock to use, which tests can override.
@@ -268,15 +276,19 @@ impl LoadedConfig {
             let failure = Failure::new(ErrorCode::ConfigInvalid).detail("value");
             Err(failure.with("key", key).with("value", value))
         };
-        let (web, metrics) = (&self.config.web, &self.config.metrics);
+        let web = &self.config.web;
+        let metrics = &self.config.metrics;
+
         if web.enabled && metrics.enabled && web.listen == metrics.listen {
             return conflict("metrics.listen", metrics.listen.clone());
         }
+
         let is_taken = web.enabled && web.listen == web.public_listen
             || metrics.enabled && metrics.listen == web.public_listen;
         if !web.public.is_empty() && is_taken {
             return conflict("web.public_listen", web.public_listen.clone());
         }
+
         let mut seen = BTreeSet::new();
         match self.sockets().find(|(_, path)| !seen.insert(path.clone())) {
             Some((key, path)) => conflict(key, path.display().to_string()),
@@ -319,6 +331,7 @@ fn failure(problems: Vec<Problem>) -> Option<Failure> {
     } else {
         ErrorCode::ConfigInvalid
     };
+
     let mut failure = Failure::new(slug);
     if let [only] = problems.as_slice() {
         failure = failure.with("key", only.key.as_deref().unwrap_or_default());
@@ -326,6 +339,7 @@ fn failure(problems: Vec<Problem>) -> Option<Failure> {
             failure = failure.with("nearest", nearest);
         }
     }
+
     let file = first.file.clone();
     Some(
         failure
@@ -348,6 +362,7 @@ fn fragments(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
         Err(error) if is_absent(folder, &error) => Vec::new(),
         Err(error) => return Err(unreadable(folder, &error)),
     };
+
     paths.retain(|path| {
         path.extension()
             .is_some_and(|extension| extension == "toml")

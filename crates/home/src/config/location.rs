@@ -42,6 +42,7 @@ pub fn find_home(
             .filter(|value| !value.is_empty())
             .map(PathBuf::from)
     };
+
     if let Some(home) = flag
         .map(Path::to_path_buf)
         .or_else(|| variable("KREISNETZ_HOME"))
@@ -52,18 +53,18 @@ pub fn find_home(
             home: instance.map_or(home, |instance| instance.home()),
         };
     }
-    let state = first_folder(variables, "STATE_DIRECTORY");
-    let machine = || {
-        [system, Path::new(SYSTEM_HOME)]
-            .iter()
-            .any(|path| path.exists())
-            .then(|| PathBuf::from(SYSTEM_HOME))
-    };
+
     let own = user_home(variables);
     let is_own_in_use = !has_machine_access() && Home::new(&own).charter().exists();
-    let machine = || machine().filter(|_| !is_own_in_use);
+    let home = if let Some(state) = first_folder(variables, "STATE_DIRECTORY") {
+        state
+    } else if !is_own_in_use && (system.exists() || Path::new(SYSTEM_HOME).exists()) {
+        PathBuf::from(SYSTEM_HOME)
+    } else {
+        own
+    };
     HomeLocation {
-        home: state.or_else(machine).unwrap_or(own),
+        home,
         explicit: false,
     }
 }

@@ -1,6 +1,7 @@
 //! Outbound proxy configuration.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use http::uri::Authority;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -45,27 +46,21 @@ impl LoadedConfig {
             },
             url => ("proxy.url", url),
         };
+
         let mut except = settings.except.join(",");
-        if let ("env", Some((_, more))) = (
-            settings.url.as_str(),
-            first_set(self.variables(), &NO_PROXY_VARIABLES),
-        ) {
+        if settings.url == "env"
+            && let Some((_, more)) = first_set(self.variables(), &NO_PROXY_VARIABLES)
+        {
             except = format!("{except},{more}");
         }
+
         let password = if settings.password_file.as_os_str().is_empty() {
             None
         } else {
             let path = Home::new(self.home()).resolve(&settings.password_file);
-            let text =
-                read_text(&path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(&path, &error))?;
-            let line = text.lines().next().unwrap_or_default().to_owned();
-            if !line.contains(':') {
-                return Err(Failure::new(ErrorCode::ConfigInvalid)
-                    .detail("proxy_password")
-                    .with("path", path.display()));
-            }
-            Some(Zeroizing::new(line))
+            Some(read_password(&path)?)
         };
+
         let authority = proxy_authority(url).ok_or_else(|| {
             Failure::new(ErrorCode::ConfigInvalid)
                 .detail("proxy")
@@ -77,6 +72,18 @@ impl LoadedConfig {
             password,
         }))
     }
+}
+
+/// Reads `name:password` from the first line of a file.
+fn read_password(path: &Path) -> Result<Zeroizing<String>, Failure> {
+    let text = read_text(path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
+    let line = text.lines().next().unwrap_or_default().to_owned();
+    if !line.contains(':') {
+        return Err(Failure::new(ErrorCode::ConfigInvalid)
+            .detail("proxy_password")
+            .with("path", path.display()));
+    }
+    Ok(Zeroizing::new(line))
 }
 
 /// Returns the name and value of the first non-empty variable.

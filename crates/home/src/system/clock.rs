@@ -36,17 +36,14 @@ impl Clock {
     ///
     /// `config_invalid` if the variable is malformed.
     pub fn from_variables(variables: &BTreeMap<String, String>) -> Result<Self, Failure> {
-        let value = variables
-            .get(NOW_VARIABLE)
-            .filter(|_| cfg!(debug_assertions));
-        let read = |text: &String| {
-            if text.starts_with(['+', '-']) {
-                Self::shifted(text)
-            } else {
-                Self::fixed(text)
-            }
-        };
-        value.map_or(Ok(Self::System), read)
+        if !cfg!(debug_assertions) {
+            return Ok(Self::System);
+        }
+        match variables.get(NOW_VARIABLE) {
+            None => Ok(Self::System),
+            Some(text) if text.starts_with(['+', '-']) => Self::shifted(text),
+            Some(text) => Self::fixed(text),
+        }
     }
 
     /// Returns the system clock shifted by a span such as `+180d` or `-3h`.

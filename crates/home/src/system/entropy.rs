@@ -45,13 +45,12 @@ impl Entropy {
         variables: &BTreeMap<String, String>,
         label: &str,
     ) -> Result<Self, Failure> {
-        match variables
-            .get(SEED_VARIABLE)
-            .filter(|_| cfg!(debug_assertions))
+        if cfg!(debug_assertions)
+            && let Some(seed) = variables.get(SEED_VARIABLE)
         {
-            Some(seed) => Ok(Self::from_seed(seed.as_bytes(), label)),
-            None => Self::system(),
+            return Ok(Self::from_seed(seed.as_bytes(), label));
         }
+        Self::system()
     }
 
     /// Returns the operating system's random number generator, after checking that it works.

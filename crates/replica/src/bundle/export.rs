@@ -51,7 +51,9 @@ pub fn start_export(
 ) -> Export {
     let (sender, chunks) = chunks::channel();
     let mut writer = ChunkWriter::new(sender);
-    let (publishers, for_backup) = (plan.publishers.clone(), plan.for_backup);
+    let publishers = plan.publishers.clone();
+    let for_backup = plan.for_backup;
+
     tokio::task::spawn_blocking(move || {
         let written = catch_silently(|| {
             write_bundle(&reader, &charter, &publishers, for_backup, &mut writer)
@@ -70,6 +72,7 @@ pub fn start_export(
         }
         drop(guard);
     });
+
     Export {
         plan,
         chunks,
@@ -93,9 +96,11 @@ pub fn write_bundle(
     let target_failed = |error| chunks::into_failure(error, "writing the bundle");
     let mut writer = Writer::new(&mut target, reader.network()).map_err(target_failed)?;
     writer.write_charter(charter).map_err(target_failed)?;
+
     for publisher in publishers {
         let identity = reader.identity(publisher).map_err(read_failure)?;
         let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
+
         let last_own = if for_backup {
             reader.last_own(&identity).map_err(read_failure)?
         } else {
@@ -109,11 +114,14 @@ pub fn write_bundle(
         let Some(catalog) = catalog.map_err(read_failure)? else {
             continue;
         };
-        let (head, leaves) = (catalog.head().clone(), catalog.leaves().to_vec());
+
+        let head = catalog.head().clone();
+        let leaves = catalog.leaves().to_vec();
         writer
             .write_catalog(&identity, &head, &leaves, catalog)
             .map_err(write_failure)?;
     }
+
     writer.finish().map_err(target_failed)
 }
 

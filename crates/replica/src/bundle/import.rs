@@ -117,12 +117,14 @@ impl<'a> Importer<'a> {
                 reader
                     .charter()
                     .iter()
-                    .flat_map(|it| it.versions().cloned()),
+                    .flat_map(|chain| chain.versions().cloned()),
             );
         }
+
         let read = self.read(&mut reader);
         self.flush()?;
         self.import_deferred()?;
+
         self.data.end = match read? {
             Integrity::Intact => BundleIntegrity::Whole,
             Integrity::Truncated => BundleIntegrity::CutOff,
@@ -157,12 +159,14 @@ impl<'a> Importer<'a> {
                 return Ok(());
             }
         };
+
         let is_own = opening.publisher == self.membership.own;
         self.register
             .set_identity(opening.publisher, Profile::from_identity(&identity));
         if !self.membership.is_member_or_own(&opening.publisher) {
             return self.defer(reader, identity, head);
         }
+
         let known = self.derived.publisher(&opening.publisher);
         let held = known.and_then(|known| known.head.as_ref());
         let mut expected = ImportOutcome::Stored(head.clone());
@@ -187,6 +191,7 @@ impl<'a> Importer<'a> {
             }
             expected = ImportOutcome::AlreadyStored;
         }
+
         self.import_body(reader, identity, head, expected)
     }
 
@@ -206,6 +211,7 @@ impl<'a> Importer<'a> {
             );
             return Ok(());
         }
+
         let verified = match reader.read_body(head).map_err(source_failure)? {
             Body::Complete(delta) => {
                 // `import_body` decides whether an entry may be absent.
@@ -215,6 +221,7 @@ impl<'a> Importer<'a> {
             }
             Body::Refused(refusal) => Err(refusal),
         };
+
         match verified {
             Ok(update) => {
                 let offset = self.spool.push(self.store.network(), &identity, &update);
@@ -242,6 +249,7 @@ impl<'a> Importer<'a> {
             if admitted.is_empty() {
                 break;
             }
+
             for (_, offset) in admitted {
                 let mut reader = self.spool.open(offset).map_err(spool_failure)?;
                 let Part::Catalog(header) = reader.next_part().map_err(source_failure)? else {
@@ -251,6 +259,7 @@ impl<'a> Importer<'a> {
             }
             self.flush()?;
         }
+
         for (identity, _) in waiting {
             let publisher = Some(identity.publisher());
             self.reject(publisher, Some(&identity), Refusal::NotAdmitted.code());
@@ -278,24 +287,28 @@ impl<'a> Importer<'a> {
         head: Verified<Head>,
         expected: ImportOutcome,
     ) -> Result<(), Failure> {
-        let (publisher, bytes) = (head.publisher, head.bytes);
+        let publisher = head.publisher;
+        let bytes = head.bytes;
         let held = self.store.catalog(&publisher).map_err(read_failure)?;
         let mut blocked = self.store.blocked_slugs(&publisher).map_err(read_failure)?;
-        let named = self
-            .charter
-            .iter()
-            .flat_map(|charter| &charter.blocked_entries);
-        blocked.extend(
-            named
-                .filter(|(id, _)| *id == publisher)
-                .map(|(_, slug)| slug.clone()),
-        );
+        if let Some(charter) = &self.charter {
+            let named = charter
+                .blocked_entries
+                .iter()
+                .filter(|(id, _)| *id == publisher);
+            blocked.extend(named.map(|(_, slug)| slug.clone()));
+        }
+
         let verified = match reader.read_body(head).map_err(source_failure)? {
             Body::Complete(delta) => {
-                let absent = self.data.check.then(|| &delta.absent_slugs() - &blocked);
+                let missing = if self.data.check {
+                    (&delta.absent_slugs() - &blocked).pop_first()
+                } else {
+                    None
+                };
                 let own = (publisher == self.membership.own).then(|| delta.clone());
                 let stored_entry = |digest: &_| self.store.entry(digest).ok().flatten();
-                let update = match absent.and_then(|mut absent| absent.pop_first()) {
+                let update = match missing {
                     Some(slug) => Err(CatalogError::MissingEntry(slug)),
                     None => delta.verify_excluding(held.tree(), &blocked, stored_entry),
                 };
@@ -310,15 +323,20 @@ impl<'a> Importer<'a> {
                 return Ok(());
             }
         };
+
         let pending = Pending {
             identity: Arc::clone(&identity),
             entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
             vouches: self.vouches(&update),
             expected,
         };
-        let part = own.map_or(ImportPart::Catalog { identity, update }, ImportPart::Own);
+        let part = match own {
+            Some(delta) => ImportPart::Own(delta),
+            None => ImportPart::Catalog { identity, update },
+        };
         self.batch.push((part, pending));
         self.batch_bytes += bytes;
+
         if self.batch_bytes >= BATCH_BYTES || self.batch.len() >= BATCH_CATALOGS {
             self.flush()?;
         }
@@ -331,10 +349,12 @@ impl<'a> Importer<'a> {
         if batch.is_empty() {
             return Ok(());
         }
+
         let outcomes = match &mut self.store_batch {
             Some(store_batch) => store_batch(batch)?,
             None => pending.iter().map(|part| part.expected.clone()).collect(),
         };
+
         for (part, outcome) in pending.into_iter().zip(outcomes) {
             match outcome {
                 ImportOutcome::Stored(head) => {

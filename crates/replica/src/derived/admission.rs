@@ -67,7 +67,9 @@ impl Derived {
 
     /// Whether any member's dispute flag is out of date.
     pub(crate) fn has_outdated_disputes(&self, admission: &Admission) -> bool {
-        (self.publishers.iter()).any(|(id, known)| known.is_disputed != is_disputed(admission, id))
+        self.publishers
+            .iter()
+            .any(|(id, known)| known.is_disputed != is_disputed(admission, id))
     }
 
     /// Marks a member as disputed if another member has the same AGS.

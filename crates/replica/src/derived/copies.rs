@@ -69,7 +69,8 @@ pub fn key(publisher: &PublisherId) -> String {
 }
 
 pub fn encode(audits: &Audits) -> Vec<u8> {
-    kreisnetz_canonical::encode(&Vec::from_iter(audits))
+    let list: Vec<_> = audits.iter().collect();
+    kreisnetz_canonical::encode(&list)
 }
 
 /// Reads a publisher's stored audit results. Unreadable results count as missing.

@@ -31,7 +31,7 @@ impl<T: Clone> EntryMap<T> {
         let catalog = self
             .0
             .get_mut(publisher)
-            .filter(|it| it.contains_key(slug))?;
+            .filter(|catalog| catalog.contains_key(slug))?;
         let removed = Arc::make_mut(catalog).remove(slug);
         if catalog.is_empty() {
             self.0.remove(publisher);
@@ -44,7 +44,7 @@ impl<T: Clone> EntryMap<T> {
         self.0
             .get(&publisher)
             .into_iter()
-            .flat_map(|it| it.values())
+            .flat_map(|catalog| catalog.values())
     }
 
     /// Returns everything, sorted by publisher and slug.

@@ -48,7 +48,6 @@ pub struct KnownPublisher {
     pub is_disputed: bool,
     /// Two different heads with the same sequence number, both signed with the current key.
     pub conflict: Option<Arc<Conflict>>,
-
     /// The date on which the publisher last confirmed that its entries are up to date.
     pub confirmed_on: Option<Date>,
     /// Whether its `county` entry says that it has left the network.
@@ -66,7 +65,6 @@ impl KnownPublisher {
             postdated: None,
             is_disputed: false,
             conflict: None,
-
             confirmed_on: None,
             has_left: false,
         }
@@ -80,13 +78,16 @@ impl KnownPublisher {
     /// times and any conflict are cleared.
     pub fn set_head(&mut self, head: Verified<Head>, received_unix_ms: u64) {
         if self.epoch() != Some(head.epoch) {
-            (self.issued, self.conflict) = (Arc::default(), None);
+            self.issued = Arc::default();
+            self.conflict = None;
         }
+
         let issued = Arc::make_mut(&mut self.issued);
         issued.insert(head.seq, head.issued);
         if issued.len() > ISSUED_MAX {
             issued.pop_first();
         }
+
         Arc::make_mut(&mut self.received).record(head.position(), received_unix_ms);
         self.head = Some(head);
     }
@@ -94,7 +95,10 @@ impl KnownPublisher {
     /// Records a conflict between two heads. Ignores it if it belongs to another key
     /// epoch or does not supersede the known conflict.
     pub fn set_conflict(&mut self, conflict: Conflict) {
-        let replaces = (self.conflict.as_ref()).is_none_or(|known| conflict.supersedes(known));
+        let replaces = self
+            .conflict
+            .as_ref()
+            .is_none_or(|known| conflict.supersedes(known));
         if replaces && self.epoch() == Some(conflict.position().epoch) {
             self.conflict = Some(Arc::new(conflict));
         }
@@ -201,6 +205,7 @@ impl KnownPublisher {
             .split_once('-')
             .filter(|(office, _)| OFFICES.contains(office))
             .map(|(_, county)| county);
+
         let claim = self.claim();
         let names = [
             claim.name.to_owned(),
@@ -208,7 +213,9 @@ impl KnownPublisher {
             claim.full_name(),
             self.stable_slug(),
         ];
-        (names.iter().map(|name| text::slugify(name)))
+        names
+            .iter()
+            .map(|name| text::slugify(name))
             .any(|own| own == input || bare == Some(own.as_str()))
     }
 
@@ -222,13 +229,16 @@ impl KnownPublisher {
             let seconds = u64::try_from(midnight.as_second()).ok()?;
             Some(Timestamp::from_seconds(seconds))
         };
+
         let stated = || start_of(entry?.modified()?);
         let signed = self.issued.get(&rev).copied();
         let is_recovered = rev == 1 && self.epoch() > Some(FIRST_EPOCH);
-        let published = signed
-            .filter(|_| !is_recovered)
-            .or_else(stated)
-            .or(signed)
+        let claimed = if is_recovered {
+            stated().or(signed)
+        } else {
+            signed.or_else(stated)
+        };
+        let published = claimed
             .map(|claimed| self.corrected_time(rev, claimed))
             .or_else(|| self.last_signed())
             .unwrap_or_default();

@@ -32,11 +32,15 @@ pub(crate) fn anchor(role: AnchorRole, publisher: PublisherId, slug: &Slug) -> u
 /// Returns the index keys by which `entry` is looked up, except those of its funding.
 pub(crate) fn keys(entry: &Entry) -> Vec<String> {
     let repository = entry.asset().and_then(|asset| asset.repository());
-    let mut keys = Vec::from_iter(repository.and_then(source_key));
+    let mut keys: Vec<_> = repository.and_then(source_key).into_iter().collect();
+
     let is_over = matches!(entry.state(), Some(State::Discontinued | State::Closed));
-    if let Some(kind) = entry.kind().filter(|_| !is_over) {
+    if let Some(kind) = entry.kind()
+        && !is_over
+    {
         keys.extend(entry.tasks().map(|task| task_key(kind, task)));
-        let is_plan = entry.asset().and_then(|it| it.asset_type()) == Some(AssetType::Strategy);
+        let is_plan =
+            entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Strategy);
         if matches!(kind, Kind::Asset | Kind::Service) && !is_plan && entry.mirror().is_none() {
             keys.extend(entry.tasks().map(own_work_key));
         }

@@ -34,11 +34,11 @@ impl MembershipView {
     /// Computes the membership from `register`, which must have been built for `charter`.
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         let admission = register.admit();
-        let county = register.identity(&own).and_then(|it| it.ags());
+        let county = register.identity(&own).and_then(|profile| profile.ags());
         let is_ours = |id: &PublisherId| {
             let ags = register
                 .identity(id)
-                .and_then(|it| it.ags())
+                .and_then(|profile| profile.ags())
                 .filter(Ags::is_municipality);
             ags.is_some_and(|ags| Some(ags.county()) == county)
                 && admission.membership(id) != Membership::Blocked
@@ -47,6 +47,7 @@ impl MembershipView {
             .vouches_by(&own)
             .iter()
             .map(|vouch| vouch.publisher());
+
         Self {
             own,
             charter,

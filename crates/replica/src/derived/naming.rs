@@ -34,12 +34,18 @@ impl NamingError {
     pub fn ambiguous<'a>(candidates: impl Iterator<Item = &'a KnownPublisher> + Clone) -> Self {
         let forms: [fn(&KnownPublisher) -> String; 2] =
             [KnownPublisher::slug, KnownPublisher::slug_with_id];
-        let slugs = (forms.into_iter())
-            .map(|form| candidates.clone().map(form).collect::<BTreeSet<_>>())
-            .find(|slugs| slugs.len() == candidates.clone().count());
-        let ids = || (candidates.map(|known| known.identity.publisher().to_string())).collect();
+        for form in forms {
+            let slugs: BTreeSet<_> = candidates.clone().map(form).collect();
+            if slugs.len() == candidates.clone().count() {
+                return Self::Ambiguous {
+                    slugs: slugs.into_iter().collect(),
+                };
+            }
+        }
+
+        let ids = candidates.map(|known| known.identity.publisher().to_string());
         Self::Ambiguous {
-            slugs: slugs.map_or_else(ids, Vec::from_iter),
+            slugs: ids.collect(),
         }
     }
 }
@@ -62,13 +68,16 @@ impl MembershipView {
         {
             return Ok((*id, known));
         }
-        let (ags, slug) = (county::parse_ags(name), text::slugify(name));
+
+        let ags = county::parse_ags(name);
+        let slug = text::slugify(name);
         let found = self.find_preferring_members(derived, |known| {
-            ags.is_some() && known.identity.ags() == ags || has_slug(known, &slug)
+            (ags.is_some() && known.identity.ags() == ags) || has_slug(known, &slug)
         });
         if !found.is_empty() {
             return exactly_one(found);
         }
+
         match county::find(name) {
             Ok(county) => {
                 let claims = |known: &KnownPublisher| {

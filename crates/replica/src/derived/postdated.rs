@@ -24,11 +24,10 @@ impl Postdated {
     /// Returns `Some` if `head` was dated in the future when it was received. Returns `None`
     /// otherwise, or if the local clock is implausibly far in the past.
     pub(crate) fn from_head(head: &Head, received: Timestamp) -> Option<Self> {
-        let (epoch, seq) = (head.epoch, head.seq);
         let is_ahead = head.issued > received.plus(TOLERANCE_SECONDS);
         (is_ahead && received >= EARLIEST_PLAUSIBLE).then_some(Self {
-            epoch,
-            seq,
+            epoch: head.epoch,
+            seq: head.seq,
             received,
         })
     }

@@ -67,7 +67,6 @@ impl Recalls {
         let mut by_subject: BTreeMap<Subject, Vec<Arc<Recall>>> = BTreeMap::new();
         for recall in self.by_entry.values() {
             let subject = resolve(&recall.about);
-
             by_subject.entry(subject).or_default().push(recall.clone());
         }
         Self {

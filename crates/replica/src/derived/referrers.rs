@@ -28,7 +28,8 @@ pub struct Referrer {
 impl Referrer {
     /// Returns [`EntryRef::product`] of the reference to `subject`.
     pub(super) fn product_of(&self, subject: &Subject) -> Option<&ProductKey> {
-        self.named[self.about.iter().position(|it| it == subject)?].product()
+        let index = self.about.iter().position(|about| about == subject)?;
+        self.named[index].product()
     }
 
     /// Returns `None` if `entry` refers to nothing.
@@ -56,15 +57,19 @@ pub struct Referrers {
 impl Referrers {
     /// Sets or removes what `entry` refers to.
     pub(super) fn set(&mut self, entry: &Subject, referrer: Option<Referrer>) {
-        for subject in self.by_entry.remove(entry).iter().flat_map(|it| &it.about) {
-            let referrers = self.by_subject.entry(subject.clone()).or_default();
-            referrers.retain(|other| other.entry != *entry);
-            if referrers.is_empty() {
-                self.by_subject.remove(subject);
+        if let Some(previous) = self.by_entry.remove(entry) {
+            for subject in &previous.about {
+                let referrers = self.by_subject.entry(subject.clone()).or_default();
+                referrers.retain(|other| other.entry != *entry);
+                if referrers.is_empty() {
+                    self.by_subject.remove(subject);
+                }
             }
         }
+
         if let Some(referrer) = referrer.map(Arc::new) {
-            for subject in BTreeSet::from_iter(&referrer.about) {
+            let subjects: BTreeSet<_> = referrer.about.iter().collect();
+            for subject in subjects {
                 self.by_subject
                     .entry(subject.clone())
                     .or_default()
@@ -93,8 +98,8 @@ impl Referrers {
     pub fn named_by(&self, author: PublisherId) -> impl Iterator<Item = &EntryRef> {
         let own = self
             .all()
-            .filter(move |it| it.entry.0 == author && it.report_type.is_some());
-        own.flat_map(|it| &it.named)
+            .filter(move |referrer| referrer.entry.0 == author && referrer.report_type.is_some());
+        own.flat_map(|referrer| &referrer.named)
     }
 
     pub(super) fn all(&self) -> impl Iterator<Item = &Referrer> {

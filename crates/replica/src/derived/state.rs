@@ -77,8 +77,12 @@ impl Derived {
 
     /// Whether the catalogs have reached the total that a node can hold in memory.
     pub fn is_full(&self) -> bool {
-        let sizes = self.catalog_sizes().map(|(_, size)| size);
-        let (entries, bytes) = sizes.fold((0, 0), |sum, size| (sum.0 + size.0, sum.1 + size.1));
+        let mut entries = 0;
+        let mut bytes = 0;
+        for (_, (catalog_entries, catalog_bytes)) in self.catalog_sizes() {
+            entries += catalog_entries;
+            bytes += catalog_bytes;
+        }
         entries >= TOTAL_ENTRIES_MAX || bytes >= TOTAL_BYTES_MAX
     }
 
@@ -153,7 +157,9 @@ impl Derived {
     /// publisher has not agreed.
     fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
         self.succession.continuation_targets().map(|named| {
-            let publisher = (self.resolver()).current_identity(named.publisher(), named.ags());
+            let publisher = self
+                .resolver()
+                .current_identity(named.publisher(), named.ags());
             (publisher, named.slug().clone())
         })
     }
@@ -176,37 +182,49 @@ impl Derived {
         self.continued = continued;
         self.recalls = self.recalls.linked(|about| self.resolve(about));
 
-        let resolver = self.resolver();
-        let adoptions = self.adoptions.all().filter_map(|(indexed, adoption)| {
-            let (publisher, slug) = &adoption.target;
-            let (publisher, slug) = resolver.resolve(*publisher, adoption.target_ags, slug);
-            ((publisher, slug) != (indexed.0, &indexed.1))
-                .then(|| ((publisher, slug.clone()), adoption.clone()))
-        });
-        let adoptions: Vec<_> = adoptions.collect();
-        let referrers = self.referrers.all().filter_map(|referrer| {
-            let about = referrer.named.iter().map(|to| {
-                let (publisher, slug) = resolver.resolve(to.publisher(), to.ags(), to.slug());
-                (publisher, slug.clone())
-            });
-            let about = Vec::from_iter(about);
-            (about != referrer.about).then(|| Referrer {
-                about,
-                ..referrer.clone()
-            })
-        });
-        let referrers: Vec<_> = referrers.collect();
+        let adoptions = self.redirected_adoptions();
+        let referrers = self.redirected_referrers();
         for (subject, adoption) in adoptions {
             self.adoptions.insert(subject, adoption);
         }
         for referrer in referrers {
             self.referrers.set(&referrer.entry.clone(), Some(referrer));
         }
+
         if self.products.is_stale
             && let Some(membership) = self.succession.membership()
         {
             self.regroup(&membership);
         }
+    }
+
+    /// Returns the adoptions whose target now resolves to another entry, each with that entry.
+    fn redirected_adoptions(&self) -> Vec<(Subject, Adoption)> {
+        let resolver = self.resolver();
+        let mut redirected = Vec::new();
+        for (indexed, adoption) in self.adoptions.all() {
+            let (publisher, slug) = &adoption.target;
+            let (publisher, slug) = resolver.resolve(*publisher, adoption.target_ags, slug);
+            if (publisher, slug) != (indexed.0, &indexed.1) {
+                redirected.push(((publisher, slug.clone()), adoption.clone()));
+            }
+        }
+        redirected
+    }
+
+    /// Returns updated copies of the referrers whose references now resolve to other entries.
+    fn redirected_referrers(&self) -> Vec<Referrer> {
+        let mut redirected = Vec::new();
+        for referrer in self.referrers.all() {
+            let about: Vec<_> = referrer.named.iter().map(|to| self.resolve(to)).collect();
+            if about != referrer.about {
+                redirected.push(Referrer {
+                    about,
+                    ..referrer.clone()
+                });
+            }
+        }
+        redirected
     }
 
     /// Returns the users of `subject`, or of the product that it names: one adoption for each
@@ -242,14 +260,16 @@ impl Derived {
                 }
             }
         }
-        users.sort_by_cached_key(|(known, it)| {
+
+        // Each adopter's most informative adoption sorts first, and is the one that is kept.
+        users.sort_by_cached_key(|(known, adoption)| {
             let ags = known.identity.ags().map(|ags| ags.to_string());
-            let recency = Reverse((it.rev, it.modified));
+            let recency = Reverse((adoption.rev, adoption.modified));
             (
                 ags,
-                it.adopter,
-                !it.stage.is_in_use(),
-                it.amounts == Amounts::default(),
+                adoption.adopter,
+                !adoption.stage.is_in_use(),
+                adoption.amounts == Amounts::default(),
                 recency,
             )
         });
@@ -297,27 +317,33 @@ impl Derived {
         subject: &Subject,
         membership: &MembershipView,
     ) -> Vec<(&KnownPublisher, &Referrer)> {
-        let entries = self.products.entries(subject).iter();
-        let mut referrers = Vec::from_iter(entries.flat_map(|entry| {
-            let referrers = self.referrers.for_subject(entry);
-            referrers.filter(|it| it.product_of(entry) == self.products.key(entry))
-        }));
-        referrers.retain(|it| self.is_current(&it.entry, membership));
-        referrers.sort_by_key(|it| &it.entry);
+        let mut referrers = Vec::new();
+        for entry in self.products.entries(subject) {
+            for referrer in self.referrers.for_subject(entry) {
+                if referrer.product_of(entry) == self.products.key(entry)
+                    && self.is_current(&referrer.entry, membership)
+                {
+                    referrers.push(referrer);
+                }
+            }
+        }
+
+        referrers.sort_by_key(|referrer| &referrer.entry);
         referrers.dedup();
         referrers
             .into_iter()
-            .filter_map(|it| Some((self.publisher(&it.entry.0)?, it)))
+            .filter_map(|referrer| Some((self.publisher(&referrer.entry.0)?, referrer)))
             .collect()
     }
 
     /// Counts the counties and partners that have evaluated `subject`, other than its maker.
     pub fn evaluators(&self, subject: &Subject, membership: &MembershipView) -> usize {
         let mut referrers = self.referrers_of(subject, membership);
-        referrers.retain(|(known, it)| {
-            it.report_type == Some(ReportType::Evaluation) && !self.is_maker(known, subject)
+        referrers.retain(|(known, referrer)| {
+            referrer.report_type == Some(ReportType::Evaluation) && !self.is_maker(known, subject)
         });
-        BTreeSet::from_iter(referrers.iter().map(|(known, _)| known.voice())).len()
+        let voices: BTreeSet<_> = referrers.iter().map(|(known, _)| known.voice()).collect();
+        voices.len()
     }
 
     /// Whether `known` belongs to the county or partner that offers `subject`, or the entry that it
@@ -325,7 +351,7 @@ impl Derived {
     pub fn is_maker(&self, known: &KnownPublisher, subject: &Subject) -> bool {
         let is_offered_by = |id| {
             self.publisher(id)
-                .is_some_and(|it| it.voice() == known.voice())
+                .is_some_and(|publisher| publisher.voice() == known.voice())
         };
         let continued = self
             .succession
@@ -341,7 +367,8 @@ impl Derived {
         subject: &Subject,
         membership: &'a MembershipView,
     ) -> impl Iterator<Item = &'a Recall> + use<'a> {
-        let (publisher, recalls) = (subject.0, self.recalls.for_subject(subject));
+        let publisher = subject.0;
+        let recalls = self.recalls.for_subject(subject);
         recalls.iter().map(Arc::as_ref).filter(move |recall| {
             let entry = &recall.entry;
             !membership.blocks(entry)
@@ -356,8 +383,12 @@ fn by_county<'a>(
     users: &[(&'a KnownPublisher, &'a Adoption)],
     today: Date,
 ) -> Vec<(&'a KnownPublisher, &'a Adoption, AdoptionClass)> {
-    let counties = users.chunk_by(|a, b| a.0.voice() == b.0.voice());
-    let best = counties.filter_map(|users| users.iter().min_by_key(|(_, it)| it.class(today)));
+    let counties = users.chunk_by(|(a, _), (b, _)| a.voice() == b.voice());
+    let best = counties.filter_map(|users| {
+        users
+            .iter()
+            .min_by_key(|(_, adoption)| adoption.class(today))
+    });
     best.map(|&(known, adoption)| (known, adoption, adoption.class(today)))
         .collect()
 }

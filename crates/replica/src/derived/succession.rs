@@ -144,9 +144,9 @@ impl<'a> Resolver<'a> {
     ) -> (PublisherId, &'a Slug) {
         let mut current = (self.current_identity(publisher, ags), slug);
         let mut visited = Vec::new();
-        while let Some(next) = self
-            .continuation(current)
-            .filter(|_| visited.len() < STEPS_MAX && !visited.contains(&current))
+        while let Some(next) = self.continuation(current)
+            && visited.len() < STEPS_MAX
+            && !visited.contains(&current)
         {
             visited.push(current);
             current = next;
@@ -160,16 +160,17 @@ impl<'a> Resolver<'a> {
     ///
     /// `ags` supplies the AGS if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
-        let membership = self.succession.membership.as_ref();
-        if membership.is_none_or(|membership| membership.is_member_or_own(&publisher)) {
+        let Some(membership) = &self.succession.membership else {
+            return publisher;
+        };
+        if membership.is_member_or_own(&publisher) {
             return publisher;
         }
+
         let known = self.publishers.get(&publisher);
         known
             .map_or(ags, |known| known.identity.ags())
-            .filter(|ags| {
-                !ags.is_municipality() || membership.is_none_or(|it| !it.is_blocked(&publisher))
-            })
+            .filter(|ags| !ags.is_municipality() || !membership.is_blocked(&publisher))
             .and_then(|ags| self.only_member(ags))
             .unwrap_or(publisher)
     }
@@ -194,8 +195,9 @@ impl<'a> Resolver<'a> {
     /// Returns the entry that replaces `current` in the catalog of its publisher's successor, if
     /// any.
     fn continuation(self, current: (PublisherId, &Slug)) -> Option<(PublisherId, &'a Slug)> {
-        self.successors(current.0).find_map(|successor| {
-            let key = (successor, (current.0, current.1.clone()));
+        let (publisher, slug) = current;
+        self.successors(publisher).find_map(|successor| {
+            let key = (successor, (publisher, slug.clone()));
             Some((successor, self.succession.continuations.get(&key)?))
         })
     }

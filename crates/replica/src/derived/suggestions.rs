@@ -24,6 +24,16 @@ enum Similarity {
     Substring,
 }
 
+/// A possible suggestion. Candidates sort best first, by the fields in this order.
+#[derive(Eq, Ord, PartialEq, PartialOrd)]
+struct Candidate {
+    similarity: Option<Similarity>,
+    /// Whether the entry is outside the catalog that the input names.
+    is_elsewhere: bool,
+    slug_len: usize,
+    reference: String,
+}
+
 /// Suggests existing entries for a mistyped or incomplete reference.
 pub struct Suggester<'a> {
     pub reader: &'a Reader,
@@ -42,6 +52,7 @@ impl Suggester<'_> {
         ) {
             return failure;
         }
+
         let mut failure = failure.with_suggestions(self.references(input));
         if failure.code() == ErrorCode::NotFound && !input.contains('/') {
             failure = failure.detail("bare").with("typed", input);
@@ -49,7 +60,9 @@ impl Suggester<'_> {
                 .map(|(_, slug)| slug)
                 .unwrap_or_default();
             let end = format!("/{slug}");
-            let publishers: Vec<_> = (failure.suggestions().iter())
+            let publishers: Vec<_> = failure
+                .suggestions()
+                .iter()
                 .filter_map(|reference| reference.strip_suffix(&end))
                 .collect();
             if !publishers.is_empty() {
@@ -57,6 +70,7 @@ impl Suggester<'_> {
                 failure = failure.with("publishers", publishers);
             }
         }
+
         match split_reference(input) {
             Some((_, slug)) if !slug.is_empty() => failure.with("words", slug.replace('-', " ")),
             _ => failure,
@@ -68,6 +82,7 @@ impl Suggester<'_> {
         let Some((county, query)) = split_reference(input) else {
             return Vec::new();
         };
+
         let named = self.publisher(county.unwrap_or(&query));
         let mut publishers: Vec<_> = self
             .derived
@@ -76,7 +91,9 @@ impl Suggester<'_> {
             .filter(|(id, _)| self.membership.is_member_or_own(id))
             .collect();
         publishers.sort_by_key(|(id, _)| Some(**id) != named);
-        let (mut found, mut compared) = (Vec::new(), 0);
+
+        let mut found = Vec::new();
+        let mut compared = 0;
         for (id, known) in publishers {
             let is_named = Some(*id) == named;
             // A bare county name refers to the county's profile.
@@ -85,6 +102,7 @@ impl Suggester<'_> {
             } else {
                 &query
             };
+
             let leaves = if compared < COMPARED_MAX {
                 let similar = self.reader.leaves_matching(id, |slug| {
                     compared += 1;
@@ -92,38 +110,44 @@ impl Suggester<'_> {
                 });
                 similar.unwrap_or_default()
             } else {
-                Vec::from_iter(
-                    query
-                        .parse()
-                        .ok()
-                        .and_then(|slug| self.reader.leaf(id, &slug).ok()?),
-                )
+                let exact = query
+                    .parse()
+                    .ok()
+                    .and_then(|slug| self.reader.leaf(id, &slug).ok()?);
+                exact.into_iter().collect()
             };
+
             for leaf in leaves.iter().filter(|leaf| leaf.entry().is_some()) {
                 let slug = leaf.slug().as_str();
-                found.push((
-                    similarity(query, slug),
-                    !is_named,
-                    slug.len(),
-                    format!("{}/{slug}", known.slug()),
-                ));
+                found.push(Candidate {
+                    similarity: similarity(query, slug),
+                    is_elsewhere: !is_named,
+                    slug_len: slug.len(),
+                    reference: format!("{}/{slug}", known.slug()),
+                });
             }
         }
+
         found.sort();
         // If there is an exact match, similar names in other catalogs are noise.
-        if let Some(&(best @ Some(Similarity::Exact), best_is_elsewhere, ..)) = found.first() {
-            found.retain(|(similarity, is_elsewhere, ..)| {
+        if let Some(best) = found.first()
+            && best.similarity == Some(Similarity::Exact)
+        {
+            let best_is_elsewhere = best.is_elsewhere;
+            found.retain(|candidate| {
+                let is_exact = candidate.similarity == Some(Similarity::Exact);
                 if best_is_elsewhere {
-                    *similarity == best || !is_elsewhere
+                    is_exact || !candidate.is_elsewhere
                 } else {
-                    *similarity == best && !is_elsewhere
+                    is_exact && !candidate.is_elsewhere
                 }
             });
         }
+
         found
             .into_iter()
             .take(SUGGESTIONS_MAX)
-            .map(|(.., reference)| reference)
+            .map(|candidate| candidate.reference)
             .collect()
     }
 
@@ -158,6 +182,7 @@ fn similarity(query: &str, slug: &str) -> Option<Similarity> {
     if query.len() < 3 {
         return None;
     }
+
     let allowed = if query.len() < 8 { 1 } else { 2 };
     if query.len().abs_diff(slug.len()) <= allowed {
         let typos = strsim::osa_distance(query, slug);
@@ -165,6 +190,7 @@ fn similarity(query: &str, slug: &str) -> Option<Similarity> {
             return Some(Similarity::Typos(typos));
         }
     }
+
     if slug.starts_with(query) {
         return Some(Similarity::Prefix);
     }

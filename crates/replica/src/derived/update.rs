@@ -43,12 +43,14 @@ pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
         former,
         ..Derived::default()
     };
+
     let (publishers, mut relevant) = scan_in_parallel(reader)?;
     // Which recalls of a former member are loaded depends on the adoptions.
     relevant.sort_by_key(|(publisher, _)| derived.former.contains_key(publisher));
     for known in publishers {
         derived.publishers.insert(known.identity.publisher(), known);
     }
+
     for (publisher, leaves) in relevant {
         for leaf in leaves {
             let subject = (publisher, leaf.slug().clone());
@@ -77,8 +79,11 @@ fn scan_in_parallel(reader: &Reader) -> Result<(Vec<KnownPublisher>, RelevantLea
             .filter_map(|publisher| read_publisher(publisher, reader).transpose())
             .collect()
     };
+
     let threads = thread::available_parallelism().map_or(1, NonZero::get);
-    let threads = (threads.min(THREADS_MAX)).min(publishers.len() / PUBLISHERS_PER_THREAD_MIN);
+    let threads = threads
+        .min(THREADS_MAX)
+        .min(publishers.len() / PUBLISHERS_PER_THREAD_MIN);
     thread::scope(|scope| {
         // If a thread cannot be spawned, the others do its share.
         let spawn = |_| thread::Builder::new().spawn_scoped(scope, || catch_silently(work));
@@ -120,15 +125,19 @@ fn read_publisher(
     };
     let head = reader.head_with_identity(&identity).map_err(read_failure)?;
     let conflict = reader.conflict(&identity).map_err(read_failure)?;
+
     let history = reader
         .history(publisher, ISSUED_MAX)
         .map_err(read_failure)?;
     let epoch = head.as_ref().map(|head| head.epoch);
     // Oldest first, so that the higher-ranked head wins if two share a sequence number.
-    let issued = (history.iter().rev())
+    let issued = history
+        .iter()
+        .rev()
         .filter_map(|bytes| parse_head(bytes).ok())
         .filter(|head| Some(head.claims().epoch) == epoch)
         .map(|head| (head.claims().seq, head.claims().issued));
+
     let postdated = reader
         .peer_state(&Postdated::key(publisher))
         .map_err(read_failure)?;
@@ -160,12 +169,12 @@ fn affects_derived(kind: &str) -> bool {
 
 /// Whether a change to this entry may affect the derived state.
 fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
-    let is_indexed =
-        derived.adoptions.contains(subject) || derived.referrers.by_entry(subject).is_some();
-    let is_indexed = is_indexed || derived.products.key(subject).is_some();
-    let is_indexed = is_indexed || derived.recalls.contains(subject);
-    let is_indexed = is_indexed || derived.vouches.by_entry(subject).is_some();
-    let is_indexed = is_indexed || derived.succession.predecessors(&subject.0).next().is_some();
+    let is_indexed = derived.adoptions.contains(subject)
+        || derived.referrers.by_entry(subject).is_some()
+        || derived.products.key(subject).is_some()
+        || derived.recalls.contains(subject)
+        || derived.vouches.by_entry(subject).is_some()
+        || derived.succession.predecessors(&subject.0).next().is_some();
     kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
 }
 
@@ -179,6 +188,7 @@ fn update_statements(
     let Some(known) = derived.publisher(&subject.0).cloned() else {
         return Ok(());
     };
+
     let is_former = derived.former.contains_key(&subject.0);
     // Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
     let is_loaded = |(_, entry): &(&Leaf, Entry)| {
@@ -195,6 +205,7 @@ fn update_statements(
                 .and_then(|recall| recall.about())
                 .is_some_and(is_adopted)
     };
+
     // Admission must not depend on conformance, which varies between program versions.
     let vouch = live
         .as_ref()
@@ -202,44 +213,57 @@ fn update_statements(
     let vouch = vouch.and_then(|(_, entry)| Vouch::from_entry(entry));
     let found = live.and_then(|(leaf, entry)| Some((leaf, readable(&known, entry)?)));
     let found = found.filter(is_loaded);
-    if subject.1.as_str() == Kind::County.name() {
-        let county = found.as_ref().and_then(|(_, entry)| entry.county());
-        let lineage = county
-            .as_ref()
-            .map(Lineage::from_county)
-            .unwrap_or_default();
-        if derived.succession.set_lineage(subject.0, lineage) {
-            for leaf in reader.leaves(&subject.0).map_err(read_failure)? {
-                update_continues(&known, &(subject.0, leaf.slug().clone()), derived, reader)?;
-            }
-        }
-        let has_left = county.is_some_and(|county| county.left().is_some());
-        let confirmed_on = county.and_then(|county| county.confirmed_on());
+    let entry = found.as_ref().map(|(_, entry)| entry);
 
-        derived.publishers.entry(subject.0).and_modify(|known| {
-            known.confirmed_on = confirmed_on;
-            known.has_left = has_left;
-        });
+    if subject.1.as_str() == Kind::County.name() {
+        update_county(&known, subject.0, entry, derived, reader)?;
     }
     update_continues(&known, subject, derived, reader)?;
 
     derived.vouches.set(subject, vouch);
-    let recall = (found.as_ref()).and_then(|(_, entry)| Recall::from_entry(subject.0, entry));
-
+    let recall = entry.and_then(|entry| Recall::from_entry(subject.0, entry));
     derived.recalls.set(subject, recall);
-    let is_indexed = found
+    derived.products.set(subject, entry);
+
+    let adoption = found
         .as_ref()
         .and_then(|(leaf, entry)| Adoption::from_entry(subject.0, leaf.rev(), entry));
-    let entry = found.as_ref().map(|(_, entry)| entry);
-    derived.products.set(subject, entry);
-    match is_indexed {
+    match adoption {
         Some((about, adoption)) => derived.adoptions.insert(about, adoption),
         None => derived.adoptions.remove(subject),
     }
-    derived.referrers.set(
-        subject,
-        entry.and_then(|entry| Referrer::from_entry(subject, entry)),
-    );
+
+    let referrer = entry.and_then(|entry| Referrer::from_entry(subject, entry));
+    derived.referrers.set(subject, referrer);
+    Ok(())
+}
+
+/// Updates `derived` after the `county` entry of `publisher` has changed to `entry`.
+fn update_county(
+    known: &KnownPublisher,
+    publisher: PublisherId,
+    entry: Option<&Entry>,
+    derived: &mut Derived,
+    reader: &Reader,
+) -> Result<(), Failure> {
+    let county = entry.and_then(|entry| entry.county());
+    let lineage = county
+        .as_ref()
+        .map(Lineage::from_county)
+        .unwrap_or_default();
+    if derived.succession.set_lineage(publisher, lineage) {
+        // A `continues` field counts only while its publisher declares a predecessor.
+        for leaf in reader.leaves(&publisher).map_err(read_failure)? {
+            update_continues(known, &(publisher, leaf.slug().clone()), derived, reader)?;
+        }
+    }
+
+    let has_left = county.is_some_and(|county| county.left().is_some());
+    let confirmed_on = county.and_then(|county| county.confirmed_on());
+    derived.publishers.entry(publisher).and_modify(|known| {
+        known.confirmed_on = confirmed_on;
+        known.has_left = has_left;
+    });
     Ok(())
 }
 
@@ -279,13 +303,15 @@ pub(crate) fn update_entry(
         },
         None => None,
     };
+
     // Vouches never count as unsupported, because admission accepts vouches of any version.
     if is_member && !is_kind(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
         derived.unsupported.insert(subject.clone());
     } else {
         derived.unsupported.remove(subject);
     }
-    if is_needed || is_member && bytes.as_deref().is_some_and(may_be_linked) {
+
+    if is_needed || (is_member && bytes.as_deref().is_some_and(may_be_linked)) {
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
         update_statements(subject, leaf.zip(entry), derived, reader)
     } else {

@@ -15,18 +15,21 @@ pub fn is_version_range(name: &str) -> bool {
 
 /// Whether the version or version range `name` may include `version`. Returns `true` if in doubt.
 pub fn may_cover(name: &str, version: &str) -> bool {
-    let (name, version) = (normalise(name), normalise(version));
+    let name = normalise(name);
+    let version = normalise(version);
     let Some((low, high)) = range(&name) else {
         // Names of the same pattern, such as `r12` and `r13`, are different versions.
         let pattern = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
         return name == version || pattern(&name) != pattern(&version);
     };
+
     let exact = number(&version);
     let end = version.find(|c: char| !c.is_ascii_digit() && c != '.');
     let start = || number(version[..end?].trim_end_matches('.'));
     let Some(parts) = exact.clone().or_else(start) else {
         return true;
     };
+
     // Only the parts that both have are compared, so `2.1` covers `2.1.3`.
     let compare = |bound: &Number| {
         let common = parts.len().min(bound.len());
@@ -36,18 +39,18 @@ pub fn may_cover(name: &str, version: &str) -> bool {
         Included(low) | Excluded(low) => compare(low).is_ge(),
         Unbounded => true,
     };
-    is_above_low
-        && match &high {
-            Included(high) => compare(high).is_le(),
-            // `2.2.0-rc1` and `2` may both precede `2.2`.
-            Excluded(high) => match compare(high) {
-                Ordering::Equal => {
-                    exact.is_none() || high.iter().skip(parts.len()).any(|part| *part > 0)
-                }
-                order => order.is_lt(),
-            },
-            Unbounded => true,
-        }
+    let is_below_high = match &high {
+        Included(high) => compare(high).is_le(),
+        // `2.2.0-rc1` and `2` may both precede `2.2`.
+        Excluded(high) => match compare(high) {
+            Ordering::Equal => {
+                exact.is_none() || high.iter().skip(parts.len()).any(|part| *part > 0)
+            }
+            order => order.is_lt(),
+        },
+        Unbounded => true,
+    };
+    is_above_low && is_below_high
 }
 
 fn normalise(text: &str) -> String {
@@ -61,7 +64,9 @@ fn number(text: &str) -> Option<Number> {
     let text = text.trim_start_matches('v');
     let text = text.trim_end_matches(".x").trim_end_matches(".*");
     let separator = if text.contains('.') { '.' } else { '-' };
-    text.split(separator).map(|it| it.parse().ok()).collect()
+    text.split(separator)
+        .map(|part| part.parse().ok())
+        .collect()
 }
 
 fn range(name: &str) -> Option<Range> {
@@ -71,22 +76,25 @@ fn range(name: &str) -> Option<Range> {
     if let Some(high) = name.strip_prefix('<') {
         return Some((Unbounded, Excluded(number(high)?)));
     }
+
     let low = name.strip_prefix(">=").or(name.strip_prefix('>'));
     if let Some(low) = low.or(name.strip_suffix('+')) {
         return Some((Included(number(low)?), Unbounded));
     }
+
     if let Some((low, high)) = name.split_once("..").or(name.split_once('-'))
         && let (Some(low), Some(high)) = (number(low), number(high))
         && low <= high
     {
         return Some((Included(low), Included(high)));
     }
+
     let release = ["-rc", "-alpha", "-beta"].into_iter().find_map(|tag| {
         let (release, rest) = name.split_once(tag)?;
         let count = rest.trim_start_matches('.');
         count
             .bytes()
-            .all(|it| it.is_ascii_digit())
+            .all(|byte| byte.is_ascii_digit())
             .then_some(release)
     });
     let only = number(release.unwrap_or(name))?;

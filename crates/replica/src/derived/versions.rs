@@ -38,7 +38,8 @@ impl PrivateVersions {
 
     /// Replaces the file atomically and durably.
     pub fn save(&self, path: &Path) -> Result<(), Failure> {
-        let bytes = kreisnetz_canonical::encode(&Vec::from_iter(&self.0));
+        let rows: Vec<_> = self.0.iter().collect();
+        let bytes = kreisnetz_canonical::encode(&rows);
         replace(path, SECRET_MODE, &bytes)
     }
 
@@ -61,8 +62,11 @@ impl PrivateVersions {
     /// overrides the privately recorded one.
     pub fn of(&self, adoption: &Adoption) -> VersionInUse {
         let key = (adoption.adopter, adoption.slug.clone());
-        let private = self.get(&key, &adoption.target);
-        let private = private.filter(|_| adoption.pin().is_none());
+        let private = if adoption.pin().is_none() {
+            self.get(&key, &adoption.target)
+        } else {
+            None
+        };
         VersionInUse {
             pin: adoption.pin().or_else(|| private?.pin),
             name: adoption

@@ -22,15 +22,14 @@ impl Vouches {
         if self.by_entry(entry) == vouch.as_ref() {
             return;
         }
-        let vouches = Arc::make_mut(
-            Arc::make_mut(&mut self.by_author)
-                .entry(entry.0)
-                .or_default(),
-        );
+
+        let (author, slug) = entry;
+        let by_author = Arc::make_mut(&mut self.by_author);
+        let vouches = Arc::make_mut(by_author.entry(*author).or_default());
         match vouch {
-            Some(vouch) => drop(vouches.insert(entry.1.clone(), vouch)),
-            None => drop(vouches.remove(&entry.1)),
-        }
+            Some(vouch) => vouches.insert(slug.clone(), vouch),
+            None => vouches.remove(slug),
+        };
     }
 
     pub fn by_entry(&self, entry: &Subject) -> Option<&Vouch> {

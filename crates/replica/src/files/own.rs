@@ -64,18 +64,23 @@ impl OwnFiles {
             manifest: manifest.digest(),
         };
         let blobs: Vec<Blob> = manifest.files().iter().map(Blob::from).collect();
+
         let missing: u64 = blobs
             .iter()
             .filter(|blob| !self.store.is_complete(blob))
             .map(Blob::size)
             .sum();
-        (self.store.make_room(Purpose::Own, missing)).map_err(|error| room_failure(&error))?;
+        self.store
+            .make_room(Purpose::Own, missing)
+            .map_err(|error| room_failure(&error))?;
+
         // Hold the files first, so that garbage collection leaves them alone.
         let held = self
             .store
             .keep(&set, manifest, Purpose::REQUESTED)
             .and_then(|()| self.store.hold(&set.id(), &blobs));
         held.map_err(|error| write_failure(&error))?;
+
         for (file, blob) in manifest.files().iter().zip(&blobs) {
             if !self.store.is_complete(blob) {
                 self.store
@@ -86,6 +91,7 @@ impl OwnFiles {
                     })?;
             }
         }
+
         self.store
             .finish(&blobs)
             .map_err(|error| write_failure(&error))

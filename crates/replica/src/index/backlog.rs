@@ -48,7 +48,14 @@ struct Waiter {
 
 /// Handle to the changes that have not been indexed yet. Clones share the same state.
 #[derive(Clone, Default)]
-pub(crate) struct Backlog(Arc<(Mutex<State>, Condvar)>);
+pub(crate) struct Backlog(Arc<Shared>);
+
+#[derive(Default)]
+struct Shared {
+    state: Mutex<State>,
+    /// Wakes the index thread.
+    wake: Condvar,
+}
 
 #[derive(Default)]
 struct State {
@@ -87,12 +94,16 @@ pub(crate) enum Work {
 impl Backlog {
     /// Records that about `count` entries have changed in the store and in the derived state.
     pub(crate) fn record(&self, count: u64) {
-        if count > 0 {
-            let (mut state, now) = (self.lock(), Instant::now());
-            state.recorded += count;
-            state.arrivals = Some((state.arrivals.map_or(now, |(first, _)| first), now));
-            self.0.1.notify_one();
+        if count == 0 {
+            return;
         }
+
+        let mut state = self.lock();
+        let now = Instant::now();
+        let first = state.arrivals.map_or(now, |(first, _)| first);
+        state.recorded += count;
+        state.arrivals = Some((first, now));
+        self.0.wake.notify_one();
     }
 
     /// Returns the number of changes since startup.
@@ -110,7 +121,7 @@ impl Backlog {
                 upto,
                 callback,
             });
-            self.0.1.notify_one();
+            self.0.wake.notify_one();
         } else {
             callback();
         }
@@ -120,18 +131,19 @@ impl Backlog {
     pub(crate) fn set_indexed(&self, upto: u64, scope: Scope) {
         let mut state = self.lock();
         if scope == Scope::All {
-            (state.indexed, state.awaited_since) = (upto, None);
+            state.indexed = upto;
+            state.awaited_since = None;
         }
         let done = state
             .waiters
-            .extract_if(.., |it| it.upto <= upto && it.scope <= scope);
+            .extract_if(.., |waiter| waiter.upto <= upto && waiter.scope <= scope);
         done.for_each(|waiter| (waiter.callback)());
     }
 
     /// Asks the index thread to call `callback` between two tasks.
     pub(crate) fn ping(&self, callback: Callback) {
         self.lock().pings.push(callback);
-        self.0.1.notify_one();
+        self.0.wake.notify_one();
     }
 
     /// Waits briefly for the index, unless the backlog is large.
@@ -160,31 +172,34 @@ impl Backlog {
     /// Signals shutdown to the index thread.
     pub(crate) fn shut_down(&self) {
         self.lock().shutdown_at = Some(Instant::now());
-        self.0.1.notify_one();
+        self.0.wake.notify_one();
     }
 
     /// Reports a failed search, which causes the index to be reopened.
     pub(crate) fn report_search_error(&self, reason: &str) {
         self.lock().search_error = Some(reason.to_owned());
-        self.0.1.notify_one();
+        self.0.wake.notify_one();
     }
 
     /// Marks the index as unavailable and wakes all waiting callers. A `failure` is fatal.
     pub(crate) fn suspend(&self, failure: Option<Failure>) {
         let mut state = self.lock();
-        (state.suspended, state.failure) = (true, failure);
+        state.suspended = true;
+        state.failure = failure;
         state.wake_all();
     }
 
     /// Marks the index as available again.
     pub(crate) fn resume(&self) {
         let mut state = self.lock();
-        (state.suspended, state.search_error) = (false, None);
+        state.suspended = false;
+        state.search_error = None;
     }
 
     /// Sleeps for `time` while still responding to pings. Returns `false` on shutdown.
     pub(crate) fn sleep(&self, time: Duration) -> bool {
-        let (until, mut state) = (Instant::now() + time, self.lock());
+        let until = Instant::now() + time;
+        let mut state = self.lock();
         while state.shutdown_at.is_none() {
             state.pings.drain(..).for_each(|callback| callback());
             let remaining = until.saturating_duration_since(Instant::now());
@@ -233,11 +248,12 @@ impl Backlog {
                 state = self.wait(state, wait);
                 continue;
             }
+
             // Only a publication interrupts the work in progress.
             let is_urgent = state
                 .waiters
                 .iter()
-                .any(|it| it.scope == Scope::Own && it.upto > compared);
+                .any(|waiter| waiter.scope == Scope::Own && waiter.upto > compared);
             if compared < state.recorded && (is_urgent || !is_busy) {
                 state.arrivals = None;
                 return Work::Compare(state.recorded);
@@ -247,15 +263,14 @@ impl Backlog {
     }
 
     fn wait<'a>(&self, state: MutexGuard<'a, State>, time: Duration) -> MutexGuard<'a, State> {
-        let waited = self
-            .0
-            .1
-            .wait_timeout(state, time.min(Duration::from_hours(24)));
-        waited.unwrap_or_else(PoisonError::into_inner).0
+        let time = time.min(Duration::from_hours(24));
+        let waited = self.0.wake.wait_timeout(state, time);
+        let (state, _) = waited.unwrap_or_else(PoisonError::into_inner);
+        state
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
-        self.0.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -14,11 +14,13 @@ const LEFTOVERS_MAX: usize = 16;
 /// Replaces `folder` with an empty folder, even if another user owns its files.
 pub fn clear(folder: &Path) -> io::Result<()> {
     // An administrator may have symlinked the index to another disk. Keep it there.
-    let target = folder
-        .is_symlink()
-        .then(|| fs::canonicalize(folder).ok())
-        .flatten();
+    let target = if folder.is_symlink() {
+        fs::canonicalize(folder).ok()
+    } else {
+        None
+    };
     let folder = target.unwrap_or_else(|| folder.to_owned());
+
     let aside = unused_name(&folder)?;
     match fs::rename(&folder, &aside) {
         Ok(()) => {
@@ -31,6 +33,7 @@ pub fn clear(folder: &Path) -> io::Result<()> {
         // A mount point cannot be renamed, so empty it instead.
         Err(_) => return fs::read_dir(&folder)?.try_for_each(|entry| remove(&entry?.path())),
     }
+
     DirBuilder::new()
         .recursive(true)
         .mode(FOLDER_MODE)

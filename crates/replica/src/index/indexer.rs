@@ -75,6 +75,7 @@ impl Indexer {
                 }
                 Err(IndexError::Index(why)) => why,
             };
+
             let backoff = RETRY_MIN
                 .saturating_mul(1 << self.failures.min(16))
                 .min(RETRY_MAX);
@@ -87,6 +88,7 @@ impl Indexer {
             );
             self.view.send_modify(IndexView::mark_failed);
             self.backlog.suspend(None);
+
             if !self.backlog.sleep(backoff) {
                 return;
             }
@@ -106,12 +108,12 @@ impl Indexer {
             Some(updater) => (0, updater),
             None => (self.backlog.recorded(), self.open()?),
         };
-        let (mut purged_at, mut day) = (None, None);
+        let mut purged_at = None;
+        let mut day = None;
+
         loop {
-            match self
-                .backlog
-                .next(compared, updater.pending() > 0 || !updater.is_complete())
-            {
+            let is_busy = updater.pending() > 0 || !updater.is_complete();
+            match self.backlog.next(compared, is_busy) {
                 Work::Compare(upto) => {
                     self.with_context(|context| updater.compare(context))?;
                     compared = upto;
@@ -120,24 +122,24 @@ impl Indexer {
                 Work::Reopen(why) => return Err(IndexError::Index(why)),
                 Work::Shutdown => return Ok(()),
             }
+
             if self.with_context(|context| updater.step(context))? {
                 if !updater.has_own_pending() {
                     self.backlog.set_indexed(compared, Scope::Own);
                 }
                 continue;
             }
+
             if self.view.borrow().state() != IndexState::Complete {
                 tracing::info!(event = "index_complete", "search index rebuild complete");
                 self.view
                     .send_replace(IndexView::new(Some(&updater), self.backlog.clone()));
             }
             self.backlog.set_indexed(compared, Scope::All);
+
             let today = self.clock.today();
-            purge(
-                &mut updater,
-                &mut purged_at,
-                day.replace(today) != Some(today),
-            )?;
+            let is_new_day = day.replace(today) != Some(today);
+            purge(&mut updater, &mut purged_at, is_new_day)?;
             if updater.finish()? {
                 self.failures = 0;
             }
@@ -168,10 +170,12 @@ impl Indexer {
         &self,
         work: impl FnOnce(&IndexContext<'_>) -> Result<T, IndexError>,
     ) -> Result<T, IndexError> {
-        let (derived, membership) = (
-            self.derived.borrow().clone(),
-            self.membership.borrow().clone(),
-        );
+        // `derived` stays locked while the membership is read, so that both are from one moment.
+        let locked = self.derived.borrow();
+        let derived = Arc::clone(&*locked);
+        let membership = self.membership.borrow().clone();
+        drop(locked);
+
         work(&IndexContext {
             reader: &self.reader,
             derived: &derived,
@@ -198,6 +202,7 @@ fn purge(
         Leftovers::Erased | Leftovers::Replaced => is_new_day,
         Leftovers::Blocked => true,
     };
+
     if is_due {
         updater.purge()?;
         tracing::info!(

@@ -147,10 +147,10 @@ pub fn load_synonyms(index: &Path) -> Synonyms {
             return built_in;
         }
     };
+
     // With mixed encodings, fall back to lossy decoding so that only the affected lines are lost.
-    let (own, invalid) = Synonyms::parse(
-        &decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()),
-    );
+    let text = decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
+    let (own, invalid) = Synonyms::parse(&text);
     for invalid in invalid {
         tracing::warn!(file = %file.display(), line = invalid.line, reason = invalid.reason, "ignoring invalid line in the synonyms file");
     }
@@ -167,14 +167,13 @@ pub(crate) struct IndexContext<'a> {
 
 /// Returns a hash of all heads, which shows whether the index of a stopped node is up to date. Never 0.
 pub fn watermark(derived: &Derived) -> u64 {
-    let heads = derived
+    let roots: Vec<_> = derived
         .publishers
         .iter()
-        .filter(|(id, _)| !derived.former.contains_key(id));
-    hash(Vec::from_iter(heads.filter_map(|(id, known)| {
-        Some((id, known.head.as_ref()?.root))
-    })))
-    .max(1)
+        .filter(|(id, _)| !derived.former.contains_key(id))
+        .filter_map(|(id, known)| Some((id, known.head.as_ref()?.root)))
+        .collect();
+    hash(roots).max(1)
 }
 
 fn hash(value: impl Hash) -> u64 {
@@ -247,7 +246,7 @@ impl IndexUpdater {
     }
 
     pub(crate) fn has_own_pending(&self) -> bool {
-        self.outdated.last().is_some_and(|it| it.is_own)
+        self.outdated.last().is_some_and(|next| next.is_own)
     }
 
     pub(crate) const fn leftovers(&self) -> Leftovers {
@@ -256,9 +255,12 @@ impl IndexUpdater {
 
     /// Finds the documents that are missing, out of date or no longer wanted.
     pub(crate) fn compare(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
-        let (derived, membership) = (context.derived, context.membership);
+        let derived = context.derived;
+        let membership = context.membership;
         let mut contents = self.index.searcher().contents()?;
-        let (mut outdated, mut skipped) = (Vec::new(), HashSet::new());
+
+        let mut outdated = Vec::new();
+        let mut skipped = HashSet::new();
         for (publisher, known) in derived
             .publishers
             .iter()
@@ -272,19 +274,24 @@ impl IndexUpdater {
                     Content::Withdrawn { reason } if is_deletion(reason) => continue,
                     Content::Withdrawn { reason } if reason == RECALL => {
                         in_use(derived, membership.own, &subject)
-                            .and_then(|it| derived.versions.digest(it))
+                            .and_then(|adoption| derived.versions.digest(adoption))
                     }
                     Content::Withdrawn { .. } => None,
                     Content::Live { digest, .. } => Some(*digest),
                 };
+
                 let id = id_of(&subject);
                 contents.on_disk.remove(&id);
                 if content.is_none() || derived.is_continued(&subject) {
                     continue;
                 }
+
                 let targets = (
                     derived.adoptions.subject_of(&subject),
-                    derived.referrers.by_entry(&subject).map(|it| &it.about),
+                    derived
+                        .referrers
+                        .by_entry(&subject)
+                        .map(|referrer| &referrer.about),
                 );
                 let fingerprint = hash((
                     id,
@@ -297,6 +304,7 @@ impl IndexUpdater {
                 if contents.fingerprints.remove(&id) == Some(fingerprint) {
                     continue;
                 }
+
                 if self.skipped.contains(&fingerprint) {
                     skipped.insert(fingerprint);
                 } else {
@@ -309,7 +317,9 @@ impl IndexUpdater {
                 }
             }
         }
-        outdated.sort_by_key(|it| it.is_own);
+        outdated.sort_by_key(|entry| entry.is_own);
+
+        // What remains in `contents` belongs to no entry that is still wanted.
         let mut blocked = membership.charter.blocked_entries.iter();
         self.leftovers = if blocked.any(|subject| contents.on_disk.contains(&id_of(subject))) {
             Leftovers::Blocked
@@ -320,7 +330,9 @@ impl IndexUpdater {
         } else {
             Leftovers::None
         };
-        (self.outdated, self.skipped, self.compared) = (outdated, skipped, watermark(derived));
+        self.outdated = outdated;
+        self.skipped = skipped;
+        self.compared = watermark(derived);
         self.gone = contents.fingerprints.into_keys().collect();
         Ok(())
     }
@@ -330,16 +342,20 @@ impl IndexUpdater {
         if self.pending() == 0 && self.committed == self.compared {
             return Ok(false);
         }
-        let (mut taken, mut bytes) = (Vec::new(), 0);
+
+        let mut taken = Vec::new();
+        let mut bytes = 0;
         while bytes < STEP_BYTES
             && let Some(next) = self.outdated.pop()
         {
             bytes += next.bytes;
             taken.push(next);
         }
+
         let gone = std::mem::take(&mut self.gone);
         self.writer()?
-            .remove(taken.iter().map(|it| id_of(&it.subject)).chain(gone))?;
+            .remove(taken.iter().map(|entry| id_of(&entry.subject)).chain(gone))?;
+
         for Outdated {
             subject,
             fingerprint,
@@ -361,6 +377,7 @@ impl IndexUpdater {
             );
             self.writer()?.add(&document)?;
         }
+
         let has_more = !self.outdated.is_empty();
         let watermark = if has_more {
             self.committed
@@ -368,11 +385,12 @@ impl IndexUpdater {
             self.compared
         };
         let writer = self.writer()?;
-
         Failpoint::IndexCommit.during(|| writer.commit(watermark))?;
         self.committed = watermark;
-        self.outdated
-            .shrink_to(if has_more { usize::MAX } else { 0 });
+
+        if !has_more {
+            self.outdated.shrink_to_fit();
+        }
         Ok(has_more)
     }
 
@@ -386,12 +404,11 @@ impl IndexUpdater {
 
     /// Waits for merges and closes the writer. Returns whether it was open.
     pub(crate) fn finish(&mut self) -> Result<bool, IndexError> {
-        Ok(self
-            .writer
-            .take()
-            .map(Writer::finish)
-            .transpose()?
-            .is_some())
+        let Some(writer) = self.writer.take() else {
+            return Ok(false);
+        };
+        writer.finish()?;
+        Ok(true)
     }
 
     fn writer(&mut self) -> Result<&mut Writer, IndexError> {
@@ -436,7 +453,7 @@ fn indexable_entry<'a>(
         return Ok(None);
     };
     let found = match readable_entry(known, subject, context.reader)? {
-        Some((_, entry)) if entry.mirror().is_some_and(|it| it.is_delisted()) => None,
+        Some((_, entry)) if entry.mirror().is_some_and(|mirror| mirror.is_delisted()) => None,
         Some(found) => Some(found),
         None => recalled(
             context.reader,
@@ -449,9 +466,8 @@ fn indexable_entry<'a>(
 }
 
 fn adopters(subject: &Subject, context: &IndexContext<'_>) -> AdoptionSummary {
-    let mut adopters = AdoptionSummary::default();
-
-    let (derived, membership) = (context.derived, context.membership);
+    let derived = context.derived;
+    let membership = context.membership;
     // Counting the whole product for each of its entries would be quadratic.
     let is_represented = derived.products.lead(subject) != subject;
     let counted = if is_represented {
@@ -459,9 +475,13 @@ fn adopters(subject: &Subject, context: &IndexContext<'_>) -> AdoptionSummary {
     } else {
         derived.counted_adoptions(subject, membership, context.today)
     };
+
+    let mut adopters = AdoptionSummary::default();
     for (known, adoption, class) in counted {
         adopters.has_costs |= adoption.stage.is_in_use() && adoption.amounts != Amounts::default();
-        adopters.confirmed += u64::from(class == AdoptionClass::Confirmed);
+        if class == AdoptionClass::Confirmed {
+            adopters.confirmed += 1;
+        }
         adopters.has_unconfirmed |= class == AdoptionClass::Unconfirmed;
         if class != AdoptionClass::Ended {
             adopters.slugs.push(known.stable_slug());

@@ -50,6 +50,7 @@ impl Storage {
     /// with an error if the disk fails.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
         let (handle, queue) = StorageHandle::new(self.store.reader().clone(), self.own());
+
         let storage = handle.downgrade();
         let wake = move || {
             if let Some(storage) = storage.upgrade() {
@@ -63,6 +64,7 @@ impl Storage {
             .take()
             .map(|indexer| indexer.start(wake))
             .transpose()?;
+
         let log = tracing::dispatcher::get_default(Clone::clone);
         let thread = std::thread::Builder::new()
             .name(THREAD_NAME.to_owned())
@@ -71,6 +73,7 @@ impl Storage {
                 let backlog = self.backlog.clone();
                 let result = self.run(queue);
                 backlog.shut_down();
+
                 if index.is_some_and(|index| index.join().is_err()) {
                     tracing::error!(
                         event = "index_failed",
@@ -159,6 +162,7 @@ impl Storage {
         if batch.is_empty() {
             return ControlFlow::Continue(());
         }
+
         let stored = match Failpoint::Replication.during(|| batch.commit(&mut self.store)) {
             Ok(stored) => stored,
             Err((error, batch)) => {
@@ -167,6 +171,7 @@ impl Storage {
                 return ControlFlow::Break(failure);
             }
         };
+
         let catalogs = stored.catalogs().map(|checked| &checked.update);
         let mut applied = self.apply_stored(stored.identities(), catalogs);
         if stored.has_loser() {
@@ -185,12 +190,15 @@ impl Storage {
             .publisher(publisher)
             .is_some_and(is_bare)
             && !self.admission.is_referenced(publisher);
-        if is_removable
-            && self
-                .store
-                .remove_identity(publisher)
-                .map_err(|error| store::storage_failure(&error))?
-        {
+        if !is_removable {
+            return Ok(());
+        }
+
+        let is_removed = self
+            .store
+            .remove_identity(publisher)
+            .map_err(|error| store::storage_failure(&error))?;
+        if is_removed {
             self.derived
                 .send_modify(|derived| drop(Arc::make_mut(derived).publishers.remove(publisher)));
             self.admission.forget(publisher);
@@ -202,6 +210,7 @@ impl Storage {
     pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
         let before = self.membership.borrow().clone();
         let after = Arc::new(self.admission.view(before.own));
+
         if self
             .derived
             .borrow()
@@ -212,6 +221,7 @@ impl Storage {
         if before.admission != after.admission {
             self.modify_derived(|derived| derived.redirect(&after));
         }
+
         self.membership.send_replace(Arc::clone(&after));
         if before.admission != after.admission {
             admission::log_changes(&before.admission, &after.admission);
@@ -221,6 +231,7 @@ impl Storage {
         {
             self.backlog.record(1);
         }
+
         if self.apply_blocks()? {
             return self.readmit();
         }

@@ -103,12 +103,12 @@ impl Batch {
 
     /// Replies to all callers with a failure.
     pub(crate) fn fail(self, failure: &Failure) {
-        self.identities
-            .into_iter()
-            .for_each(|put| send_reply(put.reply, Err(failure.clone())));
-        self.puts
-            .into_iter()
-            .for_each(|put| send_reply(put.reply, StoreOutcome::Failed));
+        for put in self.identities {
+            send_reply(put.reply, Err(failure.clone()));
+        }
+        for put in self.puts {
+            send_reply(put.reply, StoreOutcome::Failed);
+        }
     }
 }
 

@@ -42,10 +42,12 @@ impl Storage {
     pub(super) fn sweep(&mut self, is_settled: bool) -> Result<Vec<PublisherId>, Failure> {
         let replaced = &mut self.erasure.replaced;
         replaced.retain(|(at, _)| at.elapsed() < REPLACED_FILE_GRACE);
+
         if self.apply_blocks()? {
             self.readmit()?;
         }
         self.update_former_members()?;
+
         if self.disk_space.can_write() {
             if std::mem::take(&mut self.erasure.has_changes) {
                 // A recovery may have restored an adopted version that a thief had erased.
@@ -55,6 +57,7 @@ impl Storage {
                 self.expire_former_members()?;
             }
         }
+
         let is_done = self.rewrite()? && !self.has_blocked();
         self.erasure.is_overdue.store(!is_done, Ordering::Relaxed);
         Ok(std::mem::take(&mut self.erasure.deleted))
@@ -66,10 +69,12 @@ impl Storage {
         if !self.has_blocked() || !self.disk_space.make_space() {
             return Ok(false);
         }
+
         let charter = Arc::clone(&self.membership.borrow().charter);
         let entries = self.store.block_entries(&charter.blocked_entries);
         let entries = entries.map_err(|error| storage_failure(&error))?;
         self.erasure.charter = Some(charter.digest());
+
         for (publisher, slug) in &entries {
             tracing::info!(event = "entry_blocked", %publisher, %slug, "deleted an entry blocked by the charter");
         }
@@ -85,7 +90,8 @@ impl Storage {
         identity: Option<&Identity>,
         update: &VerifiedUpdate,
     ) -> Option<StoreOutcome> {
-        let (head, derived) = (update.head(), self.derived.borrow());
+        let head = update.head();
+        let derived = self.derived.borrow();
         let known = derived.publisher(&head.publisher);
         // Only the number of live entries cannot be checked on the head.
         let class = identity
@@ -94,11 +100,12 @@ impl Storage {
         if class.is_some_and(|class| !CatalogLimits::of(class).allow(update.tree())) {
             return Some(StoreOutcome::BadCatalog);
         }
+
         let stored = derived.head(&head.publisher);
         let grows =
             stored.is_none_or(|stored| head.bytes > stored.bytes + GROWTH_WHEN_FULL_BYTES_MAX);
         let is_blocked = self.membership.borrow().blocks_catalog(&head.publisher);
-        (is_blocked || grows && derived.is_full()).then_some(StoreOutcome::Failed)
+        (is_blocked || (grows && derived.is_full())).then_some(StoreOutcome::Failed)
     }
 
     fn has_blocked(&self) -> bool {
@@ -111,28 +118,28 @@ impl Storage {
         let slugs = self.store.delete_catalog(publisher);
         let slugs = slugs.map_err(|error| storage_failure(&error))?;
         tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
-        let slugs = slugs.into_iter().flatten();
-        let subjects = Vec::from_iter(slugs.map(|slug| (*publisher, slug)));
 
+        let slugs = slugs.into_iter().flatten();
+        let subjects: Vec<_> = slugs.map(|slug| (*publisher, slug)).collect();
         self.erasure.deleted.push(*publisher);
         self.reload(&subjects, Some(publisher))
     }
 
     /// Unloads the catalogs of publishers that are no longer members, and loads those of readmitted ones.
     pub(super) fn update_former_members(&mut self) -> Result<(), Failure> {
-        let (derived, membership) = (
-            self.derived.borrow().clone(),
-            self.membership.borrow().clone(),
-        );
+        let derived = self.derived.borrow().clone();
+        let membership = self.membership.borrow().clone();
         let reloaded = &mut self.erasure.reloaded;
         reloaded.retain(|_, at| at.elapsed() < RELOADED_MIN);
-        let lapsed = catalogs(&derived)
+
+        let lapsed: Vec<_> = catalogs(&derived)
             .map(|(id, _)| *id)
-            .filter(|id| !membership.is_member_or_own(id) && !reloaded.contains_key(id));
-        let lapsed = Vec::from_iter(lapsed);
+            .filter(|id| !membership.is_member_or_own(id) && !reloaded.contains_key(id))
+            .collect();
         if lapsed.is_empty() && derived.former.is_empty() {
             return Ok(());
         }
+
         let (_, latest) = time_bounds(&derived, &membership, self.clock.now());
         let since = |id: &PublisherId| {
             derived
@@ -140,17 +147,20 @@ impl Storage {
                 .get(id)
                 .map_or(latest, |since| latest.min(*since))
         };
-        let former = BTreeMap::from_iter(lapsed.iter().map(|id| (*id, since(id))));
+        let former: BTreeMap<_, _> = lapsed.iter().map(|id| (*id, since(id))).collect();
         if former == *derived.former || !self.disk_space.can_write() {
             return Ok(());
         }
         self.store
             .set_former_members(&former)
             .map_err(|error| storage_failure(&error))?;
-        let [before, after] =
-            [&*derived.former, &former].map(|all| BTreeSet::from_iter(all.keys().copied()));
+
+        let before: BTreeSet<_> = derived.former.keys().copied().collect();
+        let after: BTreeSet<_> = former.keys().copied().collect();
         let readmitted = before.difference(&after).map(|id| (*id, Instant::now()));
-        reloaded.extend(readmitted.take(MUNICIPALITY_VOUCHES_MAX.saturating_sub(reloaded.len())));
+        let room = MUNICIPALITY_VOUCHES_MAX.saturating_sub(reloaded.len());
+        reloaded.extend(readmitted.take(room));
+
         let mut subjects = Vec::new();
         for publisher in before.symmetric_difference(&after) {
             let leaves = self
@@ -171,17 +181,25 @@ impl Storage {
         if derived.former.is_empty() {
             return Ok(());
         }
+
         let (earliest, _) = time_bounds(&derived, &self.membership.borrow(), self.clock.now());
         let is_low_on_space = self.disk_space.level() != SpaceLevel::Plenty;
         let day = |time: Timestamp| time.as_seconds() / DAY;
-        let (mut former, mut counts) = (Vec::from_iter(&*derived.former), BTreeMap::new());
+        let mut former: Vec<_> = derived.former.iter().collect();
         former.sort_by_key(|(_, since)| **since);
+
+        let mut counts = BTreeMap::new();
         for (publisher, since) in former {
-            let known = derived
+            let municipality = derived
                 .publisher(publisher)
-                .filter(|it| it.identity.class() == Class::Municipality);
-            let count = counts.entry(known.map(KnownPublisher::voice)).or_insert(0);
-            *count += usize::from(known.is_some());
+                .filter(|known| known.identity.class() == Class::Municipality);
+            let count = counts
+                .entry(municipality.map(KnownPublisher::voice))
+                .or_insert(0);
+            if municipality.is_some() {
+                *count += 1;
+            }
+
             if *count > MUNICIPALITY_VOUCHES_MAX {
                 self.delete_catalog(publisher, "too many former municipalities of one county")?;
             } else if day(earliest) >= day(*since) + FORMER_MEMBER_RETENTION_DAYS {
@@ -198,11 +216,14 @@ impl Storage {
         if !self.store.reader().needs_rewrite().map_err(read_failure)? {
             return Ok(true);
         }
-        let (start, path) = (Instant::now(), self.erasure.home.store());
+
+        let start = Instant::now();
+        let path = self.erasure.home.store();
         let was_overdue = self.erasure.is_overdue.load(Ordering::Relaxed);
         if start < self.erasure.rewrite_after {
             return Ok(!was_overdue);
         }
+
         let copied = self.prepare_rewrite().and_then(|()| {
             let copied = self.store.rewrite(&path);
             copied.map_err(|error| open_failure(&path, &error))
@@ -227,6 +248,7 @@ impl Storage {
                 false
             }
         };
+
         let pause = if is_done {
             self.erasure.rewrite_pause
         } else {
@@ -259,9 +281,11 @@ fn delete_store_leftovers(home: &Home) -> Result<(), Failure> {
     let failed = |error| io_failure(home.root(), &error);
     for file in fs::read_dir(home.root()).map_err(failed)? {
         let file = file.map_err(failed)?;
-        let (name, path) = (file.file_name(), file.path());
+        let path = file.path();
+        let name = file.file_name();
         let name = name.to_string_lossy();
-        if name.starts_with("store.damaged-") && name.ends_with(".redb") || path == unfinished {
+        let is_damaged_store = name.starts_with("store.damaged-") && name.ends_with(".redb");
+        if is_damaged_store || path == unfinished {
             fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
             tracing::warn!(event = "store_leftover_deleted", path = %path.display(), "an old store file was deleted, because it may contain blocked or erased entries");
         }
@@ -288,12 +312,16 @@ fn time_bounds(
         let members = others.filter(|(id, _)| membership.is_member_or_own(id));
         members.map(|(_, known)| known)
     };
+
     let confirmed = others().filter_map(KnownPublisher::last_signed).max();
-    let mut issued = Vec::from_iter(others().filter_map(|known| Some(known.head.as_ref()?.issued)));
+    let earliest = confirmed.map_or(Timestamp::from_seconds(0), |confirmed| confirmed.min(now));
+
+    let mut issued: Vec<_> = others()
+        .filter_map(|known| Some(known.head.as_ref()?.issued))
+        .collect();
     issued.sort_unstable();
     let second = issued.get(issued.len().saturating_sub(2));
-    (
-        confirmed.map_or(Timestamp::from_seconds(0), |confirmed| confirmed.min(now)),
-        second.map_or(now, |second| now.max(*second)),
-    )
+    let latest = second.map_or(now, |second| now.max(*second));
+
+    (earliest, latest)
 }

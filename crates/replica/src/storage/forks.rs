@@ -18,12 +18,15 @@ impl Storage {
         if !self.disk_space.make_space() {
             return Ok(StoreOutcome::Failed);
         }
-        let (head, is_partial) = (delta.head.clone(), delta.since != Since::Start);
+
+        let head = delta.head.clone();
+        let is_partial = delta.since != Since::Start;
         let known = self.foreign_count()?;
         let now = self.clock.now();
         let Some(signer) = &self.signer else {
             return Ok(StoreOutcome::Failed);
         };
+
         let repaired =
             Failpoint::Replication.during(|| repair(&mut self.store, signer, delta, now));
         let outcome = match repaired {
@@ -54,6 +57,7 @@ impl Storage {
                 StoreOutcome::Failed
             }
         };
+
         self.warn_if_foreign(&head, known)?;
         self.notify_forks();
         Ok(outcome)

@@ -59,13 +59,15 @@ impl ImportOutcome {
 impl Storage {
     /// Stores the parts of a bundle. Returns the outcome of each part, in order.
     pub(super) fn import(&mut self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
-        let (mut others, mut own) = (Vec::new(), Vec::new());
+        let mut others = Vec::new();
+        let mut own = Vec::new();
         for (index, part) in parts.into_iter().enumerate() {
             match part {
                 ImportPart::Catalog { identity, update } => others.push((identity, update)),
                 ImportPart::Own(delta) => own.push((index, delta)),
             }
         }
+
         let outcomes = self.write_all(&others);
         let mut outcomes = outcomes.map_err(|error| store::storage_failure(&error))?;
         let stored = others
@@ -77,6 +79,7 @@ impl Storage {
             stored.map(|((_, update), _)| update),
         )?;
         self.expire_losers()?;
+
         for (index, delta) in own {
             let outcome = match self.repair(*delta)? {
                 StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => {
@@ -97,11 +100,10 @@ impl Storage {
         &mut self,
         catalogs: &[(Arc<Identity>, VerifiedUpdate)],
     ) -> Result<Vec<ImportOutcome>, StorageError> {
-        let refused = Vec::from_iter(
-            catalogs
-                .iter()
-                .map(|(id, update)| self.refusal(Some(id), update).is_some()),
-        );
+        let refused: Vec<_> = catalogs
+            .iter()
+            .map(|(identity, update)| self.refusal(Some(identity), update).is_some())
+            .collect();
 
         let mut group = self.store.batch()?;
         let mut outcomes = Vec::new();
@@ -112,6 +114,7 @@ impl Storage {
                 ));
                 continue;
             }
+
             group.put_identity(identity)?;
             outcomes.push(match group.put(update, Base::UNKNOWN)? {
                 Ok(ApplyOutcome::Stored { .. }) => ImportOutcome::Stored(update.head().clone()),
@@ -122,6 +125,7 @@ impl Storage {
                 Err(Rejection::IdentityMissing) => ImportOutcome::Rejected("bad_identity"),
             });
         }
+
         group.commit()?;
         Ok(outcomes)
     }

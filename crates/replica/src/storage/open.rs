@@ -7,7 +7,6 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Signer;
-
 use tokio::sync::watch;
 
 use super::erasure_state::ErasureState;
@@ -66,17 +65,20 @@ pub fn open_with_lag(
         Some(home.read_signer(Arc::new(identity))?)
     };
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
+
     let mut derived = derive(store.reader())?;
     derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let admission = AdmissionTracker::new(charter, policy, &derived);
     let membership = Arc::new(admission.view(own));
     derived.mark_disputes(&membership.admission);
     derived.redirect(&membership);
+
     // Restore any missing pins. A pin can be missing after a crash between signing and pinning, or
     // if the adoption was recovered from the network.
     store
         .set_pinned(&pinned_versions(&derived, own))
         .map_err(|fault| store::storage_failure(&fault))?;
+
     let reader = store.reader().clone();
     let context = IndexContext {
         reader: &reader,
@@ -95,13 +97,14 @@ pub fn open_with_lag(
     };
     // The date or the local policy may have changed while the node was off.
     backlog.record(1 + updater.as_ref().map_or(0, IndexUpdater::pending) as u64);
+
     let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
     let (forks, forks_rx) = watch::channel(());
     let (derived, derived_rx) = watch::channel(Arc::new(derived));
     let (membership, membership_rx) = watch::channel(membership);
     let indexer = Indexer {
         folder: home.index(),
-        failures: u32::from(updater.is_none()),
+        failures: if updater.is_some() { 0 } else { 1 },
         updater,
         view,
         backlog: backlog.clone(),
@@ -111,7 +114,7 @@ pub fn open_with_lag(
         clock,
     };
 
-    let (counted_on, due) = (jiff::civil::Date::MIN, admission.subscribe());
+    let admission_rx = admission.subscribe();
     let mut storage = Storage {
         store,
         signer,
@@ -122,7 +125,7 @@ pub fn open_with_lag(
         membership,
         admission,
         clock,
-        counted_on,
+        counted_on: jiff::civil::Date::MIN,
         disk_space: DiskSpace::new(home),
         erasure: ErasureState::new(home),
         charter_file: home.charter(),
@@ -131,23 +134,20 @@ pub fn open_with_lag(
     };
     storage.expire_losers()?;
     storage.sweep(false)?;
-    let (files, is_erasure_overdue) = (storage.files.clone(), storage.erasure.is_overdue.clone());
     storage.warn_at_start()?;
-    let blobs = home.blobs().into();
-    Ok((
-        storage,
-        StoreView {
-            reader,
-            blobs,
-            index,
-            derived: derived_rx,
-            membership: membership_rx,
-            admission: due,
-            forks: forks_rx,
-            files,
-            is_erasure_overdue,
-        },
-    ))
+
+    let store_view = StoreView {
+        reader,
+        blobs: home.blobs().into(),
+        index,
+        derived: derived_rx,
+        membership: membership_rx,
+        admission: admission_rx,
+        forks: forks_rx,
+        files: storage.files.clone(),
+        is_erasure_overdue: storage.erasure.is_overdue.clone(),
+    };
+    Ok((storage, store_view))
 }
 
 /// Opens the index and brings it up to date. If it is more than `lag_max` changes behind the store,
@@ -162,14 +162,17 @@ fn open_index(
         // its replacement could not be written either.
         return Err(IndexError::Index("the disk is full".to_owned()));
     }
+
     let mut updater = IndexUpdater::open(folder)?;
     if !updater.is_current(context) {
         updater.compare(context)?;
     }
-    if updater.pending() > lag_max || updater.pending() > 0 && Failpoint::IndexCommit.is_paused() {
+
+    let pending = updater.pending();
+    if pending > lag_max || (pending > 0 && Failpoint::IndexCommit.is_paused()) {
         tracing::info!(
             event = "index_lags",
-            entries = updater.pending(),
+            entries = pending,
             "index is behind; catching up in the background"
         );
     } else {

@@ -52,10 +52,12 @@ impl Storage {
     ///
     /// Call this before signing, because an entry's publisher may replace it at any moment.
     pub fn pin_referenced(&mut self, changes: &[Change]) -> Result<(), Failure> {
-        let (derived, own) = (self.derived.borrow().clone(), self.own());
+        let derived = self.derived.borrow().clone();
+        let own = self.own();
         let mut private = PrivateVersions::clone(&derived.versions);
         let mut pinned = pinned_versions(&derived, own);
         let before = pinned.len();
+
         for change in changes {
             let key = (own, change.slug().clone());
             let entry = match change {
@@ -71,6 +73,7 @@ impl Storage {
             }
             pinned.extend(self.track_adoption(key, &entry, &mut private)?);
         }
+
         self.store_versions(private)?;
         if pinned.len() == before {
             return Ok(());
@@ -95,13 +98,15 @@ impl Storage {
             private.remove(&key);
             return Ok(about.and_then(version));
         };
+
         let target = (about.publisher(), about.slug().clone());
         let derived = self.derived.borrow().clone();
         let subject = derived.adoptions.subject_of(&key);
         let mut adoptions = subject
             .into_iter()
-            .flat_map(|it| derived.adoptions.for_subject(it));
-        let before = adoptions.find(|it| it.adopter == key.0 && it.target == target);
+            .flat_map(|subject| derived.adoptions.for_subject(subject));
+        let before = adoptions.find(|other| other.adopter == key.0 && other.target == target);
+
         let mut record = match (private.get(&key, &target), before) {
             (Some(record), _) => record.clone(),
             // If the record was lost, the current entry says nothing about the adopted one.
@@ -120,6 +125,7 @@ impl Storage {
         if adoption.as_ref().and_then(|view| view.version()).is_some() {
             record.name = None;
         }
+
         let pinned = version(&about.clone().with_pin(record.pin));
         private.set(key, target, record);
         Ok(pinned)
@@ -134,7 +140,8 @@ impl Storage {
         name: Option<String>,
     ) -> Result<(), Failure> {
         let mut private = PrivateVersions::clone(&self.derived.borrow().versions);
-        let (target, pin) = ((about.publisher(), about.slug().clone()), about.pin());
+        let target = (about.publisher(), about.slug().clone());
+        let pin = about.pin();
         private.set((self.own(), slug), target, VersionInUse { pin, name });
         self.store_versions(private)?;
         self.unpin_unreferenced()

@@ -102,6 +102,7 @@ impl Storage {
         if !self.disk_space.make_space() {
             return respond(reply, Err(ErrorCode::DiskFull.into()));
         }
+
         let derived = self.derived.borrow().clone();
         let own = self.own();
         let based_on = request.based_on;
@@ -115,17 +116,17 @@ impl Storage {
             return respond(reply, Err(failure));
         }
         if let Some(lost) = self.files.lost().first() {
-            return respond(
-                reply,
-                Err(Failure::new(ErrorCode::StoreDamaged)
-                    .detail("lost")
-                    .hint("lost")
-                    .with("path", lost.display())),
-            );
+            let failure = Failure::new(ErrorCode::StoreDamaged)
+                .detail("lost")
+                .hint("lost")
+                .with("path", lost.display());
+            return respond(reply, Err(failure));
         }
+
         if let Err(failure) = self.pin_referenced(&request.changes) {
             return respond_and_stop(reply, failure);
         }
+
         let publication = Publication {
             changes: request.changes,
             issued: self.clock.now(),

@@ -68,6 +68,7 @@ impl Storage {
             let known = derived.publishers.entry(identity.publisher());
             known.or_insert_with(|| KnownPublisher::new(identity));
         }
+
         let mut changes = 0;
         for update in stored {
             let publisher = update.head().publisher;
@@ -85,6 +86,7 @@ impl Storage {
             self.apply_update(update, &mut derived)?;
             changes += 1 + update.changed().len() + update.removed().len();
         }
+
         derived.relink();
         self.derived.send_replace(Arc::new(derived));
         self.admission
@@ -114,14 +116,17 @@ impl Storage {
                 reader,
             )?;
         }
+
         if let Some(known) = deleted.and_then(|id| derived.publishers.get_mut(id)) {
             Arc::make_mut(&mut derived.former).remove(&known.identity.publisher());
-            (known.head, known.conflict, known.issued) = (None, None, Arc::default());
+            known.head = None;
+            known.conflict = None;
+            known.issued = Arc::default();
         }
         derived.relink();
 
         self.derived.send_replace(Arc::new(derived));
-        let publishers = BTreeSet::from_iter(subjects.iter().map(|subject| subject.0));
+        let publishers: BTreeSet<_> = subjects.iter().map(|(publisher, _)| *publisher).collect();
         self.admission.update(&publishers, &self.derived.borrow());
         self.record_changes(1 + subjects.len());
         self.forks.send_replace(());
@@ -162,22 +167,25 @@ impl Storage {
 
     /// Applies a catalog update to `derived`.
     fn apply_update(&self, update: &VerifiedUpdate, derived: &mut Derived) -> Result<(), Failure> {
-        let (publisher, reader) = (update.head().publisher, self.store.reader());
+        let publisher = update.head().publisher;
+        let reader = self.store.reader();
         let blocked = reader
             .blocked_slugs(&publisher)
             .map_err(store::read_failure)?;
-        let changed = update.changed().iter();
-        let changed = changed.map(|leaf| {
-            (
-                leaf.slug(),
-                (!blocked.contains(leaf.slug())).then_some(leaf),
-            )
-        });
-        for (slug, leaf) in changed.chain(update.removed().iter().map(|slug| (slug, None))) {
-            let subject = (publisher, slug.clone());
-            update_entry(&subject, leaf, update.entries(), derived, reader)?;
-        }
 
+        for leaf in update.changed() {
+            let subject = (publisher, leaf.slug().clone());
+            let unblocked = if blocked.contains(leaf.slug()) {
+                None
+            } else {
+                Some(leaf)
+            };
+            update_entry(&subject, unblocked, update.entries(), derived, reader)?;
+        }
+        for slug in update.removed() {
+            let subject = (publisher, slug.clone());
+            update_entry(&subject, None, update.entries(), derived, reader)?;
+        }
         Ok(())
     }
 }

@@ -25,18 +25,22 @@ pub(crate) fn verify(reader: &Reader, delta: Delta) -> Result<VerifiedCatalog, B
     };
     let stored = reader.catalog(&publisher).map_err(unreadable)?;
     let blocked = reader.blocked_slugs(&publisher).map_err(unreadable)?;
+
     // Only the entries of the stored catalog may be left out. If any stored entry would do, a
     // publisher could find out which of its old versions this node has pinned.
     let current = LazyCell::new(|| {
         let entries = stored.tree().iter().filter_map(Leaf::entry);
-        BTreeSet::from_iter(entries.map(|(digest, _)| digest))
+        entries.map(|(digest, _)| digest).collect::<BTreeSet<_>>()
     });
     // Treat an unreadable entry as missing, so that another source is tried.
     let stored_entry = |digest: &_| {
-        current
-            .contains(digest)
-            .then(|| reader.entry(digest).ok()?)?
+        if current.contains(digest) {
+            reader.entry(digest).ok().flatten()
+        } else {
+            None
+        }
     };
+
     match delta.verify_excluding(stored.tree(), &blocked, stored_entry) {
         Ok(update) => Ok(VerifiedCatalog {
             update,

@@ -44,7 +44,7 @@ const TRUSTED_MODIFIER_LENGTHS: (usize, usize) = (7, 4);
 
 static LEXICON: LazyLock<FxHashSet<&str>> = LazyLock::new(|| {
     let long = thesaurus::all_words().filter(|word| word.len() >= THESAURUS_LETTERS_MIN);
-    let mut lexicon = FxHashSet::from_iter(long.chain(words::parts()));
+    let mut lexicon: FxHashSet<_> = long.chain(words::parts()).collect();
     for affix in AFFIXES {
         lexicon.remove(affix);
     }
@@ -73,25 +73,24 @@ pub(crate) fn cuts(word: &str) -> Vec<usize> {
 /// Returns the words within a compound: *bau*, *antrags*, *bauantrags* and so on.
 pub(crate) fn parts(word: &str) -> Vec<&str> {
     let bounds = [&[0], &cuts(word)[..], &[word.len()]].concat();
-    let starts = bounds.iter().enumerate();
-    starts
-        .flat_map(|(index, start)| {
-            bounds[index + 1..]
-                .iter()
-                .map(move |end| &word[*start..*end])
-        })
-        // *Patenschaft* is about *Paten*, but *Landschaft* is not about *Land*.
-        .flat_map(|part| {
-            [
-                Some(part),
-                part.split_once("schaft")
-                    .map(|it| it.0)
-                    .filter(|it| it.len() >= THESAURUS_LETTERS_MIN && is_known(it)),
-            ]
-        })
-        .flatten()
-        .filter(|part| (PART_LETTERS_MIN..word.len()).contains(&part.len()))
-        .collect()
+
+    let mut parts = Vec::new();
+    for (index, &start) in bounds.iter().enumerate() {
+        for &end in &bounds[index + 1..] {
+            let part = &word[start..end];
+            parts.push(part);
+            // *Patenschaft* is about *Paten*, but *Landschaft* is not about *Land*.
+            if let Some((base, _)) = part.split_once("schaft")
+                && base.len() >= THESAURUS_LETTERS_MIN
+                && is_known(base)
+            {
+                parts.push(base);
+            }
+        }
+    }
+
+    parts.retain(|part| (PART_LETTERS_MIN..word.len()).contains(&part.len()));
+    parts
 }
 
 fn is_splittable(word: &str) -> bool {
@@ -102,20 +101,22 @@ fn is_splittable(word: &str) -> bool {
 /// Returns the cuts with known words on both sides. Only the fewest parts count, which are then cut
 /// further: *Bürgerbeteiligung* does not contain *Burg*, *Erbe* and *Teilung*.
 fn certain_cuts(word: &str) -> Vec<usize> {
-    let (modifiers, heads) = (modifier_ends(word), head_starts(word));
+    let modifiers = modifier_ends(word);
+    let heads = head_starts(word);
     let parts = |cut: &usize| Some(modifiers.get(cut)? + heads.get(cut)?);
     let Some(fewest) = modifiers.keys().filter_map(parts).min() else {
         return Vec::new();
     };
     let ends = modifiers.keys().filter(|cut| parts(cut) == Some(fewest));
-    let (mut cuts, mut start) = (Vec::new(), 0);
+
+    let mut cuts = Vec::new();
+    let mut start = 0;
     for end in ends.copied().chain([word.len()]) {
-        cuts.extend(
-            certain_cuts(&word[start..end])
-                .into_iter()
-                .map(|cut| start + cut),
-        );
-        cuts.extend((end < word.len()).then_some(end));
+        let inner = certain_cuts(&word[start..end]);
+        cuts.extend(inner.into_iter().map(|cut| start + cut));
+        if end < word.len() {
+            cuts.push(end);
+        }
         start = end;
     }
     cuts
@@ -134,6 +135,7 @@ fn likely_cuts(word: &str) -> Vec<usize> {
         let (modifier, rest) = TRUSTED_MODIFIER_LENGTHS;
         cut >= modifier && word.len() - cut >= rest && is_plausible(&word[cut..])
     };
+
     if let Some(cut) = head_starts(word).into_keys().find(is_trusted_head) {
         let inner = certain_cuts(&word[cut..]).into_iter().map(|at| cut + at);
         [cut].into_iter().chain(inner).collect()
@@ -168,10 +170,9 @@ fn head_starts(word: &str) -> BTreeMap<usize, usize> {
         let after = starts
             .iter()
             .filter(|(end, _)| is_modifier(&word[start..**end]));
-        let counts = after
-            .map(|(_, count)| count + 1)
-            .chain(is_known(&word[start..]).then_some(1));
-        if let Some(count) = counts.min() {
+        if is_known(&word[start..]) {
+            starts.insert(start, 1);
+        } else if let Some(count) = after.map(|(_, count)| count + 1).min() {
             starts.insert(start, count);
         }
     }

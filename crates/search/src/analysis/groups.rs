@@ -54,6 +54,7 @@ impl Groups<'_> {
             {
                 self.offset = self.text.len() - after.len();
             }
+
             group.parts.push(start..self.offset);
             let mut rest = self.text[self.offset..].chars();
             match rest.next() {

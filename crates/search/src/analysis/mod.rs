@@ -70,9 +70,11 @@ impl Token {
 
     /// Returns the token's parts joined into one word, if possible.
     pub(crate) fn as_one_word(&self) -> Option<&Form> {
-        self.joined
-            .as_ref()
-            .or(self.parts.first().filter(|_| self.parts.len() == 1))
+        match (&self.joined, self.parts.as_slice()) {
+            (Some(joined), _) => Some(joined),
+            (None, [only]) => Some(only),
+            (None, _) => None,
+        }
     }
 }
 
@@ -103,31 +105,34 @@ pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
     };
     let capitals = Capitalization::from_text(&text);
     let language = language_of(&text).unwrap_or(Language::German);
-    let (mut position, mut end) = (0, 0);
-    let (mut groups, mut group) = (groups::split(&text), Group::default());
+
+    let mut position = 0;
+    let mut end = 0;
+    let mut groups = groups::split(&text);
+    let mut group = Group::default();
     while groups.read_into(&mut group) {
         if text[end..group.parts[0].start].contains(['.', ',', ';', ':', '!', '?', '\n']) {
             position += 1;
         }
-        if let Some(joined) = join(&text, &group).filter(|it| is_indexable(it)) {
-            visit(
-                &joined,
-                Place {
-                    position,
-                    may_be_compound: false,
-                },
-            );
+
+        if let Some(joined) = join(&text, &group)
+            && is_indexable(&joined)
+        {
+            let place = Place {
+                position,
+                may_be_compound: false,
+            };
+            visit(&joined, place);
         }
+
         for part in &group.parts {
             let raw = &text[part.clone()];
             if is_content_word(raw, language, capitals) {
-                visit(
-                    raw,
-                    Place {
-                        position,
-                        may_be_compound: language == Language::German,
-                    },
-                );
+                let place = Place {
+                    position,
+                    may_be_compound: language == Language::German,
+                };
+                visit(raw, place);
                 position += 1;
             }
             end = part.end;
@@ -169,6 +174,7 @@ pub(crate) fn tokenize_query(typed: &str) -> Vec<Token> {
             ' '
         });
     }
+
     let capitals = Capitalization::from_text(&text);
     let tokens = groups::split(&text).map(|group| Token {
         text: group
@@ -190,7 +196,7 @@ pub(crate) fn tokenize_query(typed: &str) -> Vec<Token> {
 fn analyze_form(raw: &str, capitals: Capitalization) -> Option<Form> {
     [Language::German, Language::English]
         .iter()
-        .all(|it| is_content_word(raw, *it, capitals))
+        .all(|language| is_content_word(raw, *language, capitals))
         .then(|| Form::new(raw))
 }
 

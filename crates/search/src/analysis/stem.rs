@@ -60,34 +60,35 @@ pub(crate) fn derivations(surface: &str) -> Vec<Word> {
     let mut forms = Vec::new();
     let plain = strip_inflection(surface);
     if let Some(base) = plain.strip_suffix("et").or(plain.strip_suffix('t')) {
-        let without_ge = [
-            "", "ab", "an", "auf", "aus", "ein", "mit", "nach", "um", "vor", "zu",
-        ]
-        .iter()
-        .find_map(|prefix| {
-            Some(format!(
-                "{prefix}{}",
-                base.strip_prefix(prefix)?.strip_prefix("ge")?
-            ))
-        });
+        let without_ge = strip_participle_ge(base);
         let base = without_ge.as_deref().unwrap_or(base);
         if base.len() >= 4 {
             forms.extend([format!("{base}en"), format!("{base}ung")]);
         }
     }
+
     for (ending, noun) in [
         ("en", "ung"),
         ("ern", "erung"),
         ("eln", "lung"),
         ("ieren", "ation"),
     ] {
-        forms.extend(
-            surface
-                .strip_suffix(ending)
-                .map(|base| format!("{base}{noun}")),
-        );
+        if let Some(base) = surface.strip_suffix(ending) {
+            forms.push(format!("{base}{noun}"));
+        }
     }
     words(forms, Language::German)
+}
+
+/// Removes the *ge* of a participle, which may follow a prefix: *abgesperr* becomes *absperr*.
+fn strip_participle_ge(base: &str) -> Option<String> {
+    let prefixes = [
+        "", "ab", "an", "auf", "aus", "ein", "mit", "nach", "um", "vor", "zu",
+    ];
+    prefixes.iter().find_map(|prefix| {
+        let rest = base.strip_prefix(prefix)?.strip_prefix("ge")?;
+        Some(format!("{prefix}{rest}"))
+    })
 }
 
 /// Strips the inflection from a normalized German word: *wohnungen* becomes *wohnung*.

@@ -53,22 +53,25 @@ static EQUIVALENTS: LazyLock<BTreeMap<String, Equivalents>> = LazyLock::new(|| {
     let lines = include_str!("../../words/related.txt")
         .lines()
         .filter_map(|line| line.split_once(" > "));
-    let official = BTreeSet::from_iter(
-        lines
-            .clone()
-            .flat_map(|(_, terms)| terms.split(", "))
-            .map(stem),
-    );
+    let official: BTreeSet<_> = lines
+        .clone()
+        .flat_map(|(_, terms)| terms.split(", "))
+        .map(stem)
+        .collect();
+
     for (everyday, terms) in lines {
-        let terms = Vec::from_iter(terms.split(", "));
+        let terms: Vec<_> = terms.split(", ").collect();
         for word in everyday.split(", ") {
             let known = all.entry(stem(word)).or_default();
             // A term has a meaning of its own, and a compound means more than one of its parts.
             let is_loose = official.contains(&stem(word))
                 || fold(word, Language::German).contains(&stem(terms[0]));
-            let (closest, loose) = terms.split_at(usize::from(!is_loose));
-            known.closest.extend(closest);
-            known.loose.extend(loose);
+            if is_loose {
+                known.loose.extend(&terms);
+            } else {
+                known.closest.push(terms[0]);
+                known.loose.extend(&terms[1..]);
+            }
             known.is_explained = true;
         }
         all.entry(stem(terms[0]))
@@ -101,8 +104,10 @@ pub(crate) fn similar_words(word: &Word) -> Vec<&'static str> {
             .collect();
         (!groups.is_empty()).then_some(groups)
     });
+
     let mut groups: Vec<_> = listed.take(1).flatten().collect();
     groups.sort_by_key(|group| group.len());
+
     let mut seen = BTreeSet::from([""]);
     let words = groups.into_iter().flat_map(|group| group.split(';'));
     words.filter(|word| seen.insert(word)).collect()

@@ -17,14 +17,19 @@ pub(super) fn build(publisher: PublisherId, entry: &Entry, derived: &Derived) ->
     let anchors = |role, references: Vec<EntryRef>| {
         references
             .into_iter()
-            .map(|references| derived.resolve(&references))
+            .map(|reference| derived.resolve(&reference))
             .map(move |(publisher, slug)| anchor(role, publisher, &slug))
     };
+
     let mut family = Family::default();
-    if let Some(about) = entry.adoption().and_then(|it| it.about().cloned()) {
+    if let Some(about) = entry
+        .adoption()
+        .and_then(|adoption| adoption.about().cloned())
+    {
         family.part_of.extend(anchors(Role::Entry, vec![about]));
         return family;
     }
+
     family.anchors.push(own(Role::Entry));
     let asset_type = entry.asset().and_then(|asset| asset.asset_type());
     match entry.kind() {

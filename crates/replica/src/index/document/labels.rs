@@ -11,8 +11,10 @@ use crate::derived::KnownPublisher;
 
 /// Builds an entry's search labels, such as its publisher, topics and licence.
 pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
-    let (name, slug) = (publisher.claim().name(), publisher.stable_slug());
+    let name = publisher.claim().name();
+    let slug = publisher.stable_slug();
     let ags = publisher.identity.ags().map(|ags| ags.to_string());
+
     let mut labels = Vec::new();
     if entry.mirror().is_none() {
         labels.extend([&*name, &slug]);
@@ -24,12 +26,9 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
             }
         }
     }
-    labels.extend(
-        entry
-            .kind()
-            .iter()
-            .flat_map(|kind| [kind.label("de"), kind.label("en")]),
-    );
+    if let Some(kind) = entry.kind() {
+        labels.extend([kind.label("de"), kind.label("en")]);
+    }
 
     let mut terms: Vec<_> = entry.topics().map(|topic| TOPIC.term(topic)).collect();
     let audience = entry
@@ -38,19 +37,16 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
         .flat_map(|body| body.texts("audience"));
     terms.extend(audience.map(|audience| AUDIENCE.term(audience)));
     let report_type = entry.report().and_then(|report| report.report_type());
-    terms.extend(report_type.map(|it| REPORT_TYPE.term(it.value())));
+    terms.extend(report_type.map(|value| REPORT_TYPE.term(value.value())));
     if let Some(asset) = entry.asset() {
         terms.extend(
             asset
                 .asset_type()
                 .map(|value| ASSET_TYPE.term(value.value())),
         );
-        labels.extend(
-            asset
-                .licence()
-                .into_iter()
-                .flat_map(|licence| [licence, licence_names(licence)]),
-        );
+        if let Some(licence) = asset.licence() {
+            labels.extend([licence, licence_names(licence)]);
+        }
     }
     labels.extend(
         terms
@@ -75,7 +71,8 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
                 .flat_map(|known| [known.term.de, known.synonyms]),
         );
     }
-    let programmes = Vec::from_iter(entry.funding());
+
+    let programmes: Vec<_> = entry.funding().collect();
     labels.extend(programmes.iter().map(|programme| programme.slug().as_str()));
     labels.join("\n")
 }
