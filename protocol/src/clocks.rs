@@ -93,6 +93,7 @@ impl<P: Clone + Ord> Clocks<P> {
             .filter_map(|peer| self.ahead_of(peer, now))
             .collect();
         ahead.sort_unstable();
+
         // With an even number of samples there are two medians. Pick the one closer to our clock,
         // since one wrong clock out of two proves nothing.
         let middle = ahead.len().saturating_sub(1) / 2..=ahead.len() / 2;

@@ -121,6 +121,7 @@ impl<P: Clone + Ord> Engine<P> {
         now: Moment,
     ) -> Self {
         knowledge.sort(|publisher| admission.membership(publisher).is_member());
+
         let mut engine = Self {
             now,
             outbox: VecDeque::new(),
@@ -160,6 +161,7 @@ impl<P: Clone + Ord> Engine<P> {
             entropy: ChaCha8Rng::seed_from_u64(config.seed),
             config,
         };
+
         engine.backoff.restore(backoff_states, now.millis);
         engine.restore_newcomers();
         engine.count_members();
@@ -172,6 +174,7 @@ impl<P: Clone + Ord> Engine<P> {
             millis: self.now.millis.max(now.millis),
             wall: now.wall,
         };
+
         match input {
             Input::Connected { peer, outbound } => self.connected(&peer, outbound),
             Input::Located { peer, block } => self.sessions.located(&peer, block, self.now.millis),
@@ -208,6 +211,7 @@ impl<P: Clone + Ord> Engine<P> {
             Input::Intake { is_open } => self.is_pulling_enabled = is_open,
             Input::DeadlineReached => self.expire(),
         }
+
         self.pump();
     }
 
@@ -286,15 +290,18 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn connected(&mut self, peer: &P, outbound: bool) {
         self.sessions.connected(peer, self.now.millis);
+
         // The new peer has missed our earlier announcements.
         self.self_announcements = 0;
         self.next_self_announcement = self
             .next_self_announcement
             .min(self.now.millis + SELF_ANNOUNCE_MS_MIN);
+
         self.clocks.plan(peer);
         for owner in self.owners.of(peer) {
             self.offers.restart(*owner, self.now.millis);
         }
+
         if outbound {
             self.syncing.dialled.insert(peer.clone());
             self.notify(peer);
@@ -320,7 +327,8 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn notify_all(&mut self) {
-        for peer in Vec::from_iter(self.sessions.peers().cloned()) {
+        let peers: Vec<P> = self.sessions.peers().cloned().collect();
+        for peer in peers {
             self.notify(&peer);
         }
     }
@@ -367,11 +375,10 @@ impl<P: Clone + Ord> Engine<P> {
     fn hello(&self) -> Hello {
         let frontier = &self.knowledge.frontier;
         let network = Hello::network_prefix(&self.config.network);
-        let (fingerprint, count) = (frontier.fingerprint(), frontier.len() as u64);
         Hello {
             network,
-            fingerprint,
-            count,
+            fingerprint: frontier.fingerprint(),
+            count: frontier.len() as u64,
             charter: self.charters.prefix(),
         }
     }
@@ -382,6 +389,7 @@ impl<P: Clone + Ord> Engine<P> {
             .sort(|publisher| admission.membership(publisher).is_member());
         self.newcomers
             .admitted(|publisher| admission.membership(publisher).is_member());
+
         let lapsed = self.admission.lapsed_in(&admission);
         let before = std::mem::replace(&mut self.admission, admission);
         for publisher in &lapsed {
@@ -389,6 +397,7 @@ impl<P: Clone + Ord> Engine<P> {
                 self.cancel_fetch(publisher);
             }
         }
+
         self.count_members();
         if is_grown {
             self.want_offered(|_, publisher| !before.membership(publisher).is_member());
@@ -452,17 +461,19 @@ impl<P: Clone + Ord> Engine<P> {
         {
             return;
         }
-        let not_before = not_before.max(self.intake.available_at_unverified(
-            &publisher,
-            target.epoch,
-            self.now.millis,
-        ));
+
+        let available_at =
+            self.intake
+                .available_at_unverified(&publisher, target.epoch, self.now.millis);
+        let not_before = not_before.max(available_at);
+
         self.make_room_for(publisher, peer);
         self.fetches
             .want(publisher, target, peer, not_before, by_gossip);
         if self.identity(&publisher).is_none() {
             self.fetches.need_identity(&publisher);
         }
+
         if not_before <= self.now.millis && !self.awaits_later_epoch(&publisher, target.epoch) {
             self.prefer_member(publisher, peer);
         }

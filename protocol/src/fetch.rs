@@ -115,8 +115,8 @@ impl<P: Ord + Clone> Fetches<P> {
         if !self.wants.contains_key(&publisher) && self.wants.len() >= WANTS_MAX {
             return false;
         }
-        let phase = Phase::Waiting;
-        let new = || Want {
+
+        let want = self.wants.entry(publisher).or_insert_with(|| Want {
             target,
             tries: 0,
             identity_first: false,
@@ -125,14 +125,15 @@ impl<P: Ord + Clone> Fetches<P> {
             by_gossip,
             guesses: BTreeSet::new(),
             failed: BTreeSet::new(),
-            phase,
-        };
-        let want = self.wants.entry(publisher).or_insert_with(new);
+            phase: Phase::Waiting,
+        });
         if target > want.target {
-            (want.target, want.tries) = (target, 0);
+            want.target = target;
+            want.tries = 0;
         }
         want.by_gossip &= by_gossip;
         want.guesses.remove(source);
+
         // Take the catalog out of its batch. Otherwise one silent peer could delay the updates of
         // many publishers.
         if by_gossip
@@ -142,8 +143,10 @@ impl<P: Ord + Clone> Fetches<P> {
             self.sources
                 .defer(&publisher, batch.first_frame_deadline(), Some(&batch.peer));
             self.sources.resume(&publisher);
-            (want.phase, want.alone) = (Phase::Waiting, true);
+            want.phase = Phase::Waiting;
+            want.alone = true;
         }
+
         let is_waiting = matches!(want.phase, Phase::Waiting);
         self.sources.add(publisher, source, not_before);
         self.orphans.remove(&publisher);
@@ -166,9 +169,12 @@ impl<P: Ord + Clone> Fetches<P> {
         if matches!(self.wants.get(&publisher)?.phase, Phase::Storing { .. }) {
             return None;
         }
+
         let request = self.end(&publisher).map(|sent| sent.id);
         let want = self.wants.get_mut(&publisher)?;
-        (want.phase, want.tries) = (Phase::Waiting, 0);
+        want.phase = Phase::Waiting;
+        want.tries = 0;
+
         self.sources.defer(&publisher, now + LATE_MS, None);
         for member in members {
             want.failed.remove(member);
@@ -176,6 +182,7 @@ impl<P: Ord + Clone> Fetches<P> {
                 want.guesses.insert(member.clone());
             }
         }
+
         self.orphans.remove(&publisher);
         self.wait(&publisher);
         request
@@ -251,15 +258,11 @@ impl<P: Ord + Clone> Fetches<P> {
     {
         // Urgent pulls are few, so they bypass the byte limit and the window.
         let is_full = self.bytes >= PULL_BYTES_IN_FLIGHT || !self.window.has_capacity();
-        if self.wants.is_empty()
-            || is_full
-                && !self
-                    .urgent
-                    .iter()
-                    .any(|publisher| self.wants.contains_key(publisher))
-        {
+        let is_wanted = |publisher: &PublisherId| self.wants.contains_key(publisher);
+        if self.wants.is_empty() || (is_full && !self.urgent.iter().any(is_wanted)) {
             return None;
         }
+
         self.adopt_orphans(now, peers.clone());
         for peer in peers.clone() {
             while let Some(publisher) = self.sources.take_urgent(&self.urgent, peer, now) {
@@ -268,6 +271,7 @@ impl<P: Ord + Clone> Fetches<P> {
                 }
             }
         }
+
         if is_full {
             return None;
         }
@@ -296,6 +300,7 @@ impl<P: Ord + Clone> Fetches<P> {
             return false;
         }
         drop(due);
+
         self.sources.release(peer, Reservation::Nothing);
         self.sources
             .defer(publisher, now + RETRY_MS_MIN, Some(peer));
@@ -373,7 +378,8 @@ impl<P: Ord + Clone> Fetches<P> {
 
     /// Records that a requested catalog has fully arrived and is now being stored.
     pub(crate) fn storing(&mut self, delta: &Delta) {
-        let (publisher, bytes) = (&delta.head.publisher, delta.head.bytes);
+        let publisher = &delta.head.publisher;
+        let bytes = delta.head.bytes;
         if let Some(sent) = self.end(publisher)
             && let Some(want) = self.wants.get_mut(publisher)
         {
@@ -391,12 +397,14 @@ impl<P: Ord + Clone> Fetches<P> {
     /// Records that `delta` has arrived from `peer` and is being stored. Returns `false` if the
     /// delta is not needed.
     pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta) -> bool {
-        let (publisher, bytes) = (&delta.head.publisher, delta.entry_bytes());
+        let publisher = &delta.head.publisher;
+        let bytes = delta.entry_bytes();
         let is_open =
             |want: &&mut Want<P>| matches!(want.phase, Phase::Waiting | Phase::Batched(_));
         let Some(want) = self.wants.get_mut(publisher).filter(is_open) else {
             return false;
         };
+
         want.phase = Phase::Storing {
             peer: peer.clone(),
             since: delta.since,
@@ -423,13 +431,15 @@ impl<P: Ord + Clone> Fetches<P> {
         let Some(want) = self.wants.get_mut(publisher) else {
             return (false, None);
         };
+
         let was_storing = release_stored(&mut want.phase, &mut self.bytes);
         let announce = !want.by_gossip && was_storing;
         let mut redundant = None;
         if want.target <= rank {
             redundant = self.drop_want(publisher);
         } else if was_storing {
-            (want.tries, want.full) = (0, false);
+            want.tries = 0;
+            want.full = false;
             self.wait(publisher);
         }
         (announce, redundant)
@@ -475,7 +485,9 @@ impl<P: Ord + Clone> Fetches<P> {
         else {
             return None;
         };
-        let (peer, was_full) = (peer.clone(), *since == Since::Start);
+        let peer = peer.clone();
+        let was_full = *since == Since::Start;
+
         // A small bogus message must not trigger a full download.
         want.full |= !is_small;
         want.alone = true;
@@ -524,9 +536,10 @@ impl<P: Ord + Clone> Fetches<P> {
 
     /// Returns the publishers whose catalog has recently failed to arrive several times.
     pub(crate) fn undelivered(&self, now: u64) -> impl Iterator<Item = PublisherId> {
-        let recent =
-            move |(id, at): (&PublisherId, &u64)| (now < at + UNDELIVERED_MS).then_some(*id);
-        self.undelivered.iter().filter_map(recent)
+        self.undelivered
+            .iter()
+            .filter(move |(_, failed_at)| now < **failed_at + UNDELIVERED_MS)
+            .map(|(publisher, _)| *publisher)
     }
 
     /// Returns the number of wanted catalogs.
@@ -559,11 +572,13 @@ impl<P: Ord + Clone> Fetches<P> {
             self.sources.remove(publisher, peer);
             return self.wait(publisher);
         }
+
         let wait = exponential(RETRY_MS_MIN, want.tries, RETRY_MS_MAX);
         want.tries += 1;
         if want.tries >= SYNC_TRIES_MAX {
             self.undelivered.insert(*publisher, now);
         }
+
         want.failed
             .retain(|failed| self.sources.of(publisher).any(|source| source == failed));
         want.failed.insert(peer.clone());
@@ -571,10 +586,16 @@ impl<P: Ord + Clone> Fetches<P> {
             .sources
             .of(publisher)
             .any(|source| !want.failed.contains(source));
-        if want.tries > TRIES_MAX + u32::from(has_untried) * SOURCES_MAX as u32 {
+        let tries_max = if has_untried {
+            TRIES_MAX + SOURCES_MAX as u32
+        } else {
+            TRIES_MAX
+        };
+        if want.tries > tries_max {
             self.drop_want(publisher);
             return;
         }
+
         // Retry the failed source last, but only slightly later than the others, since it may be
         // the only source.
         self.sources.defer(publisher, now + RETRY_MS_MIN, None);

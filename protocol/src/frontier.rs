@@ -69,25 +69,27 @@ impl Frontier {
         if held.is_some_and(|held| held.item.rank >= head.rank()) {
             return false;
         }
-        let conflict = held.filter(|held| held.head.epoch == head.epoch);
-        self.insert(Row::new(
-            head,
-            conflict.and_then(|held| held.conflict.clone()),
-        ));
+        let conflict = held
+            .filter(|held| held.head.epoch == head.epoch)
+            .and_then(|held| held.conflict.clone());
+        self.insert(Row::new(head, conflict));
         true
     }
 
     /// Records a conflict unless it is outdated. Returns whether it was recorded.
     pub(crate) fn keep_conflict(&mut self, conflict: &Conflict) -> bool {
-        let Some(row) = self.row(&conflict.publisher()).filter(|row| {
-            row.head.epoch == conflict.position().epoch
-                && row
-                    .conflict
-                    .as_ref()
-                    .is_none_or(|held| conflict.supersedes(held))
-        }) else {
+        let Some(row) = self.row(&conflict.publisher()) else {
             return false;
         };
+        let is_current = row.head.epoch == conflict.position().epoch
+            && row
+                .conflict
+                .as_ref()
+                .is_none_or(|held| conflict.supersedes(held));
+        if !is_current {
+            return false;
+        }
+
         self.insert(Row::new(
             Arc::clone(&row.head),
             Some(Arc::new(conflict.clone())),

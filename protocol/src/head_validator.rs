@@ -30,12 +30,15 @@ impl HeadValidator<'_> {
             claims: None,
             lower: None,
         })?;
-        let (publisher, rank) = (head.claims().publisher, head.rank());
+
+        let publisher = head.claims().publisher;
+        let rank = head.rank();
         let rejection = |reason, lower| Rejection {
             reason,
             claims: Some((publisher, rank)),
             lower,
         };
+
         let held = self.knowledge.head(&publisher).map(|held| held.rank());
         let head = self
             .check_claims(head.claims(), rank, held)
@@ -50,9 +53,12 @@ impl HeadValidator<'_> {
 
     /// Whether the node takes heads of `publisher`: it is a member, or our own with a catalog.
     pub(crate) fn accepts(&self, publisher: &PublisherId) -> bool {
-        self.admission.membership(publisher).is_member()
-            || (self.config.own.as_ref()).is_some_and(|own| own.claims().publisher == *publisher)
-                && self.knowledge.head(publisher).is_some()
+        if self.admission.membership(publisher).is_member() {
+            return true;
+        }
+        let own = self.config.own.as_ref();
+        let is_own = own.is_some_and(|own| own.claims().publisher == *publisher);
+        is_own && self.knowledge.head(publisher).is_some()
     }
 
     fn check_claims(&self, head: &Head, rank: Rank, held: Option<Rank>) -> Result<(), Reason> {

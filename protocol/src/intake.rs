@@ -65,6 +65,7 @@ impl Intake {
         } else {
             &mut quota.day
         };
+
         if day.ends <= now {
             *day = Day {
                 ends: now + DAY_MS,
@@ -91,19 +92,16 @@ impl Intake {
         epoch: u64,
         now: u64,
     ) -> u64 {
-        let quota = self
-            .quotas
-            .get(publisher)
-            .filter(|quota| epoch <= quota.epoch);
-        let day = quota.map(|quota| {
-            if epoch < quota.epoch {
-                quota.older_day
-            } else {
-                quota.day
-            }
-        });
-        let exhausted = day.filter(|day| day.bytes >= self.bytes_per_day);
-        exhausted.map_or(now, |day| day.ends.max(now))
+        let day = match self.quotas.get(publisher) {
+            Some(quota) if epoch < quota.epoch => quota.older_day,
+            Some(quota) if epoch == quota.epoch => quota.day,
+            _ => return now,
+        };
+        if day.bytes >= self.bytes_per_day {
+            day.ends.max(now)
+        } else {
+            now
+        }
     }
 
     fn quota(&mut self, publisher: PublisherId, epoch: u64, now: u64) -> &mut Quota {
@@ -116,10 +114,12 @@ impl Intake {
             older_day: Day::default(),
             renewals: Bucket::full(QUOTA_RENEWALS_PER_DAY, renewal_ms, now),
         });
+
         if epoch > quota.epoch {
             quota.epoch = epoch;
             if quota.renewals.take(now) == Taken::Yes {
-                (quota.heads, quota.older_day) = (heads, std::mem::take(&mut quota.day));
+                quota.heads = heads;
+                quota.older_day = std::mem::take(&mut quota.day);
             }
         }
         quota

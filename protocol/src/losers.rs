@@ -62,18 +62,21 @@ impl Offers {
     pub(crate) fn restart(&mut self, publisher: PublisherId, now: u64) {
         let range = (publisher, Digest::default())..=(publisher, Digest::from_bytes([u8::MAX; 32]));
         for (_, offer) in self.0.range_mut(range) {
-            (offer.tries, offer.due) = (0, now);
+            offer.tries = 0;
+            offer.due = now;
         }
     }
 
     pub(crate) fn take_due(&mut self, now: u64) -> Vec<(PublisherId, Digest)> {
-        let due = self.0.iter_mut().filter(|(_, offer)| offer.due <= now);
-        due.map(|(key, offer)| {
-            offer.due = now + exponential(OFFER_MS_MIN, offer.tries, DAY_MS);
-            offer.tries = offer.tries.saturating_add(1);
-            *key
-        })
-        .collect()
+        let mut due = Vec::new();
+        for (key, offer) in &mut self.0 {
+            if offer.due <= now {
+                offer.due = now + exponential(OFFER_MS_MIN, offer.tries, DAY_MS);
+                offer.tries = offer.tries.saturating_add(1);
+                due.push(*key);
+            }
+        }
+        due
     }
 
     pub(crate) fn deadline(&self) -> u64 {
@@ -119,8 +122,10 @@ impl<P: Clone + Eq> LoserPulls<P> {
     /// Removes and returns the next catalog to fetch. Returns `None` while another catalog is being
     /// merged.
     pub(crate) fn next(&mut self) -> Option<(P, Verified<Head>)> {
-        let is_idle = self.merging.is_none();
-        is_idle.then(|| self.queue.pop_front()).flatten()
+        if self.merging.is_some() {
+            return None;
+        }
+        self.queue.pop_front()
     }
 
     /// Removes a merged catalog from the queue.

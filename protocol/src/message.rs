@@ -305,7 +305,8 @@ fn deflate(change: &SmallDelta) -> Vec<u8> {
 }
 
 fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
-    let (mut decoder, mut plain) = (Decompress::new(false), Vec::with_capacity(CHANGE_BYTES_MAX));
+    let mut decoder = Decompress::new(false);
+    let mut plain = Vec::with_capacity(CHANGE_BYTES_MAX);
     match decoder.decompress_vec(bytes, &mut plain, FlushDecompress::Finish) {
         Ok(Status::StreamEnd) if decoder.total_in() == bytes.len() as u64 => {
             kreisnetz_canonical::decode_extensible(&plain, CHANGE_BYTES_MAX).map_err(malformed)

@@ -30,6 +30,7 @@ impl Newcomers {
         if self.pinned.contains(&publisher) {
             return None;
         }
+
         self.arrivals += 1;
         self.known.insert(
             publisher,
@@ -41,11 +42,13 @@ impl Newcomers {
         if self.known.len() <= STRANGERS_KNOWN_MAX {
             return None;
         }
+
         let mut blocks: BTreeMap<u64, usize> = BTreeMap::new();
         for arrival in self.known.values() {
             *blocks.entry(arrival.block).or_default() += 1;
         }
         let most = blocks.values().copied().max().unwrap_or_default();
+
         let candidates = self
             .known
             .iter()

@@ -57,10 +57,9 @@ impl ParkedRequests {
 
     /// Returns the publishers for which a parked request has timed out.
     pub(crate) fn overdue(&self, now: u64) -> Vec<PublisherId> {
-        let has_expired = |parked: &&Vec<Parked>| parked.iter().any(|parked| parked.until <= now);
         self.parked
             .iter()
-            .filter(|(_, parked)| has_expired(parked))
+            .filter(|(_, requests)| requests.iter().any(|request| request.until <= now))
             .map(|(publisher, _)| *publisher)
             .collect()
     }

@@ -59,22 +59,13 @@ impl Pull {
                 (Some(self), Progress::More)
             }
             Response::End => {
-                let Self {
-                    head,
-                    since,
-                    leaves,
-                    entries,
-                    ..
-                } = self;
-                (
-                    None,
-                    Progress::Complete(Box::new(Delta {
-                        head,
-                        since,
-                        leaves,
-                        entries,
-                    })),
-                )
+                let delta = Box::new(Delta {
+                    head: self.head,
+                    since: self.since,
+                    leaves: self.leaves,
+                    entries: self.entries,
+                });
+                (None, Progress::Complete(delta))
             }
             _ => (None, Progress::Invalid),
         }

@@ -168,8 +168,12 @@ impl<P: Clone + Eq> Requests<P> {
 
     /// Removes all requests to a peer, oldest first.
     pub(crate) fn remove_peer(&mut self, peer: &P) -> Vec<Pending<P>> {
-        let sent = self.pending.values().map(|pending| &pending.sent);
-        let ids = Vec::from_iter(sent.filter(|sent| sent.peer == *peer).map(|sent| sent.id));
+        let ids: Vec<RequestId> = self
+            .pending
+            .values()
+            .filter(|pending| pending.sent.peer == *peer)
+            .map(|pending| pending.sent.id)
+            .collect();
         ids.into_iter().filter_map(|id| self.remove(id)).collect()
     }
 

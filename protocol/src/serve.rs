@@ -104,8 +104,12 @@ impl DeltaFrames {
 
     /// Returns the remaining frames, including `End`.
     pub fn finish(mut self) -> Vec<Vec<u8>> {
-        let rest = (!self.pending.is_empty()).then(|| self.flush());
-        rest.into_iter().chain([Response::End.encode()]).collect()
+        let mut frames = Vec::new();
+        if !self.pending.is_empty() {
+            frames.push(self.flush());
+        }
+        frames.push(Response::End.encode());
+        frames
     }
 
     fn flush(&mut self) -> Vec<u8> {

@@ -38,6 +38,7 @@ impl SmallDelta {
             budget = budget.checked_sub(leaf.encode().len() as u64)?;
             budget = budget.checked_sub(leaf.entry().map_or(0, |(_, length)| length))?;
         }
+
         let live = leaves.iter().filter_map(Leaf::entry);
         Some(Self {
             head: ByteBuf::from(head.bytes()),

@@ -71,16 +71,11 @@ impl TransferRequest {
                 root,
                 size,
                 groups,
-            } => kreisnetz_canonical::encode(&(
-                kind::GROUPS,
-                (
-                    set,
-                    Digest::from_bytes(*root),
-                    size,
-                    groups.start,
-                    groups.end,
-                ),
-            )),
+            } => {
+                let root = Digest::from_bytes(*root);
+                let fields = (set, root, size, groups.start, groups.end);
+                kreisnetz_canonical::encode(&(kind::GROUPS, fields))
+            }
         }
     }
 

@@ -68,13 +68,10 @@ impl Window {
 
     /// Removes the overdue requests and shrinks the window.
     pub(crate) fn expire(&mut self, now: u64) {
-        while let Some(first) = self
-            .waiting
-            .first()
-            .copied()
-            .filter(|(late, _)| *late <= now)
+        while let Some(&(late, request)) = self.waiting.first()
+            && late <= now
         {
-            self.waiting.remove(&first);
+            self.waiting.remove(&(late, request));
             self.size = (self.size - self.size / 8).max(WINDOW_MIN * PARTS);
             self.is_starting = false;
         }

@@ -56,6 +56,7 @@ impl AcceptRate {
         } else {
             ARRIVAL_EVERY
         };
+
         let tat = &mut state.tat[carrier as usize];
         let next = (*tat).max(now) + every;
         let is_conforming = next - now <= ARRIVAL_BURST;

@@ -47,13 +47,16 @@ impl PeerAddresses {
         let is_new = addresses
             .iter()
             .any(|address| !self.iter().any(|known| known == address));
-        let before = self.by_source.remove(&source).unwrap_or_default();
-        let kept = before
-            .iter()
-            .filter(|known| source == AddressSource::ByHand && !addresses.contains(known));
+
+        let mut kept = self.by_source.remove(&source).unwrap_or_default();
+        if source == AddressSource::ByHand {
+            kept.retain(|known| !addresses.contains(known));
+        } else {
+            kept.clear();
+        }
         let updated: Vec<Multiaddr> = addresses
             .iter()
-            .chain(kept)
+            .chain(&kept)
             .take(ADDRESSES_PER_DIAL_MAX)
             .cloned()
             .collect();
@@ -87,16 +90,17 @@ impl PeerAddresses {
     pub(super) fn for_dial(&self, rules: &DialRules) -> Vec<Multiaddr> {
         let mut allowed = self.all();
         allowed.retain(|address| rules.check(address).is_ok());
-        if allowed
-            .iter()
-            .any(|address| !self.wrong_peer.contains(address))
-        {
-            allowed.retain(|address| !self.wrong_peer.contains(address));
+
+        let is_usable = |address: &Multiaddr| !self.wrong_peer.contains(address);
+        if allowed.iter().any(is_usable) {
+            allowed.retain(is_usable);
         }
+
         if allowed.len() > ADDRESSES_PER_DIAL_MAX {
-            let others = allowed.len() - 1;
-            allowed[1..]
-                .rotate_left(self.failed_dials.wrapping_mul(ADDRESSES_PER_DIAL_MAX - 1) % others);
+            // The best address is in every dial. The others take turns.
+            let others = &mut allowed[1..];
+            let tried = self.failed_dials.wrapping_mul(ADDRESSES_PER_DIAL_MAX - 1) % others.len();
+            others.rotate_left(tried);
             allowed.truncate(ADDRESSES_PER_DIAL_MAX);
         }
         allowed

@@ -8,10 +8,10 @@ const VERSION_BYTES_MAX: usize = 24;
 pub(crate) fn version_in(agent: &str) -> Option<&str> {
     let version = agent.strip_prefix("kreisnetz/1 ")?.split(' ').next()?;
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || ".-+".contains(c);
-    (version.len() <= VERSION_BYTES_MAX
+    let is_well_formed = version.len() <= VERSION_BYTES_MAX
         && version.starts_with(|c: char| c.is_ascii_digit())
-        && version.chars().all(is_allowed))
-    .then_some(version)
+        && version.chars().all(is_allowed);
+    is_well_formed.then_some(version)
 }
 
 #[cfg(test)]

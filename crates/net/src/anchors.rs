@@ -3,6 +3,7 @@
 //! Anchors are a few outbound connections that persist across restarts and are spread over address
 //! blocks. They keep an attacker who fills all inbound slots from eclipsing the node.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
@@ -49,10 +50,11 @@ pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
     ranked.sort_by_key(|candidate| {
         (
             !candidate.is_anchor,
-            u64::MAX - candidate.held_seconds,
+            Reverse(candidate.held_seconds),
             candidate.peer,
         )
     });
+
     let mut per_block: BTreeMap<IpAddr, usize> = BTreeMap::new();
     let mut anchors: Vec<PeerId> = Vec::new();
     for candidate in ranked {

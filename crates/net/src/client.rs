@@ -52,8 +52,9 @@ impl Client {
         let allowed = addresses
             .iter()
             .filter(|address| rules.check(address).is_ok());
+        let routes = allowed.flat_map(|address| rules.routes(address));
         let dials: Vec<_> = (0..)
-            .zip(allowed.flat_map(|address| rules.routes(address)))
+            .zip(routes)
             .map(|(index, address)| {
                 Box::pin(async move {
                     sleep(STAGGER * index).await;
@@ -64,7 +65,9 @@ impl Client {
         if dials.is_empty() {
             return Err(io::Error::other("no address may be dialled"));
         }
-        Ok(select_ok(dials).await?.0)
+
+        let (client, _) = select_ok(dials).await?;
+        Ok(client)
     }
 
     /// Returns the ID with which the remote node authenticated itself.
@@ -82,10 +85,12 @@ impl Client {
             key.public().into(),
             Config::with_tokio_executor().with_idle_connection_timeout(IDLE_CONNECTION),
         );
+
         let options = DialOpts::unknown_peer_id()
             .address(address)
             .allocate_new_port();
         swarm.dial(options.build()).map_err(io::Error::other)?;
+
         loop {
             match swarm.select_next_some().await {
                 SwarmEvent::ConnectionEstablished { peer_id: peer, .. } => {
@@ -115,6 +120,7 @@ impl Client {
                 frames::finish(&mut stream, deadline).await
             };
             self.drive(send).await.map_err(io::Error::other)?;
+
             match self.next_frame(&mut stream).await? {
                 Response::Busy(millis) => {
                     let wait = Duration::from_millis(millis).clamp(STAGGER, IDLE);

@@ -175,11 +175,13 @@ impl ConnectionLimits {
 
     /// Checks an inbound connection before its handshake.
     fn check_address(&mut self, remote: &Multiaddr) -> Result<(IpBlock, Carrier), Denied> {
-        let from = (IpBlock::of(remote), translate::carrier(remote));
-        let pending = || self.pending.values().flatten();
-        let of_carrier = pending().filter(|(_, carrier)| *carrier == from.1).count();
+        let block = IpBlock::of(remote);
+        let carrier = translate::carrier(remote);
         let is_exempt = self.is_exempt(remote);
-        let is_known = is_exempt || self.accept_rate.is_near_member(self.clock.now(), from.0);
+        let is_known = is_exempt || self.accept_rate.is_near_member(self.clock.now(), block);
+
+        let pending = || self.pending.values().flatten();
+        let of_carrier = pending().filter(|(_, other)| *other == carrier).count();
         let total_max = if is_known {
             PENDING_IN_MAX
         } else {
@@ -188,8 +190,11 @@ impl ConnectionLimits {
         check_limit(of_carrier, total_max, "handshakes").inspect_err(|_| {
             tracing::warn!(event = "handshakes_limited", peer = %remote, "too many handshakes; new connections are refused");
         })?;
+
         if !is_exempt {
-            let of_block = pending().filter(|other| **other == from).count();
+            let of_block = pending()
+                .filter(|other| **other == (block, carrier))
+                .count();
             let block_max = if of_carrier < PENDING_CROWDED {
                 PENDING_PER_BLOCK_MAX
             } else if is_known {
@@ -198,11 +203,11 @@ impl ConnectionLimits {
                 1
             };
             check_limit(of_block, block_max, "handshakes from one address")?;
-            if !self.accept_rate.take(self.clock.now(), from.0, from.1) {
+            if !self.accept_rate.take(self.clock.now(), block, carrier) {
                 return Err(Denied::TooMany("new connections from one address"));
             }
         }
-        Ok(from)
+        Ok((block, carrier))
     }
 
     /// Checks whether an authenticated peer may connect.
@@ -210,6 +215,7 @@ impl ConnectionLimits {
         if self.is_banned(peer) {
             return Err(Denied::Banned);
         }
+
         let connections = || self.connections.values();
         let of_peer = connections().filter(|other| other.peer == *peer).count();
         check_limit(
@@ -220,6 +226,7 @@ impl ConnectionLimits {
         if self.anchors.contains(peer) {
             return Ok(());
         }
+
         let same_direction = connections().filter(|other| other.is_inbound == is_inbound);
         let count = same_direction.count();
         if !is_inbound {
@@ -229,12 +236,13 @@ impl ConnectionLimits {
         if !self.members.contains(peer) {
             return Ok(());
         }
+
         let members_max = max - reserved_for_guests(max);
         if self.inbound_members() >= members_max {
-            let is_replaced = self.replace_member(*peer);
-            return is_replaced
-                .then_some(())
-                .ok_or(Denied::TooMany("connections"));
+            if !self.replace_member(*peer) {
+                return Err(Denied::TooMany("connections"));
+            }
+            return Ok(());
         }
         if count >= max {
             self.close_idlest_guest();
@@ -243,7 +251,10 @@ impl ConnectionLimits {
     }
 
     fn inbound_members(&self) -> usize {
-        let inbound = self.connections.values().filter(|it| it.is_inbound);
+        let inbound = self
+            .connections
+            .values()
+            .filter(|connection| connection.is_inbound);
         inbound.count() - self.guests().count()
     }
 
@@ -269,6 +280,7 @@ impl ConnectionLimits {
             peer: other.peer,
             since: other.since,
         });
+
         let evicted = self.eviction.evict_for(self.clock.now(), peer, taken);
         let member = evicted.and_then(|evicted| self.connections.remove_entry(&evicted));
         if let Some((evicted, member)) = member {
@@ -299,30 +311,34 @@ impl ConnectionLimits {
     /// Returns `None` if a slot is free, and fails if no connection may be closed.
     fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {
         let free = self.inbound_max.saturating_sub(self.inbound_members());
-        if self.guests().count() < free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX) {
+        let guests_max = free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX);
+        if self.guests().count() < guests_max {
             return Ok(None);
         }
+
         let mut blocks: BTreeMap<IpBlock, usize> = BTreeMap::new();
         for (_, guest) in self.guests() {
             *blocks.entry(guest.block).or_default() += 1;
         }
         let own = blocks.get(&newcomer).copied().unwrap_or_default();
         let max = blocks.values().copied().max().unwrap_or_default();
+
         // A guest from a block with no other guests always gets a slot. Otherwise an attacker with
         // 32 addresses could lock everybody out.
         let is_fair = own == 0 || max > own + 1;
         let now = self.clock.now();
-        self.guests()
-            .filter(|(_, guest)| {
-                if is_fair {
-                    blocks.get(&guest.block) == Some(&max)
-                } else {
-                    now.saturating_sub(guest.active) >= GUEST_IDLE
-                }
-            })
+        let evicted = if is_fair {
             // Evict the oldest guest, regardless of idle time. If idle time decided, attackers
             // could keep their connections active, and new guests would always be evicted first.
-            .min_by_key(|(_, guest)| if is_fair { guest.since } else { guest.active })
+            self.guests()
+                .filter(|(_, guest)| blocks.get(&guest.block) == Some(&max))
+                .min_by_key(|(_, guest)| guest.since)
+        } else {
+            self.guests()
+                .filter(|(_, guest)| now.saturating_sub(guest.active) >= GUEST_IDLE)
+                .min_by_key(|(_, guest)| guest.active)
+        };
+        evicted
             .map(|(id, _)| Some(*id))
             .ok_or(Denied::TooMany("guests"))
     }
@@ -339,6 +355,7 @@ impl ConnectionLimits {
         {
             self.close(guest.peer, CloseConnection::One(evicted));
         }
+
         let connection = Connection {
             peer,
             block,
@@ -364,7 +381,8 @@ impl ConnectionLimits {
 )]
 fn anonymous_bytes() -> Option<usize> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
-    let kib = status.split_once("RssAnon:")?.1.split_whitespace().next()?;
+    let (_, rest) = status.split_once("RssAnon:")?;
+    let kib = rest.split_whitespace().next()?;
     Some(kib.parse::<usize>().ok()? * 1024)
 }
 

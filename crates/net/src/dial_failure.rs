@@ -191,30 +191,14 @@ impl From<&io::Error> for DialFailure {
             }
             _ => {}
         }
+
         let mut cause: Option<&(dyn Error + 'static)> = error.get_ref().map(|inner| inner as _);
         while let Some(error) = cause {
             if let Some(error) = error.downcast_ref::<ProxyError>() {
-                return match error {
-                    ProxyError::Unreachable(_) | ProxyError::Broken(_) => {
-                        DialFailure::ProxyUnreachable
-                    }
-                    ProxyError::Password { .. } => DialFailure::ProxyPassword,
-                    ProxyError::Refused(_) => DialFailure::ProxyRefused,
-                    ProxyError::NotReached(_) => DialFailure::Unreachable,
-                };
+                return proxy_failure(error);
             }
             if let Some(error) = error.downcast_ref::<HttpsError>() {
-                return match error {
-                    HttpsError::Name(_) => DialFailure::UnknownName,
-                    HttpsError::Certificate { untrusted, .. } => match untrusted.fault {
-                        CertificateProblem::Time => DialFailure::CertificateDate,
-                        CertificateProblem::Name => DialFailure::CertificateName,
-                        CertificateProblem::Issuer | CertificateProblem::Other => {
-                            DialFailure::Certificate
-                        }
-                    },
-                    HttpsError::NoNode { .. } | HttpsError::Status(_) => DialFailure::NoNode,
-                };
+                return https_failure(error);
             }
             if let Some(error) = error.downcast_ref::<io::Error>() {
                 return Self::from(error);
@@ -222,6 +206,27 @@ impl From<&io::Error> for DialFailure {
             cause = error.source();
         }
         DialFailure::Broken
+    }
+}
+
+fn proxy_failure(error: &ProxyError) -> DialFailure {
+    match error {
+        ProxyError::Unreachable(_) | ProxyError::Broken(_) => DialFailure::ProxyUnreachable,
+        ProxyError::Password { .. } => DialFailure::ProxyPassword,
+        ProxyError::Refused(_) => DialFailure::ProxyRefused,
+        ProxyError::NotReached(_) => DialFailure::Unreachable,
+    }
+}
+
+fn https_failure(error: &HttpsError) -> DialFailure {
+    match error {
+        HttpsError::Name(_) => DialFailure::UnknownName,
+        HttpsError::Certificate { untrusted, .. } => match untrusted.fault {
+            CertificateProblem::Time => DialFailure::CertificateDate,
+            CertificateProblem::Name => DialFailure::CertificateName,
+            CertificateProblem::Issuer | CertificateProblem::Other => DialFailure::Certificate,
+        },
+        HttpsError::NoNode { .. } | HttpsError::Status(_) => DialFailure::NoNode,
     }
 }
 

@@ -231,6 +231,7 @@ pub fn socket_of(address: &Multiaddr) -> Result<SocketAddr, Refusal> {
     if address.iter().any(|part| part == Protocol::P2pCircuit) {
         return Err(Refusal::Circuit);
     }
+
     let mut parts = address.iter();
     let ip = match parts.next() {
         Some(Protocol::Ip4(ip)) => IpAddr::V4(ip),

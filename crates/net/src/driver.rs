@@ -144,7 +144,8 @@ pub struct Driver {
     /// Callers waiting for a file stream to open.
     opening_files: BTreeMap<OpenId, files::Waiting>,
     tasks: JoinSet<()>,
-    task_events: (mpsc::Sender<TaskEvent>, mpsc::Receiver<TaskEvent>),
+    task_sender: mpsc::Sender<TaskEvent>,
+    task_events: mpsc::Receiver<TaskEvent>,
     /// Requests whose stream is being opened.
     opening: BTreeMap<OpenId, (RequestId, Vec<u8>)>,
     /// Callers waiting for a sync stream to open, so that they can send their own request.
@@ -231,22 +232,21 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         wall: Clock::wall(),
     };
     let now = clocks.wall.now();
+
     let mut swarm = build(&settings.network, settings.memory.standing(now))?;
     swarm
         .behaviour_mut()
         .set_members(settings.owners.peers().copied().collect());
+
     let rules = dial_rules(&settings.network);
     let mut entropy = settings.entropy;
     let mut dialler = Dialler::new(*swarm.local_peer_id(), rules.clone(), clocks.waiting.now());
-    for (source, contacts) in settings
-        .memory
-        .addresses()
-        .into_iter()
-        .chain(settings.contacts)
-    {
+    let remembered = settings.memory.addresses();
+    for (source, contacts) in remembered.into_iter().chain(settings.contacts) {
         dialler.learn(source, contacts, &mut entropy);
     }
     dialler.restore_anchors(settings.memory.anchors());
+
     let (sender, commands) = mpsc::channel(COMMANDS_MAX);
     let (events, _) = broadcast::channel(EVENTS_MAX);
     let is_caught_up = watch::Sender::new(false);
@@ -255,8 +255,10 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         events: events.downgrade(),
         is_caught_up: is_caught_up.subscribe(),
     };
+
     let own = settings.engine.own.as_ref();
     let peers = PeerTable::new(own.map(|own| own.claims().publisher), &settings.owners);
+
     let mut engine = Engine::new(
         settings.engine,
         settings.admission,
@@ -272,6 +274,8 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     );
     let chain = settings.charter;
     engine.handle(clocks.moment(), Input::CharterChanged { chain });
+
+    let (task_sender, task_events) = mpsc::channel(TASK_EVENTS_MAX);
     let driver = Driver {
         engine,
         swarm,
@@ -295,7 +299,8 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         files: settings.files,
         opening_files: BTreeMap::new(),
         tasks: JoinSet::new(),
-        task_events: mpsc::channel(TASK_EVENTS_MAX),
+        task_sender,
+        task_events,
         opening: BTreeMap::new(),
         opening_direct: BTreeMap::new(),
         in_flight: BTreeMap::new(),
@@ -342,6 +347,7 @@ impl Driver {
         for peer in peers {
             let _ = self.swarm.disconnect_peer_id(peer);
         }
+
         let closing = async {
             while !self.connections.is_empty() {
                 if let SwarmEvent::ConnectionClosed {
@@ -371,7 +377,7 @@ impl Driver {
             command = self.commands.recv() => command.map_or(Step::Stop, Step::Command),
             () = sleep_until(deadline) => Step::Deadline,
             _ = tick.tick() => Step::Tick,
-            Some(event) = self.task_events.1.recv() => Step::Task(event),
+            Some(event) = self.task_events.recv() => Step::Task(event),
             Some(ended) = self.tasks.join_next() => Step::TaskEnded(ended),
             event = self.swarm.select_next_some() => Step::Swarm(Box::new(event)),
         }
@@ -402,6 +408,7 @@ impl Driver {
         if self.ticks.is_multiple_of(SCORES_EVERY) {
             self.swarm.behaviour_mut().refresh_scores();
         }
+
         for validation in self.verdicts.take_overdue(self.clocks.waiting.now()) {
             self.report_validation(&validation);
         }
@@ -421,6 +428,7 @@ impl Driver {
         for dead in self.connections.take_dead(self.clocks.waiting.now()) {
             self.swarm.close_connection(dead);
         }
+
         self.repeat_visits();
         self.end_visits();
         self.evict_unlisted_peer();
@@ -429,11 +437,11 @@ impl Driver {
 
     fn dial_due_peers(&mut self) {
         let now = self.clocks.waiting.now();
-        while let Some(dial) = {
-            let behaviour = self.swarm.behaviour();
-            self.dialler
-                .next(now, |peer| behaviour.limits.is_banned(peer))
-        } {
+        loop {
+            let limits = &self.swarm.behaviour().limits;
+            let Some(dial) = self.dialler.next(now, |peer| limits.is_banned(peer)) else {
+                break;
+            };
             if let Err(error) = self.dial(dial.peer, &dial.addresses) {
                 tracing::debug!(peer = %dial.peer, %error, "not dialled");
                 self.dial_ended(dial.peer, DialOutcome::from(&error));

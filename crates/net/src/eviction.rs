@@ -46,6 +46,7 @@ impl Eviction {
         taken: impl Iterator<Item = InboundConnection<C>>,
     ) -> Option<C> {
         self.0.retain(|_, last| !last.is_expired(now));
+
         let evicted = match self.0.get(&peer) {
             Some(Outcome::Rejected(at)) if RETRY_WINDOW.contains(&now.saturating_sub(*at)) => taken
                 .filter(|inbound| !matches!(self.0.get(&inbound.peer), Some(Outcome::Admitted(_))))
@@ -54,6 +55,7 @@ impl Eviction {
             Some(_) => return None,
             None => None,
         };
+
         let last = match evicted {
             Some(_) => Outcome::Admitted(now),
             None => Outcome::Rejected(now),

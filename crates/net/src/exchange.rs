@@ -69,12 +69,10 @@ async fn exchange(
     let deadline = Instant::now() + Duration::from_millis(REQUEST_MS_MAX);
     frames::write(stream, bytes, REQUEST_BYTES_MAX, idle(deadline)).await?;
     frames::finish(stream, idle(deadline)).await?;
+
     while let Some(frame) = frames::read(stream, FRAME_BYTES_MAX, idle(deadline)).await? {
-        if events
-            .send(TaskEvent::Received { request, frame })
-            .await
-            .is_err()
-        {
+        let received = TaskEvent::Received { request, frame };
+        if events.send(received).await.is_err() {
             break;
         }
     }

@@ -71,6 +71,7 @@ where
         return Err(too_large());
     }
     let length = u32::try_from(frame.len()).map_err(|_| too_large())?;
+
     let writing = async {
         stream.write_all(&length.to_be_bytes()).await?;
         stream.write_all(frame).await?;
@@ -121,6 +122,7 @@ where
     if bytes > limit {
         return Err(FrameError::TooLarge { bytes, limit });
     }
+
     let mut frame = Vec::new();
     while frame.len() < bytes {
         let held = frame.len();
@@ -145,9 +147,8 @@ where
         .read_exact(&mut length[1..])
         .await
         .map_err(truncated)?;
-    Ok(Some(
-        usize::try_from(u32::from_be_bytes(length)).unwrap_or(usize::MAX),
-    ))
+    let length = u32::from_be_bytes(length);
+    Ok(Some(usize::try_from(length).unwrap_or(usize::MAX)))
 }
 
 fn truncated(error: io::Error) -> FrameError {

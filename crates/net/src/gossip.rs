@@ -97,7 +97,8 @@ pub fn build(topic: &Topic) -> Result<Gossip, GossipError> {
 
 /// Returns the message ID: the first 20 bytes of SHA-256 over topic and data.
 pub fn message_id(topic: &TopicHash, data: &[u8]) -> MessageId {
-    MessageId::new(&Digest::of_parts(&[topic.as_str().as_bytes(), data]).as_bytes()[..ID_BYTES])
+    let digest = Digest::of_parts(&[topic.as_str().as_bytes(), data]);
+    MessageId::new(&digest.as_bytes()[..ID_BYTES])
 }
 
 fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError> {

@@ -285,9 +285,12 @@ impl NetworkHandle {
         heads: Vec<Verified<Head>>,
         identities: Vec<Arc<Identity>>,
     ) -> Result<(), NetworkStopped> {
-        let identities = (identities.into_iter()).map(|identity| Input::IdentityAdded { identity });
+        let identities = identities
+            .into_iter()
+            .map(|identity| Input::IdentityAdded { identity });
         let heads = heads.into_iter().map(|head| Input::Imported { head });
-        self.feed(Vec::from_iter(identities.chain(heads))).await
+        let inputs: Vec<_> = identities.chain(heads).collect();
+        self.feed(inputs).await
     }
 
     /// Sets the charter offered to peers. It must already be persisted.

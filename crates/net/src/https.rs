@@ -79,6 +79,7 @@ async fn gather(pipe: &mut (impl AsyncRead + Unpin), kept: &mut BytesMut) -> io:
             return Ok(false);
         }
     }
+
     let end = Instant::now() + FILLED;
     while kept.len() < BODY_MAX {
         kept.reserve(PIPE_BYTES);

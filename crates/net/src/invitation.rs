@@ -67,7 +67,9 @@ impl Invitation {
     pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
         let rules = DialRules::default();
         let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
-        let is_public_network = (charter.trustees.iter())
+        let is_public_network = charter
+            .trustees
+            .iter()
             .flat_map(|trustee| &trustee.addresses)
             .filter_map(|address| Contact::parse(address).ok())
             .any(|contact| contact.addresses().iter().any(is_public));
@@ -75,20 +77,21 @@ impl Invitation {
             let is_dialable = matches!(rules.check(address), Ok(()) | Err(Refusal::NotPublic(_)));
             is_public(address) || (is_dialable && !is_public_network)
         };
-        let (mut addresses, mut named) = (Vec::new(), 0);
+
+        let mut addresses = Vec::new();
+        let mut named = 0;
         for nodes in members {
             let usable = nodes.iter().flat_map(Contact::addresses).filter(is_usable);
             let (web, direct): (Vec<&Multiaddr>, Vec<&Multiaddr>) =
                 usable.partition(|address| is_web(address));
             // IPv4 passes most firewalls, and some proxies pass only web addresses.
-            let direct = direct
-                .into_iter()
-                .min_by_key(|address| address.iter().any(|it| matches!(it, Protocol::Ip6(_))));
+            let direct = direct.into_iter().min_by_key(|address| is_ipv6(address));
             let best = web.first().copied().into_iter().chain(direct);
             let new: Vec<Multiaddr> = best
-                .filter(|it| !addresses.contains(*it))
+                .filter(|address| !addresses.contains(*address))
                 .cloned()
                 .collect();
+
             let is_reserved_for_web = named + 1 == MEMBERS_MAX && !addresses.iter().any(is_web);
             if new.is_empty() || (is_reserved_for_web && web.is_empty()) {
                 continue;
@@ -99,7 +102,11 @@ impl Invitation {
                 break;
             }
         }
-        (!addresses.is_empty()).then(|| Self {
+
+        if addresses.is_empty() {
+            return None;
+        }
+        Some(Self {
             addresses,
             charter: charter.digest(),
         })
@@ -107,16 +114,20 @@ impl Invitation {
 
     /// Finds an invitation in `text`, ignoring line breaks and email quoting.
     pub fn parse(text: &str) -> Option<Self> {
-        let is_significant = |it: &char| it.is_ascii_alphanumeric() || "/.:,-".contains(*it);
+        let is_significant = |c: &char| c.is_ascii_alphanumeric() || "/.:,-".contains(*c);
         let text: String = text.chars().filter(is_significant).collect();
         let text = text.to_ascii_lowercase();
         let (_, rest) = text.split_once(&format!("{PREFIX}/"))?;
         let rest = format!("/{rest}");
+
         let is_address = |part: &&str| part.starts_with('/');
         let digest = rest.split(',').find(|part| !is_address(part))?;
-        let addresses = rest.split(',').take_while(is_address);
-        let addresses = addresses.filter_map(|address| address.parse().ok());
-        let addresses: Vec<Multiaddr> = addresses.take(ADDRESSES_MAX).collect();
+        let addresses: Vec<Multiaddr> = rest
+            .split(',')
+            .take_while(is_address)
+            .filter_map(|address| address.parse().ok())
+            .take(ADDRESSES_MAX)
+            .collect();
         let charter = digest.get(..DIGEST_CHARS)?.parse().ok()?;
         (!addresses.is_empty()).then_some(Self { addresses, charter })
     }
@@ -136,11 +147,15 @@ impl Invitation {
     ///
     /// Fails if no node sends the version that the invitation names.
     pub async fn fetch(&self, rules: &DialRules) -> Result<Fetched, FetchError> {
-        let allowed = self.addresses.iter().filter(|it| rules.check(it).is_ok());
+        let allowed = self
+            .addresses
+            .iter()
+            .filter(|address| rules.check(address).is_ok());
         let mut attempts: FuturesUnordered<_> = allowed
             .flat_map(|address| rules.routes(address).map(move |route| (address, route)))
             .map(|(address, route)| self.fetch_from(rules, address, route))
             .collect();
+
         let mut error = FetchError::Unreachable(DialFailure::NotAllowed);
         let (mut charter, contact) = loop {
             match attempts.next().await {
@@ -149,6 +164,7 @@ impl Invitation {
                 None => return Err(error),
             }
         };
+
         let mut contacts = vec![contact];
         let others = async {
             while let Some(attempt) = attempts.next().await {
@@ -159,6 +175,7 @@ impl Invitation {
             }
         };
         let _ = timeout(GRACE, others).await;
+
         Ok(Fetched {
             charter,
             contacts: Contact::merged(contacts),
@@ -216,9 +233,13 @@ async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
         let (Response::Charters(page), _) = client.ask(&request.encode()).await? else {
             break;
         };
+
         let before = versions.len();
         for version in page.iter().filter_map(|bytes| Charter::parse(bytes).ok()) {
-            if versions.iter().all(|it| it.digest() != version.digest()) {
+            if versions
+                .iter()
+                .all(|other| other.digest() != version.digest())
+            {
                 versions.push(version);
             }
         }
@@ -232,12 +253,18 @@ async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
 fn unreachable(error: io::Error) -> FetchError {
     let dial_error = error
         .get_ref()
-        .and_then(|it| it.downcast_ref::<DialError>());
+        .and_then(|inner| inner.downcast_ref::<DialError>());
     let failure = match dial_error.map(DialOutcome::from) {
-        Some(DialOutcome::Failed(failures)) => failures.into_iter().map(|(_, it)| it).min(),
+        Some(DialOutcome::Failed(failures)) => {
+            failures.into_iter().map(|(_, failure)| failure).min()
+        }
         _ => None,
     };
     FetchError::Unreachable(failure.unwrap_or_else(|| DialFailure::from(&error)))
+}
+
+fn is_ipv6(address: &Multiaddr) -> bool {
+    address.iter().any(|part| matches!(part, Protocol::Ip6(_)))
 }
 
 fn is_web(address: &Multiaddr) -> bool {

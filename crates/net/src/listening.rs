@@ -59,9 +59,12 @@ pub fn listen(swarm: &mut Swarm<Behaviour>, addresses: &[Multiaddr]) -> Result<(
             Err(reason) => return Err(failure(address, reason)),
         }
     }
-    if let (true, Some(error)) = (usable.is_empty(), skipped) {
+    if usable.is_empty()
+        && let Some(error) = skipped
+    {
         return Err(error);
     }
+
     for address in usable {
         swarm
             .listen_on(address.clone())
@@ -94,7 +97,10 @@ fn probe(address: &Multiaddr) -> Result<(), ListenReason> {
         SocketAddr::V4(_) => TcpSocket::new_v4(),
         SocketAddr::V6(_) => TcpSocket::new_v6(),
     };
-    let bound = probe.and_then(|probe| probe.set_reuseaddr(true).and_then(|()| probe.bind(socket)));
+    let bound = probe.and_then(|probe| {
+        probe.set_reuseaddr(true)?;
+        probe.bind(socket)
+    });
     bound.map_err(|error| reason(&error, socket))
 }
 

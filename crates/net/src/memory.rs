@@ -43,6 +43,7 @@ impl NetworkMemory {
             peer: peer.to_base58(),
             held_seconds: held.as_secs(),
         });
+
         let addresses = [AddressSource::ByHand, AddressSource::Reached]
             .into_iter()
             .flat_map(|source| {
@@ -55,11 +56,13 @@ impl NetworkMemory {
                         addresses: addresses.iter().map(ToString::to_string).collect(),
                     })
             });
+
         let patience = patience.iter().map(|waiting| BackoffRecord {
             peer: waiting.peer.to_base58(),
             failures: waiting.failures,
             until_seconds: now.as_secs() + waiting.left_ms.div_ceil(1_000),
         });
+
         Self {
             standing: standing.records(now),
             anchors: anchors.collect(),
@@ -91,10 +94,8 @@ impl NetworkMemory {
     /// Returns the saved long-term peers and their uptimes.
     pub fn anchors(&self) -> Vec<(PeerId, Duration)> {
         let read = |record: &AnchorRecord| {
-            Some((
-                record.peer.parse().ok()?,
-                Duration::from_secs(record.held_seconds),
-            ))
+            let peer = record.peer.parse().ok()?;
+            Some((peer, Duration::from_secs(record.held_seconds)))
         };
         self.anchors.iter().filter_map(read).collect()
     }

@@ -149,11 +149,13 @@ impl MeteredGossip {
         else {
             return true;
         };
+
         if !self.members.contains(peer)
             && ByteCount::of(&rpc.control_msgs) > GUEST_CONTROL_BYTES_MAX
         {
             rpc.control_msgs.clear();
         }
+
         // Drop messages on other topics. gossipsub would cache them for a minute without ever
         // validating them.
         rpc.messages.retain(|message| {
@@ -161,6 +163,7 @@ impl MeteredGossip {
                 && self.gossip.topics().any(|topic| *topic == message.topic)
         });
         invalid_messages.retain(|_| self.charge(peer));
+
         !rpc.messages.is_empty()
             || !invalid_messages.is_empty()
             || self.is_free(peer)
@@ -169,7 +172,8 @@ impl MeteredGossip {
 
     /// Charges a message of `bytes` to the peer's budget. Returns `false` if it is exhausted.
     fn charge_message(&mut self, peer: &PeerId, bytes: usize) -> bool {
-        (0..bytes.div_ceil(GOSSIP_MESSAGE_BYTES_MAX).max(1)).all(|_| self.charge(peer))
+        let tokens = bytes.div_ceil(GOSSIP_MESSAGE_BYTES_MAX).max(1);
+        (0..tokens).all(|_| self.charge(peer))
     }
 
     /// Takes one token from a peer's budget. Returns `false` if there is none.
@@ -182,6 +186,7 @@ impl MeteredGossip {
                 .or_insert_with(|| GossipRate::MEMBER.bucket(now));
             return budget.take(now) == Taken::Yes;
         }
+
         let Some(block) = self.blocks.get(peer).copied() else {
             return false;
         };
@@ -193,6 +198,11 @@ impl MeteredGossip {
                 .or_insert_with(|| GossipRate::PRIVATE_GUEST.bucket(now));
             return budget.take(now) == Taken::Yes && self.of_all_guests.take(now) == Taken::Yes;
         }
+        self.charge_block(peer, block, now)
+    }
+
+    /// Takes one token from the budget that the guests in `block` share, and bans them if they flood.
+    fn charge_block(&mut self, peer: &PeerId, block: IpBlock, now: u64) -> bool {
         if !self.of_blocks.contains_key(&block) {
             self.of_blocks
                 .retain(|_, guests| !guests.budget.is_full(now) || guests.banned_until > now);
@@ -202,12 +212,14 @@ impl MeteredGossip {
             dropped: 0,
             banned_until: 0,
         });
+
         if guests.budget.is_full(now) {
             guests.dropped = 0;
         }
         if guests.budget.take(now) == Taken::Yes {
             return self.of_all_guests.take(now) == Taken::Yes;
         }
+
         guests.dropped += 1;
         if guests.dropped >= FLOOD_BAN_AFTER && guests.banned_until <= now {
             guests.dropped = 0;
@@ -265,16 +277,18 @@ impl NetworkBehaviour for MeteredGossip {
                 let block = IpBlock::of(established.endpoint.get_remote_address());
                 self.blocks.insert(established.peer_id, block);
                 self.free.insert(established.peer_id, FREE_PACKETS);
+
                 // Hide the address from gossipsub, which keeps an entry for every IP that it has
                 // ever seen. It needs these entries only for a score that we disable.
                 let mut endpoint = established.endpoint.clone();
                 endpoint.set_remote_address(Multiaddr::empty());
-                return self.gossip.on_swarm_event(FromSwarm::ConnectionEstablished(
-                    ConnectionEstablished {
-                        endpoint: &endpoint,
-                        ..*established
-                    },
-                ));
+                let anonymous = ConnectionEstablished {
+                    endpoint: &endpoint,
+                    ..*established
+                };
+                return self
+                    .gossip
+                    .on_swarm_event(FromSwarm::ConnectionEstablished(anonymous));
             }
             FromSwarm::AddressChange(_) => return,
             FromSwarm::ConnectionClosed(ConnectionClosed {

@@ -63,18 +63,27 @@ impl Contact {
         addresses: impl IntoIterator<Item = &'a str>,
     ) -> Result<Self, ContactError> {
         let peer: PeerId = peer.parse().map_err(|_| ContactError::Peer)?;
+
+        let mut kept = Vec::new();
         let mut names = 0;
-        let addresses = addresses
+        for address in addresses
             .into_iter()
             .filter_map(|text| address_of(text, peer))
-            .filter(|address| {
-                let is_named = ip_of(address).is_none();
-                names += usize::from(is_named);
-                !is_local(address) && (!is_named || names <= PUBLISHED_NAMES_MAX)
-            })
-            .take(ADDRESSES_PER_DIAL_MAX)
-            .collect();
-        Ok(Self { peer, addresses })
+        {
+            if ip_of(&address).is_none() {
+                names += 1;
+                if names > PUBLISHED_NAMES_MAX {
+                    continue;
+                }
+            }
+            if !is_local(&address) {
+                kept.push(address);
+            }
+            if kept.len() == ADDRESSES_PER_DIAL_MAX {
+                break;
+            }
+        }
+        Ok(Self::new(peer, kept))
     }
 
     /// Verifies a signature against the public key embedded in the peer ID.

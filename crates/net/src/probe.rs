@@ -62,6 +62,7 @@ impl Probe {
         };
         let dial = self.transport.dial(route.clone(), options);
         let lacks_route = lacks_ipv6_route(route);
+
         async move {
             let dialled = match dial {
                 Ok(dial) => dial.await.map_err(|error| DialFailure::from(&error)),
@@ -87,14 +88,16 @@ impl Probe {
                 (host.name, host.port)
             }
         };
+
         let proxy = self.rules.proxy();
         if !proxy.is_for(&host, port) {
             return None;
         }
-        let error = proxy.tunnel(&host, port).await.err();
-        Some(error.map_or(Ok(()), |error| {
-            Err(error.downcast().unwrap_or_else(ProxyError::Unreachable))
-        }))
+        let Err(error) = proxy.tunnel(&host, port).await else {
+            return Some(Ok(()));
+        };
+        let error = error.downcast().unwrap_or_else(ProxyError::Unreachable);
+        Some(Err(error))
     }
 
     /// Sends a test request to a web address.
@@ -111,6 +114,9 @@ impl Probe {
 /// Whether `address` is an IPv6 address to which this machine has no route. Connecting a UDP socket
 /// asks the kernel for the route and sends nothing.
 fn lacks_ipv6_route(address: &Multiaddr) -> bool {
-    let connect = |to| UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(to);
-    matches!(Destination::of(address), Ok(Destination::Socket(to)) if to.is_ipv6() && connect(to).is_err())
+    let Ok(Destination::Socket(socket)) = Destination::of(address) else {
+        return false;
+    };
+    let connect = || UdpSocket::bind((Ipv6Addr::UNSPECIFIED, 0))?.connect(socket);
+    socket.is_ipv6() && connect().is_err()
 }

@@ -121,7 +121,8 @@ fn destination(host: &str, port: u16) -> String {
 /// Percent-encodes `name:password` for a URL. Only the first colon is a separator.
 fn userinfo(credentials: &str) -> String {
     let encode = |part| utf8_percent_encode(part, NON_ALPHANUMERIC).to_string();
-    Vec::from_iter(credentials.splitn(2, ':').map(encode)).join(":")
+    let parts: Vec<_> = credentials.splitn(2, ':').map(encode).collect();
+    parts.join(":")
 }
 
 async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyError> {
@@ -132,24 +133,14 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         .await
         .map_err(ProxyError::Unreachable)?;
     let _ = stream.set_nodelay(true);
+
     let (mut sender, connection) = client::conn::http1::handshake(TokioIo::new(stream))
         .await
         .map_err(ProxyError::Broken)?;
     tokio::spawn(connection.with_upgrades());
-    let mut request = Request::builder()
-        .method(Method::CONNECT)
-        .header(HOST, destination)
-        .header(USER_AGENT, AGENT);
-    if let Some(authorization) = proxy.basic_auth() {
-        request = request.header(PROXY_AUTHORIZATION, authorization);
-    }
-    let mut request = request.body(Empty::<Bytes>::new()).unwrap_or_default();
-    // Destinations were validated when parsed. The proxy rejects any that are still invalid.
-    if let Ok(authority) = Authority::try_from(destination) {
-        *request.uri_mut() = Uri::from(authority);
-    }
+
     let response = sender
-        .send_request(request)
+        .send_request(connect_request(proxy, destination))
         .await
         .map_err(ProxyError::Broken)?;
     match response.status() {
@@ -166,6 +157,7 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         status if status.is_server_error() => return Err(ProxyError::NotReached(status)),
         status => return Err(ProxyError::Refused(status)),
     }
+
     let tunnel = upgrade::on(response).await.map_err(ProxyError::Broken)?;
     // The client speaks first in every tunnelled protocol, so no data was buffered beyond the
     // response.
@@ -173,6 +165,22 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         Ok(parts) => Ok(parts.io.into_inner()),
         Err(_) => Err(ProxyError::Unreachable(io::ErrorKind::Unsupported.into())),
     }
+}
+
+fn connect_request(proxy: &Intercept, destination: &str) -> Request<Empty<Bytes>> {
+    let mut request = Request::builder()
+        .method(Method::CONNECT)
+        .header(HOST, destination)
+        .header(USER_AGENT, AGENT);
+    if let Some(authorization) = proxy.basic_auth() {
+        request = request.header(PROXY_AUTHORIZATION, authorization);
+    }
+    let mut request = request.body(Empty::<Bytes>::new()).unwrap_or_default();
+    // Destinations were validated when parsed. The proxy rejects any that are still invalid.
+    if let Ok(authority) = Authority::try_from(destination) {
+        *request.uri_mut() = Uri::from(authority);
+    }
+    request
 }
 
 #[cfg(test)]

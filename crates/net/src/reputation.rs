@@ -2,6 +2,7 @@
 //!
 //! Reputation belongs to a transport key, never to a publisher.
 
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -96,14 +97,14 @@ impl Score {
         self.banned_until
     }
 
-    /// Returns the key that orders records for eviction. When the table is full, the record with
-    /// the lowest key is dropped first.
-    fn weight(&self, now: Duration) -> (Duration, u32, f64) {
-        (
-            self.banned_until.saturating_sub(now),
-            self.refusals,
-            self.points_at(now).abs(),
-        )
+    /// Orders records for eviction. When the table is full, the least record is dropped first.
+    fn cmp_weight(&self, other: &Self, now: Duration) -> Ordering {
+        let ban_left = |score: &Self| score.banned_until.saturating_sub(now);
+        let penalty = |score: &Self| score.points_at(now).abs();
+        ban_left(self)
+            .cmp(&ban_left(other))
+            .then(self.refusals.cmp(&other.refusals))
+            .then(penalty(self).total_cmp(&penalty(other)))
     }
 }
 
@@ -198,13 +199,7 @@ impl Reputation {
         let least = self
             .peers
             .iter()
-            .min_by(|(_, one), (_, other)| {
-                let (one, other) = (one.weight(now), other.weight(now));
-                one.0
-                    .cmp(&other.0)
-                    .then(one.1.cmp(&other.1))
-                    .then(one.2.total_cmp(&other.2))
-            })
+            .min_by(|(_, one), (_, other)| one.cmp_weight(other, now))
             .map(|(peer, _)| *peer);
         if let Some(peer) = least {
             self.peers.remove(&peer);

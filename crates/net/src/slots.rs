@@ -49,6 +49,7 @@ impl Slots {
         if held >= self.per_block_max {
             return None;
         }
+
         if holders.len() >= self.total_max {
             let shares = holders.iter().map(|(of, _)| held_by(*of).max(GUARANTEED));
             // Iterate in reverse, because `max_by_key` returns the last element on a tie.
@@ -56,8 +57,10 @@ impl Slots {
             if share <= held {
                 return None;
             }
-            holders.remove(victim).1.notify_one();
+            let (_, evicted) = holders.remove(victim);
+            evicted.notify_one();
         }
+
         let evicted = Arc::new(Notify::new());
         holders.push((block, Arc::clone(&evicted)));
         Some(Slot {

@@ -48,21 +48,18 @@ fn dial_delay(address: &Multiaddr, last: u8) -> Duration {
     if route as u8 == last {
         return Duration::ZERO;
     }
+
     let steps = match route {
         Carrier::Tcp if address.iter().nth(1) == Some(Protocol::Tcp(PORT_HTTPS)) => 1,
         Carrier::Tcp => 0,
         Carrier::Tunnel => 3,
         Carrier::Https => 5,
     };
-    let is_behind_proxy = [Carrier::Tunnel, Carrier::Https]
-        .iter()
-        .any(|route| *route as u8 == last);
-    steps * ATTEMPT_DELAY
-        + if is_behind_proxy {
-            BEHIND_PROXY
-        } else {
-            Duration::ZERO
-        }
+    let mut delay: Duration = steps * ATTEMPT_DELAY;
+    if last == Carrier::Tunnel as u8 || last == Carrier::Https as u8 {
+        delay += BEHIND_PROXY;
+    }
+    delay
 }
 
 impl<T: Transport + Unpin> Transport for StaggeredDial<T>

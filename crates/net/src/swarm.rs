@@ -116,10 +116,12 @@ pub fn build(
         memory_bytes_max: settings.memory_bytes_max,
         standing,
     })?;
+
     let servers = settings.https.as_ref().map(|https| https.servers.clone());
     let transport = transport::build(&key, &rules, servers.unwrap_or_default())?;
     let peer = PeerId::from(key.public());
     let mut swarm = Swarm::new(transport, behaviour, peer, config());
+
     if settings.inbound {
         let https = settings
             .https
@@ -157,12 +159,14 @@ pub fn dial(
     if allowed.is_empty() {
         return Err(refusal.map_or(DialRefused::NoAddress, DialRefused::Addresses));
     }
+
     let mut routes: Vec<Multiaddr> = Vec::new();
     for route in allowed.iter().flat_map(|address| rules.routes(address)) {
         if !routes.contains(&route) {
             routes.push(route);
         }
     }
+
     // Dial from a new port. If we dialled from the listening port, TIME-WAIT would block redialling
     // a peer after a restart. Only hole punching needs the listening port, and we do not support
     // hole punching.

@@ -44,12 +44,14 @@ pub(super) fn build(
     servers: WebServers,
 ) -> Result<Boxed<(PeerId, StreamMuxerBox)>, TransportError> {
     warm_up_rng();
+
     let tcp = DialFilter::new(
         tcp::tokio::Transport::new(tcp::Config::new().nodelay(true)),
         rules.clone(),
     )
     .map(|stream, _| buffered(stream.into()).compat());
     let http = HttpTransport::new(key.public().into(), rules.clone(), servers);
+
     let streams = OrTransport::new(tcp, http)
         .map_err(|error| NotOpened(error.into_inner()))
         .upgrade(Version::V1Lazy)
@@ -60,6 +62,7 @@ pub(super) fn build(
             (peer, StreamMuxerBox::new(connection))
         })
         .map_err(io::Error::other);
+
     let inbound =
         TransportTimeout::with_ingoing_timeout(streams, HANDSHAKE_IN_MAX).map_err(flatten_timeout);
     let outbound = TransportTimeout::with_outgoing_timeout(inbound, HANDSHAKE_OUT_MAX)

@@ -38,12 +38,20 @@ impl WebAddress {
         let Protocol::Tcp(port) = parts.next()? else {
             return None;
         };
-        let is_valid = protocol.is_none_or(|protocol| parts.next() == Some(protocol))
-            && matches!(
-                (parts.next(), parts.next()),
-                (None | Some(Protocol::P2p(_)), None)
-            );
-        (is_valid && is_host_name(&name)).then(|| Self {
+        if let Some(protocol) = protocol
+            && parts.next() != Some(protocol)
+        {
+            return None;
+        }
+
+        let is_complete = matches!(
+            (parts.next(), parts.next()),
+            (None | Some(Protocol::P2p(_)), None)
+        );
+        if !is_complete || !is_host_name(&name) {
+            return None;
+        }
+        Some(Self {
             name: name.into_owned(),
             port,
         })

@@ -35,6 +35,7 @@ impl<P: Clone + Ord> Engine<P> {
         if self.catch_up.end_burst(self.now.millis) {
             self.notify_all();
         }
+
         let is_busy = self.fetches.has_bytes_in_flight()
             || !self.requests.is_idle(Pool::Batch)
             || !self.requests.is_idle(Pool::Reconcile);
@@ -48,8 +49,11 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns the number of other members without a stored catalog.
     fn missing_catalogs(&self) -> usize {
-        (self.other_members + usize::from(self.is_own_listed()))
-            .saturating_sub(self.knowledge.frontier.len())
+        let mut expected = self.other_members;
+        if self.is_own_listed() {
+            expected += 1;
+        }
+        expected.saturating_sub(self.knowledge.frontier.len())
     }
 
     /// Requests several catalogs from one peer in a batch. Returns `None` if batching would not
@@ -134,7 +138,8 @@ impl<P: Clone + Ord> Engine<P> {
         stream: StreamToken,
         wanted: Vec<(PublisherId, Option<Rank>)>,
     ) {
-        let (mut reads, mut bytes) = (Vec::new(), 0);
+        let mut reads = Vec::new();
+        let mut bytes = 0;
         for (publisher, held) in wanted {
             let head = self.knowledge.head(&publisher);
             let (leaves, full_bytes) = head.map_or((0, 0), |head| (head.count, head.bytes));
@@ -144,29 +149,38 @@ impl<P: Clone + Ord> Engine<P> {
                 leaves <= BATCH_CATALOG_LEAVES_MAX
                     && (*since != Since::Start || full_bytes <= BATCH_CATALOG_BYTES_MAX as u64)
             });
-            let identity = self.identity(&publisher).filter(|_| held.is_none());
-            let inception = identity.map(|identity| identity.bytes().to_vec());
-            bytes += inception.as_ref().map_or(0, Vec::len) as u64;
-            bytes += if since == Some(Since::Start) {
-                full_bytes
-            } else {
-                0
+
+            let inception = match held {
+                Some(_) => None,
+                None => self
+                    .identity(&publisher)
+                    .map(|identity| identity.bytes().to_vec()),
             };
+
+            bytes += inception.as_ref().map_or(0, Vec::len) as u64;
+            if since == Some(Since::Start) {
+                bytes += full_bytes;
+            }
+            if bytes > ENTRY_BYTES_PER_FRAME as u64 {
+                break;
+            }
+
             // The request itself was already charged to the quota, which covers the first catalog.
             let is_free = reads.is_empty() || since.is_none();
-            if bytes > ENTRY_BYTES_PER_FRAME as u64
-                || !is_free
-                    && self.sessions.allow(peer, RateClass::Delta, self.now.millis)
-                        != Allowance::Granted
+            if !is_free
+                && self.sessions.allow(peer, RateClass::Delta, self.now.millis)
+                    != Allowance::Granted
             {
                 break;
             }
+
             reads.push(BatchRead {
                 publisher,
                 inception,
                 since,
             });
         }
+
         self.out(Output::Serve {
             stream,
             reading: StoreRead::Batch(reads),

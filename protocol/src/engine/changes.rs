@@ -33,6 +33,7 @@ impl<P: Clone + Ord> Engine<P> {
         if verdict != Verdict::Accept {
             return Some(verdict);
         }
+
         let since = Since::Seq(change.since());
         let charter = self.charters.chain();
         let is_blocked =
@@ -40,6 +41,7 @@ impl<P: Clone + Ord> Engine<P> {
         let is_accepted = !is_blocked
             && self.follows_held(&head, &change)
             && self.store_small(peer, change.into_delta(head.clone(), since));
+
         if let Some(earlier) = self.relays.remove(&head.publisher) {
             self.report_verdict(earlier);
         }
@@ -47,6 +49,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.announce(&head);
             return Some(Verdict::Ignore(Reason::Known));
         }
+
         let delay = self.relay_delay(peer, &head, bytes);
         self.relays.insert(Relay {
             token,

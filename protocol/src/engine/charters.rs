@@ -66,7 +66,9 @@ impl<P: Ord> Charters<P> {
     pub(super) fn response(&self, held: &[Digest]) -> Response {
         // The list and each version take up to five bytes of framing.
         let mut size = 5;
-        let versions: Vec<Vec<u8>> = (self.chain.iter())
+        let versions: Vec<Vec<u8>> = self
+            .chain
+            .iter()
             .flat_map(|chain| chain.missing(held))
             .take(CHARTERS_PER_FRAME)
             .take_while(|version| {
@@ -83,7 +85,11 @@ impl<P: Ord> Charters<P> {
     }
 
     pub(super) fn pause(&mut self, queue: usize, now: u64) {
-        let pause = [CHARTER_MEMBER_PAUSE_MS, CHARTER_GUEST_PAUSE_MS][queue];
+        let pause = if queue == MEMBERS {
+            CHARTER_MEMBER_PAUSE_MS
+        } else {
+            CHARTER_GUEST_PAUSE_MS
+        };
         self.queues[queue].paused_until = now + pause;
     }
 
@@ -145,7 +151,8 @@ impl<P: Clone + Ord> Engine<P> {
                 && let Some(chain) = &self.charters.chain
                 && let Some(peer) = self.charters.queues[index].waiting.pop_front()
             {
-                let held = (chain.rival().map(Charter::digest).into_iter()).chain(chain.digests());
+                let rival = chain.rival().map(Charter::digest);
+                let held = rival.into_iter().chain(chain.digests());
                 let request = Request::Charter(held.take(CHARTER_DIGESTS_MAX).collect());
                 self.send(&peer, &request, Purpose::Charter(index));
             }
@@ -181,6 +188,7 @@ impl<P: Clone + Ord> Engine<P> {
         };
         // Another peer may have sent the same versions since the request.
         versions.retain(|bytes| !chain.versions().any(|held| held.bytes() == bytes));
+
         let mut parsed = Vec::new();
         for bytes in &versions {
             match Charter::parse(bytes) {
@@ -194,6 +202,7 @@ impl<P: Clone + Ord> Engine<P> {
                 }
             }
         }
+
         let current = chain.digest();
         let is_changed = chain.extend(parsed);
         if chain.digest() == current && !versions.is_empty() {

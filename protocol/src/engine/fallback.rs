@@ -48,21 +48,25 @@ impl<P: Clone + Ord> Engine<P> {
     /// Frees a place among a catalog's sources for `peer` if it adds a voice. Otherwise the nodes of
     /// one county could take all places and withhold the catalog.
     pub(super) fn make_room_for(&mut self, publisher: PublisherId, peer: &P) {
-        let sources = Vec::from_iter(self.fetches.sources_of(&publisher));
+        let sources: Vec<&P> = self.fetches.sources_of(&publisher).collect();
         if sources.len() < SOURCES_MAX || !self.is_members_node(peer) {
             return;
         }
-        let voices = |peer: &P| Vec::from_iter(self.owners.of(peer).map(|it| self.voice(it)));
+
+        let voices = |peer: &P| {
+            let owners = self.owners.of(peer);
+            owners.map(|owner| self.voice(owner)).collect::<Vec<_>>()
+        };
         let count = |voice: &_| {
             sources
                 .iter()
-                .filter(|it| voices(it).contains(voice))
+                .filter(|source| voices(source).contains(voice))
                 .count()
         };
-        let is_spare = |source: &&&P| voices(source).iter().all(|voice| count(voice) > 1);
-        if voices(peer).iter().any(|voice| count(voice) == 0)
-            && let Some(spare) = sources.iter().find(is_spare).map(|it| (*it).clone())
-        {
+        let adds_voice = voices(peer).iter().any(|voice| count(voice) == 0);
+        let is_spare = |source: &&P| voices(source).iter().all(|voice| count(voice) > 1);
+
+        if adds_voice && let Some(spare) = sources.iter().copied().find(is_spare).cloned() {
             self.fetches.remove_source(&publisher, &spare);
         }
     }
@@ -81,11 +85,11 @@ impl<P: Clone + Ord> Engine<P> {
         if (has_guest || self.is_recovering(&publisher))
             && let Some(target) = self.fetches.target(&publisher)
         {
-            let start = not_before.max(self.intake.available_at_unverified(
-                &publisher,
-                target.epoch,
-                self.now.millis,
-            ));
+            let available_at =
+                self.intake
+                    .available_at_unverified(&publisher, target.epoch, self.now.millis);
+            let start = not_before.max(available_at);
+
             // Further announcements must not postpone the fallback.
             let due = start + GUEST_PULL_MS;
             let planned = self
@@ -99,17 +103,23 @@ impl<P: Clone + Ord> Engine<P> {
     /// Requests the overdue catalogs from members.
     pub(super) fn run_fallbacks(&mut self) {
         let now = self.now.millis;
-        let due = self
+        let overdue: Vec<_> = self
             .fallbacks
-            .extract_if(.., |_, fallback| fallback.due <= now);
-        for (publisher, Fallback { round, .. }) in due.collect::<Vec<_>>() {
+            .extract_if(.., |_, fallback| fallback.due <= now)
+            .collect();
+
+        for (publisher, Fallback { round, .. }) in overdue {
             // Keep retrying during a recovery: a key thief can relay the new head before any member
             // has its catalog.
             if round < RECOVERY_FALLBACKS && self.is_recovering(&publisher) {
-                let (due, round) = (now + (RECOVERY_FALLBACK_MS << round), round + 1);
-                self.fallbacks.insert(publisher, Fallback { due, round });
+                let next = Fallback {
+                    due: now + (RECOVERY_FALLBACK_MS << round),
+                    round: round + 1,
+                };
+                self.fallbacks.insert(publisher, next);
                 self.compare_with_guests();
             }
+
             let active_source = self.fetches.active_source(&publisher);
             if !self.is_pulling_enabled
                 || self.fetches.target(&publisher).is_none()
@@ -117,6 +127,7 @@ impl<P: Clone + Ord> Engine<P> {
             {
                 continue;
             }
+
             if self.fetches.storing_from(&publisher).is_some() {
                 // The guest's data may still fail verification.
                 let due = now + GUEST_PULL_MS;
@@ -134,11 +145,13 @@ impl<P: Clone + Ord> Engine<P> {
     /// Reconciles with all non-member peers, because one of them may be a member that has changed
     /// its keys.
     fn compare_with_guests(&mut self) {
-        let guests = self
+        let guests: Vec<P> = self
             .sessions
             .peers()
-            .filter(|peer| self.is_deprioritised(peer));
-        for guest in Vec::from_iter(guests.cloned()) {
+            .filter(|peer| self.is_deprioritised(peer))
+            .cloned()
+            .collect();
+        for guest in guests {
             self.reconciles.plan(&guest, ReconcileStep::List);
         }
     }

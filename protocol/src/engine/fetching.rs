@@ -36,7 +36,11 @@ impl<P: Clone + Ord> Engine<P> {
                 Reservation::Nothing,
             ),
             FetchKind::Delta { full } => {
-                let since = self.held(&publisher).filter(|_| !full);
+                let since = if full { None } else { self.held(&publisher) };
+                let reserved = match since {
+                    Some(_) => Reservation::Bytes(0),
+                    None => Reservation::Unknown,
+                };
                 let state = DeltaPull {
                     publisher,
                     pull: None,
@@ -45,10 +49,11 @@ impl<P: Clone + Ord> Engine<P> {
                 (
                     Request::Delta { publisher, since },
                     Purpose::Delta(state),
-                    since.map_or(Reservation::Unknown, |_| Reservation::Bytes(0)),
+                    reserved,
                 )
             }
         };
+
         let sent = self.send(&start.peer, &request, purpose);
         self.fetches.started(&publisher, sent.clone(), reserved);
         sent
@@ -76,7 +81,10 @@ impl<P: Clone + Ord> Engine<P> {
         response: Response,
         frame_bytes: usize,
     ) -> Handled {
-        let (peer, publisher, now) = (&sent.peer, state.publisher, self.now.millis);
+        let peer = &sent.peer;
+        let publisher = state.publisher;
+        let now = self.now.millis;
+
         let pull = match (state.pull.take(), response) {
             (None, Response::Head { head, since }) => {
                 match self.check_pulled(publisher, peer, &head, since) {
@@ -97,8 +105,10 @@ impl<P: Clone + Ord> Engine<P> {
                 _ => return Err(Reason::UnexpectedResponse),
             },
         };
+
         self.fetches.reserve(&publisher, pull.bytes_held());
         state.pull = Some(Box::new(pull));
+
         let credit_until = state.credit_until.get_or_insert(now);
         *credit_until += frame_bytes as u64 * 1_000 / TRANSFER_RATE_MIN;
         Ok(Flow::Continue(
@@ -155,19 +165,23 @@ impl<P: Clone + Ord> Engine<P> {
                 return Err(refused.reason);
             }
         };
+
         self.observe(peer, &head);
         if self.awaits_later_epoch(&publisher, head.epoch) {
             return Err(Reason::Old);
         }
+
         // The quota was checked for the claimed epoch. Check again for the verified one.
-        let available_at_unverified = self.intake.available_at(&head, self.now.millis);
-        if available_at_unverified > self.now.millis {
-            self.fetches
-                .defer(&publisher, peer, available_at_unverified);
+        let available_at = self.intake.available_at(&head, self.now.millis);
+        if available_at > self.now.millis {
+            self.fetches.defer(&publisher, peer, available_at);
             return Err(Reason::Rate);
         }
+
+        if since == 0 {
+            return Ok((head, Since::Start));
+        }
         match self.held(&publisher) {
-            _ if since == 0 => Ok((head, Since::Start)),
             Some(held) if (held.epoch, held.seq) == (head.epoch, since) => {
                 Ok((head, Since::Seq(since)))
             }

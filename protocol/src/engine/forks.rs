@@ -18,17 +18,20 @@ impl<P: Clone + Ord> Engine<P> {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
         let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
         let conflict = known.find_map(|known| Conflict::between(known, head));
+
         let is_own = self
             .config
             .own
             .as_ref()
             .is_some_and(|own| head.has_delegation(own));
         let needs_store = is_own || held.is_some_and(|held| head.position() < held.position());
-        if conflict.is_none() && !needs_store
-            || !self.sessions.allow_examination(peer, self.now.millis)
-        {
+        if conflict.is_none() && !needs_store {
             return;
         }
+        if !self.sessions.allow_examination(peer, self.now.millis) {
+            return;
+        }
+
         if let Some(conflict) = conflict {
             self.keep_conflict(conflict);
         }
@@ -71,6 +74,7 @@ impl<P: Clone + Ord> Engine<P> {
             ConflictError::Head(error) => parse_reason(&error),
             ConflictError::Refused(_) => Reason::BadSignature,
         })?;
+
         // If the conflict is ours, either head may have been signed elsewhere and be unknown to the
         // local store.
         if self.own() == Some(publisher) {
@@ -84,7 +88,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn keep_conflict(&mut self, conflict: Conflict) {
         if self.knowledge.frontier.keep_conflict(&conflict) {
-            let (publisher, position) = (conflict.publisher(), conflict.position());
+            let publisher = conflict.publisher();
+            let position = conflict.position();
             self.out(Output::StoreConflict {
                 conflict: Box::new(conflict),
             });
@@ -101,7 +106,8 @@ impl<P: Clone + Ord> Engine<P> {
             if self.own() == Some(publisher) {
                 continue;
             }
-            for peer in Vec::from_iter(self.owners.nodes(publisher).cloned()) {
+            let nodes: Vec<P> = self.owners.nodes(publisher).cloned().collect();
+            for peer in nodes {
                 if self.sessions.is_connected(&peer) {
                     self.inquire(&peer, publisher, InquiryKind::Offer(head));
                 } else if self.offers.needs_dial(publisher, head) {
@@ -173,6 +179,7 @@ impl<P: Clone + Ord> Engine<P> {
                 _ => return Err(Reason::UnexpectedResponse),
             },
         };
+
         *pull = Some(Box::new(next));
         Ok(Flow::Continue(sent.next_frame_deadline(self.now.millis)))
     }

@@ -12,7 +12,10 @@ impl<P: Clone + Ord> Engine<P> {
     /// Queues a small request to `peer` about `publisher`, ignoring duplicates.
     pub(super) fn inquire(&mut self, peer: &P, publisher: PublisherId, kind: InquiryKind) {
         let inquiry = Inquiry { publisher, kind };
-        let is_in_flight = (self.requests.inquiries()).any(|other| other == (peer, inquiry));
+        let is_in_flight = self
+            .requests
+            .inquiries()
+            .any(|other| other == (peer, inquiry));
         if !is_in_flight && !self.inquiries.push(peer, inquiry) {
             self.out(Output::Notice(Notice::Refused {
                 peer: peer.clone(),

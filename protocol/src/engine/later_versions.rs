@@ -57,12 +57,13 @@ impl<P: Clone + Ord> Engine<P> {
     /// Returns the number of catalogs and charters skipped because they need a newer software
     /// version.
     pub fn left_out(&self) -> usize {
-        let (catalogs, identities) = (&self.unreadable.catalogs, &self.unreadable.inceptions.items);
-        let catalogs = catalogs.iter().filter(|(publisher, held)| {
+        let catalogs = self.unreadable.catalogs.iter().filter(|(publisher, held)| {
             self.is_member(publisher) && self.held(publisher) == **held
         });
-        let identities = identities.iter().filter(|id| self.is_relevant(id));
-        catalogs.count() + identities.count() + usize::from(self.unreadable.has_charter)
+        let inceptions = &self.unreadable.inceptions.items;
+        let identities = inceptions.iter().filter(|id| self.is_relevant(id));
+        let charters = if self.unreadable.has_charter { 1 } else { 0 };
+        catalogs.count() + identities.count() + charters
     }
 
     /// Whether the identity of `publisher` still has to be fetched. Returns `false` if its format
@@ -102,7 +103,9 @@ impl<P: Clone + Ord> Engine<P> {
         let digest = Digest::of(head);
         self.unreadable.heads.insert(digest);
         self.count_unreadable(publisher, peer);
-        let is_wanted = (self.fetches.target(&publisher)).is_some_and(|rank| rank.digest == digest);
+
+        let target = self.fetches.target(&publisher);
+        let is_wanted = target.is_some_and(|rank| rank.digest == digest);
         if is_wanted
             && self.awaited(&publisher).is_none()
             && self.fetches.storing_from(&publisher).is_none()

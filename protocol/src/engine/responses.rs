@@ -53,6 +53,7 @@ impl<P: Clone + Ord> Engine<P> {
         let Some(mut pending) = self.requests.remove(id) else {
             return;
         };
+
         let Pending { sent, purpose, .. } = &mut pending;
         match self.handle_frame(sent, purpose, frame) {
             Ok(Flow::Continue(deadline)) => self.requests.insert(Pending {
@@ -76,10 +77,12 @@ impl<P: Clone + Ord> Engine<P> {
             Purpose::Batch(batch) => self.fetches.batch_received(sent, batch, self.now.millis),
             _ => {}
         }
+
         let response = Response::decode(frame).map_err(|error| match error {
             MessageError::UnknownType(_) => Reason::UnknownVersion,
             MessageError::Malformed(_) => Reason::Malformed,
         })?;
+
         let peer = &sent.peer;
         match purpose {
             Purpose::Reconcile(state) => self.reconcile_response(peer, state, response),
@@ -122,7 +125,9 @@ impl<P: Clone + Ord> Engine<P> {
     /// oversized frame.
     fn fail(&mut self, Pending { sent, purpose, .. }: &Pending<P>, failure: Failure) {
         self.abort(sent, purpose, Abort::Failed(failure));
-        let (peer, publisher) = (&sent.peer, purpose.publisher());
+
+        let peer = &sent.peer;
+        let publisher = purpose.publisher();
         let (reason, is_penalised) = match (failure, purpose) {
             // Clock requests go to idle connections, which may have died unnoticed.
             (_, Purpose::Clock) => return,
@@ -135,6 +140,7 @@ impl<P: Clone + Ord> Engine<P> {
             (Failure::Timeout, _) => (Reason::Timeout, true),
             (Failure::TooLarge, _) => (Reason::TooLarge, true),
         };
+
         if is_penalised {
             self.refused(peer, publisher, reason);
         } else {
@@ -148,10 +154,12 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Releases the resources of an unsuccessful request and schedules any retry.
     fn abort(&mut self, sent: &Sent<P>, purpose: &Purpose, cause: Abort) {
-        let (peer, now) = (&sent.peer, self.now.millis);
+        let peer = &sent.peer;
+        let now = self.now.millis;
         if !matches!(purpose, Purpose::Clock | Purpose::Inquiry(_)) {
             self.syncing.failed(peer);
         }
+
         match (purpose, cause) {
             (Purpose::Reconcile(_), Abort::Invalid) => self.back_off(peer),
             (Purpose::Reconcile(_), Abort::Failed(failure)) => {

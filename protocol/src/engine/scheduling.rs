@@ -61,6 +61,7 @@ impl<P: Clone + Ord> Engine<P> {
         for publisher in self.parked_requests.overdue(now) {
             self.serve_parked(&publisher);
         }
+
         if self
             .reconciles
             .is_round_due(now, self.config.reconcile_every_ms)
@@ -68,6 +69,7 @@ impl<P: Clone + Ord> Engine<P> {
             self.plan_round();
             self.unknown_identities.begin_round();
         }
+
         self.plan_catch_up();
         self.announce_self();
     }

@@ -25,6 +25,7 @@ impl<P: Clone + Ord> Engine<P> {
                 return self.respond(stream, ResponseFrames::absent());
             }
         };
+
         let (class, access) = request.policy();
         match self.sessions.allow(peer, class, self.now.millis) {
             Allowance::Granted if self.may_access(peer, access) => {
@@ -118,8 +119,10 @@ impl<P: Clone + Ord> Engine<P> {
             self.refused(peer, None, Reason::WrongNetwork);
             return self.respond(stream, ResponseFrames::absent());
         }
+
         self.to_notify.remove(peer);
         self.compare_charter(peer, hello);
+
         let is_equal = hello.fingerprint == ours.fingerprint;
         let rest = if is_equal {
             vec![Response::End.encode()]
@@ -128,13 +131,11 @@ impl<P: Clone + Ord> Engine<P> {
         } else {
             ResponseFrames::frontier(&self.items(None))
         };
-        self.respond(
-            stream,
-            [Response::Hello(ours).encode()]
-                .into_iter()
-                .chain(rest)
-                .collect(),
-        );
+
+        let mut frames = vec![Response::Hello(ours).encode()];
+        frames.extend(rest);
+        self.respond(stream, frames);
+
         if is_equal {
             self.record_comparison();
         } else {
@@ -160,12 +161,13 @@ impl<P: Clone + Ord> Engine<P> {
             .target(&publisher)
             .is_some_and(|target| Some(target) > since)
             && self.fetches.active_source(&publisher) != Some(peer);
-        if held > since
-            || !is_fetching
-            || !self
+
+        let must_wait = held <= since && is_fetching;
+        let is_parked = must_wait
+            && self
                 .parked_requests
-                .park(publisher, stream, since, self.now.millis)
-        {
+                .park(publisher, stream, since, self.now.millis);
+        if !is_parked {
             self.serve_delta(stream, publisher, since);
         }
     }
@@ -194,9 +196,10 @@ impl<P: Clone + Ord> Engine<P> {
         publisher: &PublisherId,
         theirs: Option<Rank>,
     ) -> Option<Since> {
-        let held = self
-            .held(publisher)
-            .filter(|_| !self.is_hidden(publisher))?;
+        let held = self.held(publisher)?;
+        if self.is_hidden(publisher) {
+            return None;
+        }
         match theirs {
             Some(theirs) if theirs >= held => None,
             Some(theirs) if theirs.epoch == held.epoch && theirs.seq < held.seq => {

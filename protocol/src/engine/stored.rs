@@ -47,14 +47,17 @@ impl<P: Clone + Ord> Engine<P> {
         if let Some(request) = redundant {
             self.cancel(request);
         }
+
         self.out(Output::Notice(Notice::Replicated {
             publisher,
             seq: head.seq,
         }));
+
         let may_announce = self.knowledge.head(&publisher).is_some() || self.first_catalog_stored();
-        if is_locally_signed || announce && may_announce && self.is_member(&publisher) {
+        if is_locally_signed || (announce && may_announce && self.is_member(&publisher)) {
             self.announce(&head);
         }
+
         self.advance(head);
         // Gossip does not redeliver messages, so neighbours can only learn of this head by
         // reconciling.

@@ -105,7 +105,8 @@ impl<P: Ord> Syncing<P> {
     }
 
     fn has_capacity(&self, peer: &P) -> bool {
-        (self.peers.as_ref())
+        self.peers
+            .as_ref()
             .is_some_and(|peers| peers.len() < SYNC_PEERS_MAX || peers.contains_key(peer))
     }
 }
@@ -113,14 +114,20 @@ impl<P: Ord> Syncing<P> {
 impl<P: Clone + Ord> Engine<P> {
     /// Returns the state of the sync that [`SyncCommand::Start`] began.
     pub fn sync_status(&self) -> SyncStatus {
-        let compared = (self.syncing.iter()).filter(|(peer, _)| self.syncing.is_compared(peer));
+        let compared = self
+            .syncing
+            .iter()
+            .filter(|(peer, _)| self.syncing.is_compared(peer));
         let is_reliable = |source: &P| {
-            (self.syncing.iter()).any(|(peer, state)| peer == source && !state.has_failed)
+            self.syncing
+                .iter()
+                .any(|(peer, state)| peer == source && !state.has_failed)
         };
         let is_receiving = self.requests.in_pool(Pool::Fetch).any(|pending| {
             matches!(&pending.purpose, Purpose::Delta(delta) if delta.pull.is_some())
                 && is_reliable(&pending.sent.peer)
         });
+
         SyncStatus {
             peers: compared.map(|(_, state)| self.offer_of(state)).collect(),
             awaited: self.uncompared().count(),
@@ -143,6 +150,7 @@ impl<P: Clone + Ord> Engine<P> {
             }
             SyncCommand::End => self.syncing.peers = None,
         }
+
         let is_comparing = |peer: &&P| {
             let mut active = self.requests.in_pool(Pool::Reconcile);
             command == SyncCommand::Retry && active.any(|pending| pending.sent.peer == **peer)
@@ -158,7 +166,8 @@ impl<P: Clone + Ord> Engine<P> {
     /// Records the charter version from a peer's handshake.
     pub(super) fn record_greeting(&mut self, peer: &P, charter: Option<u64>) {
         if let Some(state) = self.sync_peer(peer) {
-            (state.is_greeted, state.charter) = (true, charter);
+            state.is_greeted = true;
+            state.charter = charter;
         }
     }
 
@@ -167,8 +176,11 @@ impl<P: Clone + Ord> Engine<P> {
         if self.sync_peer(peer).is_none() {
             return;
         }
-        let newer = (items.iter()).filter(|item| self.held(&item.publisher) < Some(item.rank));
-        let heads = newer.map(|item| (item.publisher, item.rank)).collect();
+        let heads = items
+            .iter()
+            .filter(|item| self.held(&item.publisher) < Some(item.rank))
+            .map(|item| (item.publisher, item.rank))
+            .collect();
         if let Some(state) = self.syncing.get_mut(peer) {
             state.heads = Some(heads);
         }
@@ -195,8 +207,13 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Queues a charter request to each peer that may have a newer charter.
     pub(super) fn request_offered_charters(&mut self) {
-        let peers = (self.syncing.iter()).filter(|(_, state)| self.has_other_charter(state));
-        for peer in Vec::from_iter(peers.map(|(peer, _)| peer.clone())) {
+        let peers: Vec<P> = self
+            .syncing
+            .iter()
+            .filter(|(_, state)| self.has_other_charter(state))
+            .map(|(peer, _)| peer.clone())
+            .collect();
+        for peer in peers {
             self.queue_charter_request(&peer);
         }
     }
@@ -216,12 +233,15 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn uncompared(&self) -> impl Iterator<Item = &P> {
-        (self.sessions.peers())
+        self.sessions
+            .peers()
             .filter(|peer| self.may_sync_with(peer) && !self.syncing.is_compared(peer))
     }
 
     fn has_other_charter(&self, state: &Peer) -> bool {
-        (state.charter).is_some_and(|prefix| !self.charters.has_version(prefix))
+        state
+            .charter
+            .is_some_and(|prefix| !self.charters.has_version(prefix))
     }
 
     fn offer_of(&self, state: &Peer) -> PeerOffer {
@@ -230,6 +250,7 @@ impl<P: Clone + Ord> Engine<P> {
             has_failed: state.has_failed,
             ..PeerOffer::default()
         };
+
         for (publisher, rank) in state.heads.iter().flatten() {
             if self.held(publisher) >= Some(*rank)
                 || self.config.is_former_epoch(publisher, rank.epoch)

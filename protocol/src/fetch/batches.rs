@@ -18,9 +18,11 @@ impl<P: Ord + Clone> Fetches<P> {
                     !want.alone && (not_before <= now || is_gathering)
                 })
         };
+
         if !fits(&start.publisher, now) {
             return None;
         }
+
         let queued = self
             .sources
             .queued(&start.peer)

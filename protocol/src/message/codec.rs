@@ -60,7 +60,8 @@ macro_rules! messages {
             pub fn encode(&self) -> Vec<u8> {
                 match self {$(
                     Self::$variant $(($value))? $({ $($field),+ })? => {
-                        let (code, body): (u64, _) = ($code, messages!(@body $($value)? $($($field)+)?));
+                        let code: u64 = $code;
+                        let body = messages!(@body $($value)? $($($field)+)?);
                         kreisnetz_canonical::encode(&(code, body))
                     }
                 )+}
@@ -152,7 +153,7 @@ impl<T: Field> Field for Vec<T> {
     }
 
     fn to_wire(&self) -> impl Serialize {
-        Vec::from_iter(self.iter().map(T::to_wire))
+        self.iter().map(T::to_wire).collect::<Vec<_>>()
     }
 }
 
@@ -228,13 +229,12 @@ impl TryFrom<RankRow> for OptionalRank {
 
 /// Returns the type of a message without reading its body.
 pub(crate) fn peek(bytes: &[u8], limit: usize) -> Result<u64, MessageError> {
-    kreisnetz_canonical::leading_number(bytes)
-        .filter(|_| bytes.len() <= limit)
-        .ok_or_else(|| {
-            MessageError::Malformed(format!(
-                "expected a [type, body] array of up to {limit} bytes"
-            ))
-        })
+    match kreisnetz_canonical::leading_number(bytes) {
+        Some(code) if bytes.len() <= limit => Ok(code),
+        _ => Err(MessageError::Malformed(format!(
+            "expected a [type, body] array of up to {limit} bytes"
+        ))),
+    }
 }
 
 pub(crate) fn body<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, MessageError> {
@@ -248,8 +248,11 @@ pub(super) fn fields<T: Field>(bytes: &[u8], limit: usize) -> Result<T, MessageE
 }
 
 pub(super) fn require(is_met: bool, condition: &str) -> Result<(), MessageError> {
-    let error = || MessageError::Malformed(format!("expected {condition}"));
-    is_met.then_some(()).ok_or_else(error)
+    if is_met {
+        Ok(())
+    } else {
+        Err(MessageError::Malformed(format!("expected {condition}")))
+    }
 }
 
 pub(super) fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {

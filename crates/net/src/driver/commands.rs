@@ -5,6 +5,7 @@ use libp2p::PeerId;
 use libp2p::swarm::DialError;
 
 use super::Driver;
+use super::files::Waiting;
 use crate::addresses::AddressSource;
 use crate::dial_failure::DialFailure;
 use crate::handle::{Command, NetworkStatus, PeerReport, SyncReport};
@@ -17,7 +18,9 @@ impl Driver {
     pub(super) fn command(&mut self, command: Command) {
         match command {
             Command::Feed { inputs, done } => {
-                inputs.into_iter().for_each(|input| self.feed(input));
+                for input in inputs {
+                    self.feed(input);
+                }
                 let _ = done.send(());
             }
             Command::Admission {
@@ -59,12 +62,7 @@ impl Driver {
                 let _ = done.send(());
             }
             Command::OpenFiles { peer, reply } => self.open_files(peer, reply),
-            Command::OpenSync { peer, reply } => {
-                match self.swarm.behaviour_mut().streams.open(peer) {
-                    Ok(id) => drop(self.opening_direct.insert(id, reply)),
-                    Err(error) => drop(reply.send(Err(error))),
-                }
-            }
+            Command::OpenSync { peer, reply } => self.open_sync(peer, reply),
             Command::Offended {
                 peer,
                 offence,
@@ -87,6 +85,13 @@ impl Driver {
         }
     }
 
+    fn open_sync(&mut self, peer: PeerId, reply: Waiting) {
+        match self.swarm.behaviour_mut().streams.open(peer) {
+            Ok(id) => drop(self.opening_direct.insert(id, reply)),
+            Err(error) => drop(reply.send(Err(error))),
+        }
+    }
+
     fn sync(&mut self, command: Option<SyncCommand>) -> SyncReport {
         if command == Some(SyncCommand::Start) {
             self.dialler.retry_if_alone();
@@ -95,11 +100,15 @@ impl Driver {
             self.feed(Input::Sync(command));
         }
         self.dial_due_peers();
+
         let limits = &self.swarm.behaviour().limits;
         SyncReport {
             status: self.engine.sync_status(),
             is_dialling: self.dialler.is_busy(|peer| limits.is_banned(peer))
-                || (self.peers.connected_peers()).any(|peer| self.greetings.is_deferred(&peer)),
+                || self
+                    .peers
+                    .connected_peers()
+                    .any(|peer| self.greetings.is_deferred(&peer)),
         }
     }
 

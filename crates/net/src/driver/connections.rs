@@ -61,17 +61,18 @@ impl Connections {
         is_inbound: bool,
     ) -> Vec<ConnectionId> {
         let held = self.peers.entry(peer).or_default();
-        let dead = held
-            .iter()
-            .filter(|held| is_inbound && held.is_dead(now))
-            .map(|held| held.connection)
-            .collect();
-        for older in held
-            .iter_mut()
-            .filter(|older| is_inbound && older.is_inbound)
-        {
-            older.grace_until = Some(now + DROPPED_WITHIN);
+        let mut dead = Vec::new();
+        if is_inbound {
+            for older in held.iter_mut() {
+                if older.is_dead(now) {
+                    dead.push(older.connection);
+                }
+                if older.is_inbound {
+                    older.grace_until = Some(now + DROPPED_WITHIN);
+                }
+            }
         }
+
         held.push(Held {
             connection,
             since: now,
@@ -83,17 +84,15 @@ impl Connections {
 
     /// Removes and returns the redundant connections that the peer did not close in time.
     pub(super) fn take_dead(&mut self, now: Duration) -> Vec<ConnectionId> {
-        let held = self
-            .peers
-            .values_mut()
-            .filter(|held| held.len() > 1)
-            .flatten();
-        let over = held.filter(|held| held.grace_until.is_some_and(|until| until <= now));
-        over.map(|held| {
-            held.grace_until = None;
-            held.connection
-        })
-        .collect()
+        let mut dead = Vec::new();
+        let redundant = self.peers.values_mut().filter(|held| held.len() > 1);
+        for held in redundant.flatten() {
+            if held.grace_until.is_some_and(|until| until <= now) {
+                held.grace_until = None;
+                dead.push(held.connection);
+            }
+        }
+        dead
     }
 
     pub(super) fn closed(&mut self, peer: PeerId, connection: ConnectionId) {

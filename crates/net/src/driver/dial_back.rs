@@ -49,6 +49,7 @@ impl Driver {
         self.dial_backs
             .0
             .retain(|_, attempt| now.saturating_sub(attempt.since) < VALID);
+
         let response = match self.dial_backs.0.get(&peer) {
             Some(attempt) => match attempt.found.get() {
                 Some(found) => vec![Response::DialBack(found.clone()).encode()],
@@ -66,6 +67,7 @@ impl Driver {
                 }
             }
         };
+
         if let Some((_, stream)) = self.waiting.remove(&stream) {
             self.tasks
                 .spawn(exchange::respond(stream, response).map(drop));
@@ -86,6 +88,7 @@ impl Driver {
             found: Arc::clone(&found),
         };
         self.dial_backs.0.insert(peer, attempt);
+
         let rules = self
             .rules
             .narrowed_to(self.peers.address(&peer).and_then(ip_of));
@@ -100,6 +103,7 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
     let Ok(mut probe) = Probe::new(rules.clone()) else {
         return Vec::new();
     };
+
     let dials = addresses.iter().map(|address| {
         // Behind a proxy, our own firewall blocks direct dials, so their result would be
         // meaningless.
@@ -108,17 +112,8 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
             .any(|route| rules.is_through_proxy(&route));
         let dial = is_direct.then(|| probe.dial(address));
         async move {
-            let failure = match OptionFuture::from(dial).await {
-                None => Some(DialFailure::NotAllowed),
-                Some(Ok(other)) if other == peer => None,
-                Some(Ok(_)) => Some(DialFailure::OtherPeer),
-                // If a name resolves to a private address, report the same result as for a name
-                // that does not exist.
-                Some(Err(DialFailure::Unreachable)) if ip_of(address).is_none() => {
-                    Some(DialFailure::UnknownName)
-                }
-                Some(Err(failure)) => Some(failure),
-            };
+            let outcome = OptionFuture::from(dial).await;
+            let failure = failure_of(outcome, peer, address);
             DialBackResult {
                 address: address.to_string(),
                 failure: failure.map_or("", DialFailure::as_str).to_owned(),
@@ -126,4 +121,24 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
         }
     });
     join_all(dials).await
+}
+
+/// Returns the failure to report for `address`, or `None` if `peer` answered there. `outcome` is
+/// `None` if the address was not dialled.
+fn failure_of(
+    outcome: Option<Result<PeerId, DialFailure>>,
+    peer: PeerId,
+    address: &Multiaddr,
+) -> Option<DialFailure> {
+    match outcome {
+        None => Some(DialFailure::NotAllowed),
+        Some(Ok(other)) if other == peer => None,
+        Some(Ok(_)) => Some(DialFailure::OtherPeer),
+        // If a name resolves to a private address, report the same result as for a name that does
+        // not exist.
+        Some(Err(DialFailure::Unreachable)) if ip_of(address).is_none() => {
+            Some(DialFailure::UnknownName)
+        }
+        Some(Err(failure)) => Some(failure),
+    }
 }

@@ -79,12 +79,12 @@ impl Driver {
     }
 
     fn established(&mut self, peer: PeerId, connection: ConnectionId, endpoint: &ConnectedPoint) {
-        for dead in self.connections.established(
-            self.clocks.waiting.now(),
-            peer,
-            connection,
-            endpoint.is_listener(),
-        ) {
+        let now = self.clocks.waiting.now();
+        let is_inbound = endpoint.is_listener();
+        for dead in self
+            .connections
+            .established(now, peer, connection, is_inbound)
+        {
             self.swarm.close_connection(dead);
         }
     }
@@ -93,12 +93,14 @@ impl Driver {
         let direction = translate::direction(endpoint);
         let address = endpoint.get_remote_address();
         let outbound = (direction == Direction::Outbound).then_some(address);
+
         self.dialler
             .connected(self.clocks.waiting.now(), peer, outbound);
         self.refresh_anchors();
         self.peers
             .connected(peer, direction, address.clone(), self.clocks.timestamp());
         self.emit(NetworkEvent::Connected { peer, direction });
+
         self.feed(Input::Located {
             peer,
             block: IpBlock::of(address).number(),
@@ -190,11 +192,9 @@ impl Driver {
     fn stream_event(&mut self, event: StreamEvent) {
         match event {
             StreamEvent::Arrived { peer, stream } => {
-                self.tasks.spawn(exchange::read_request(
-                    stream,
-                    peer,
-                    self.task_events.0.clone(),
-                ));
+                let events = self.task_sender.clone();
+                self.tasks
+                    .spawn(exchange::read_request(stream, peer, events));
             }
             StreamEvent::Excess { stream } => {
                 self.tasks.spawn(async move {
@@ -217,12 +217,10 @@ impl Driver {
         if let Some(reply) = self.opening_direct.remove(&id) {
             let _ = reply.send(Ok(stream));
         } else if let Some((request, bytes)) = self.opening.remove(&id) {
-            let task = self.tasks.spawn(exchange::send_request(
-                stream,
-                request,
-                bytes,
-                self.task_events.0.clone(),
-            ));
+            let events = self.task_sender.clone();
+            let task = self
+                .tasks
+                .spawn(exchange::send_request(stream, request, bytes, events));
             self.in_flight.insert(request, task);
         }
     }

@@ -25,34 +25,8 @@ impl Driver {
 
     pub(super) fn files_event(&mut self, event: StreamEvent) {
         match event {
-            StreamEvent::Arrived { peer, stream } => {
-                self.swarm.behaviour_mut().limits.active(&peer);
-                let is_member = self.swarm.behaviour().limits.is_member(&peer);
-                let address = self.peers.address(&peer).and_then(ip_of);
-                let limited = address.filter(|ip| !is_member && !self.rules.is_private_range(*ip));
-                let slot = limited.map(|ip| self.guest_file_streams.acquire(IpBlock::of_ip(ip)));
-                if matches!(slot, Some(None)) {
-                    return self.files_event(StreamEvent::Excess { stream });
-                }
-                let (serving, task_events) = (
-                    self.files.serve(peer, is_member, stream),
-                    self.task_events.0.clone(),
-                );
-                self.tasks.spawn(async move {
-                    let _slot = slot;
-                    if let Some(offence) = serving.await {
-                        let _ = task_events
-                            .send(TaskEvent::Offended { peer, offence })
-                            .await;
-                    }
-                });
-            }
-            StreamEvent::Excess { stream } => {
-                let busy = TransferResponse::Busy.encode();
-                self.tasks.spawn(async move {
-                    let _ = refuse(stream, &busy, Instant::now() + NEGOTIATION_MAX).await;
-                });
-            }
+            StreamEvent::Arrived { peer, stream } => self.serve_files(peer, stream),
+            StreamEvent::Excess { stream } => self.refuse_files(stream),
             StreamEvent::Opened { id, stream } => {
                 if let Some(reply) = self.opening_files.remove(&id) {
                     let _ = reply.send(Ok(stream));
@@ -64,5 +38,37 @@ impl Driver {
                 }
             }
         }
+    }
+
+    fn serve_files(&mut self, peer: PeerId, stream: SyncStream) {
+        self.swarm.behaviour_mut().limits.active(&peer);
+        let is_member = self.swarm.behaviour().limits.is_member(&peer);
+
+        let mut slot = None;
+        if !is_member
+            && let Some(ip) = self.peers.address(&peer).and_then(ip_of)
+            && !self.rules.is_private_range(ip)
+        {
+            slot = self.guest_file_streams.acquire(IpBlock::of_ip(ip));
+            if slot.is_none() {
+                return self.refuse_files(stream);
+            }
+        }
+
+        let serving = self.files.serve(peer, is_member, stream);
+        let events = self.task_sender.clone();
+        self.tasks.spawn(async move {
+            let _slot = slot;
+            if let Some(offence) = serving.await {
+                let _ = events.send(TaskEvent::Offended { peer, offence }).await;
+            }
+        });
+    }
+
+    fn refuse_files(&mut self, stream: SyncStream) {
+        let busy = TransferResponse::Busy.encode();
+        self.tasks.spawn(async move {
+            let _ = refuse(stream, &busy, Instant::now() + NEGOTIATION_MAX).await;
+        });
     }
 }

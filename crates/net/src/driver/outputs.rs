@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use futures::FutureExt;
-use kreisnetz_catalog::Delta;
+use kreisnetz_catalog::{Delta, Head};
+use kreisnetz_identity::Verified;
 use kreisnetz_protocol::{
     Failure, Input, Notice, Offence, Output, RequestId, ResponseFrames, StoreOutcome, StreamToken,
 };
 use libp2p::PeerId;
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::mpsc::error::TrySendError;
+use tokio::sync::oneshot;
 
 use super::Driver;
 use super::verdicts::Validation;
@@ -31,10 +33,8 @@ impl Driver {
                 peer,
                 verdict,
             } => {
-                if let Some(validation) =
-                    self.verdicts
-                        .resolve(self.clocks.waiting.now(), token, peer, verdict)
-                {
+                let now = self.clocks.waiting.now();
+                if let Some(validation) = self.verdicts.resolve(now, token, peer, verdict) {
                     self.report_validation(&validation);
                 }
             }
@@ -47,8 +47,8 @@ impl Driver {
             } => self.request(peer, request, bytes),
             Output::Cancel { request } => self.cancel(request),
             Output::Respond { stream, frames } => {
-                let is_large =
-                    frames.iter().map(Vec::len).sum::<usize>() > SMALL_RESPONSE_BYTES_MAX;
+                let bytes: usize = frames.iter().map(Vec::len).sum();
+                let is_large = bytes > SMALL_RESPONSE_BYTES_MAX;
                 self.respond(stream, is_large, |stream| exchange::respond(stream, frames));
             }
             Output::Serve { stream, reading } => {
@@ -71,32 +71,36 @@ impl Driver {
             }
             Output::StoreCharter { chain } => self.store(StoreJob::Charter { chain }),
             Output::StoreConflict { conflict } => self.store(StoreJob::Conflict { conflict }),
-            Output::Examine { peer, head } => {
-                let (reply, found) = oneshot::channel();
-                self.store(StoreJob::Examine {
-                    head: head.clone(),
-                    reply,
-                });
-                let examined = move |found: Result<Examined, _>| {
-                    let Examined {
-                        conflict,
-                        is_unmerged,
-                    } = found.unwrap_or_default();
-                    Input::Examined {
-                        peer,
-                        head,
-                        conflict,
-                        is_unmerged,
-                    }
-                };
-                self.storing.push(found.map(examined).boxed());
-            }
+            Output::Examine { peer, head } => self.examine(peer, head),
             Output::CaughtUp => {
                 self.is_caught_up.send_replace(true);
             }
             Output::Offence { peer, offence } => self.offended(peer, offence),
             Output::Notice(notice) => self.notice(notice),
         }
+    }
+
+    /// Asks the store to check `head` for conflicts, and passes the result to the engine.
+    fn examine(&mut self, peer: PeerId, head: Box<Verified<Head>>) {
+        let (reply, found) = oneshot::channel();
+        self.store(StoreJob::Examine {
+            head: head.clone(),
+            reply,
+        });
+
+        let examined = move |found: Result<Examined, _>| {
+            let Examined {
+                conflict,
+                is_unmerged,
+            } = found.unwrap_or_default();
+            Input::Examined {
+                peer,
+                head,
+                conflict,
+                is_unmerged,
+            }
+        };
+        self.storing.push(found.map(examined).boxed());
     }
 
     fn store_catalog(
@@ -122,6 +126,7 @@ impl Driver {
             self.tasks.spawn(send(stream).map(drop));
             return;
         }
+
         let block = self.peers.address(&peer).map_or(IpBlock::NoIp, IpBlock::of);
         let Some(slot) = self.large_responses.acquire(block) else {
             let busy = exchange::respond(stream, ResponseFrames::busy(SLOT_BUSY_MS));
@@ -156,6 +161,7 @@ impl Driver {
         if let Some(validation) = self.verdicts.announced(&message) {
             return self.report_validation(&validation);
         }
+
         let announced = self.swarm.behaviour_mut().announce(&self.topic, bytes);
         if announced != Announced::Sent {
             tracing::debug!(?announced, "gossip failed; falling back to reconciliation");
@@ -201,9 +207,7 @@ impl Driver {
             match self.store.try_send(job) {
                 Ok(()) => {}
                 // The main loop detects a closed queue when it reserves capacity.
-                Err(
-                    mpsc::error::TrySendError::Full(job) | mpsc::error::TrySendError::Closed(job),
-                ) => {
+                Err(TrySendError::Full(job) | TrySendError::Closed(job)) => {
                     self.to_store.push_front(job);
                     return;
                 }
@@ -247,9 +251,8 @@ impl Driver {
                 publisher,
                 position,
             } => {
-                return self
-                    .arrivals
-                    .heard(publisher, position, self.clocks.wall.now());
+                let now = self.clocks.wall.now();
+                return self.arrivals.heard(publisher, position, now);
             }
             Notice::Conflict {
                 publisher,
@@ -259,6 +262,7 @@ impl Driver {
             }
             Notice::Replicated { publisher, seq } => NetworkEvent::Replicated { publisher, seq },
         };
+
         self.emit(event);
     }
 

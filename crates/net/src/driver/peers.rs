@@ -21,10 +21,20 @@ struct PeerState {
     since: Timestamp,
     version: Option<String>,
     round_trip: Option<Duration>,
-    compared: Option<(usize, usize, Timestamp)>,
+    compared: Option<Comparison>,
     /// Whether the peer has sent a response since the handshake. The handshake alone is not enough,
     /// because it succeeds even if the peer has banned us.
     has_responded: bool,
+}
+
+/// The result of comparing catalogs with a peer.
+#[derive(Clone, Copy, Debug)]
+struct Comparison {
+    /// Number of catalogs for which the peer's version was newer than ours.
+    behind: usize,
+    /// Number of catalogs for which our version was newer than the peer's.
+    ahead: usize,
+    at: Timestamp,
 }
 
 /// State of connected peers. Bounded by the connection limits.
@@ -55,10 +65,12 @@ impl PeerTable {
         let is_of_other = |peer: &&PeerId| owners.of(peer).any(|id| Some(*id) != self.own);
         self.members = owners.peers().filter(is_of_other).copied().collect();
         self.record_drop(before, now);
+
         // A member's node counts as a guest until its catalog arrives, so include reconciliations
         // from the time when it was still a guest.
         let compared = self.connected_members().filter_map(|state| state.compared);
-        self.reconciled_at = self.reconciled_at.max(compared.map(|(.., at)| at).max());
+        let latest = compared.map(|comparison| comparison.at).max();
+        self.reconciled_at = self.reconciled_at.max(latest);
     }
 
     fn connected_members(&self) -> impl Iterator<Item = &PeerState> {
@@ -131,7 +143,11 @@ impl PeerTable {
             self.reconciled_at = Some(now);
         }
         if let Some(state) = self.connected.get_mut(&peer) {
-            state.compared = Some((behind, ahead, now));
+            state.compared = Some(Comparison {
+                behind,
+                ahead,
+                at: now,
+            });
             state.has_responded = true;
         }
     }
@@ -187,6 +203,8 @@ impl PeerTable {
             },
             None => Link::Idle,
         };
+
+        let compared = state.and_then(|state| state.compared);
         PeerReport {
             peer,
             link,
@@ -198,10 +216,8 @@ impl PeerTable {
             },
             version: state.and_then(|state| state.version.clone()),
             round_trip: state.and_then(|state| state.round_trip),
-            compared: state
-                .and_then(|state| state.compared)
-                .map(|(behind, ahead, _)| (behind, ahead)),
-            reconciled_at: state.and_then(|state| state.compared).map(|(_, _, at)| at),
+            compared: compared.map(|comparison| (comparison.behind, comparison.ahead)),
+            reconciled_at: compared.map(|comparison| comparison.at),
             points: behaviour.limits.points(&peer),
         }
     }

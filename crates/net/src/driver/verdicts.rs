@@ -113,15 +113,13 @@ impl Verdicts {
     /// Removes the messages whose validation timed out, and reports them as ignored.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<Validation> {
         let count = self.held.iter().take_while(|held| held.due <= now).count();
-        self.lapsed.extend(
-            self.held
-                .iter()
-                .take(count)
-                .map(|held| held.message.clone()),
-        );
+        for held in self.held.iter().take(count) {
+            self.lapsed.push_back(held.message.clone());
+        }
         while self.lapsed.len() > MESSAGES_MAX {
             self.lapsed.pop_front();
         }
+
         let ignored = |held: Held| Validation {
             message: held.message,
             source: held.source,

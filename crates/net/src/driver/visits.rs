@@ -51,19 +51,15 @@ impl Visits {
 
     /// Returns the peers whose failed connection should be retried now. Each is retried only once.
     fn repeated(&mut self, now: Duration, is_connected: impl Fn(&PeerId) -> bool) -> Vec<PeerId> {
-        let is_due = |peer: &PeerId, visit: &Visit| {
-            !visit.is_repeated
-                && RETRY_WINDOW.contains(&now.saturating_sub(visit.requested_at))
-                && !is_connected(peer)
-        };
-        self.0
-            .iter_mut()
-            .filter(|(peer, visit)| is_due(peer, visit))
-            .map(|(peer, visit)| {
+        let mut due = Vec::new();
+        for (peer, visit) in &mut self.0 {
+            let age = now.saturating_sub(visit.requested_at);
+            if !visit.is_repeated && RETRY_WINDOW.contains(&age) && !is_connected(peer) {
                 visit.is_repeated = true;
-                *peer
-            })
-            .collect()
+                due.push(*peer);
+            }
+        }
+        due
     }
 }
 
@@ -80,6 +76,7 @@ impl Driver {
         if self.swarm.is_connected(&peer) || self.dialler.is_dialling(&peer) {
             return true;
         }
+
         let known = self.dialler.addresses_for_dial(&peer);
         let addresses = if known.is_empty() { fallback } else { &known };
         match self.dial(peer, addresses) {

@@ -61,6 +61,7 @@ pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
     let mut roots = RootCertStore::empty();
     let found = rustls_native_certs::load_native_certs();
     roots.add_parsable_certificates(found.certs);
+
     let provider = Arc::new(futures_rustls::rustls::crypto::aws_lc_rs::default_provider());
     let verifier =
         WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider))
@@ -79,6 +80,7 @@ pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
             .signature_verification_algorithms
             .supported_schemes(),
     };
+
     let mut config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()?
         .dangerous()
@@ -101,6 +103,7 @@ pub(super) fn issuer_of(certificate: &CertificateDer<'_>) -> String {
         .filter_map(|name| name.as_str().ok())
         .collect();
     names.dedup();
+
     // Sanitise the name: it is untrusted and ends up in the log.
     names
         .join(", ")

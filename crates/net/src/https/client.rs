@@ -149,9 +149,11 @@ impl Web {
             self.resolve_checked(&address).await?;
         }
         let (_, requests) = greet(&self, &address).await?;
+
         let (stream, carried) = duplex(PIPE_BYTES);
-        let session = hex::encode(getrandom::u64().map_err(io::Error::other)?.to_be_bytes())
-            + &hex::encode(getrandom::u64().map_err(io::Error::other)?.to_be_bytes());
+        let high = getrandom::u64().map_err(io::Error::other)?;
+        let low = getrandom::u64().map_err(io::Error::other)?;
+        let session = hex::encode(high.to_be_bytes()) + &hex::encode(low.to_be_bytes());
         let link = |requests| Link {
             web: self.clone(),
             address: address.clone(),
@@ -159,7 +161,9 @@ impl Web {
             requests,
         };
         let (from_connection, to_connection) = split(carried);
-        let (up, down) = (link(Some(requests)), link(None));
+        let up = link(Some(requests));
+        let down = link(None);
+
         tokio::spawn(async move {
             // If either direction ends, drop both. The connection then sees its stream close.
             let ended = tokio::select! {
@@ -199,7 +203,8 @@ impl Web {
 
     /// Opens an HTTPS connection.
     pub(super) async fn connect(&self, address: &WebAddress) -> io::Result<Requests> {
-        Ok(self.connect_with_issuer(address).await?.0)
+        let (requests, _) = self.connect_with_issuer(address).await?;
+        Ok(requests)
     }
 
     /// Opens an HTTPS connection and also returns the issuer of the server's certificate.
@@ -207,13 +212,15 @@ impl Web {
         &self,
         address: &WebAddress,
     ) -> io::Result<(Requests, String)> {
-        let (name, stream) = (&address.name, self.open_socket(address).await?);
+        let name = &address.name;
+        let stream = self.open_socket(address).await?;
         let server = ServerName::try_from(name.clone()).map_err(io::Error::other)?;
         let config = self.tls.get_or_init(tls_config).clone();
         let tls = TlsConnector::from(config.map_err(io::Error::other)?)
             .connect(server, stream.compat())
             .await
             .map_err(|error| named(error, name))?;
+
         let certificates = tls.get_ref().1.peer_certificates();
         let issuer = certificates.and_then(<[_]>::first).map(issuer_of);
         let requests = Requests::handshake(Box::new(tls.compat())).await?;
@@ -221,7 +228,8 @@ impl Web {
     }
 
     pub(super) async fn open_socket(&self, address: &WebAddress) -> io::Result<TcpStream> {
-        let (WebAddress { name, port }, proxy) = (address, self.rules.proxy());
+        let WebAddress { name, port } = address;
+        let proxy = self.rules.proxy();
         if !proxy.is_for(name, *port) {
             return self.connect_directly(address).await;
         }
@@ -286,6 +294,7 @@ pub(super) async fn hello(response: Response<Incoming>, address: &WebAddress) ->
         .collect()
         .await
         .map_err(|_| no_node())?;
+
     let hello: Hello = serde_json::from_slice(&body.to_bytes()).map_err(|_| no_node())?;
     let peer: PeerId = hello.peer.parse().map_err(|_| no_node())?;
     if status != StatusCode::OK || hello != Hello::of(peer.to_string()) {
@@ -311,6 +320,7 @@ pub(super) fn request(
         .header(USER_AGENT, AGENT)
         .header(ACCEPT, "*/*")
         .header(CACHE_CONTROL, "no-store");
+
     let mut body = Bytes::new();
     if let Some((boundary, form)) = form {
         request = request.header(
@@ -369,21 +379,14 @@ struct Link {
 
 impl Link {
     async fn upload(mut self, mut pipe: ReadHalf<DuplexStream>) -> io::Result<()> {
-        let (mut at, mut kept) = (0_u64, bytes::BytesMut::new());
+        let mut at = 0_u64;
+        let mut kept = bytes::BytesMut::new();
         loop {
             let is_open = gather(&mut pipe, &mut kept).await?;
             if !kept.is_empty() {
                 let bytes = kept.split().freeze();
                 let response = self.send("up", at, Some(&bytes)).await?;
-                // Drain the body so that the connection can be reused.
-                let body = Limited::new(response.into_body(), SMALL_BODY_MAX).collect();
-                match timeout(REQUEST_TIMEOUT, body).await {
-                    Ok(Ok(_)) => {}
-                    Ok(Err(error)) if error.is::<LengthLimitError>() => {
-                        return Err(io::Error::other(error));
-                    }
-                    _ => self.requests = None,
-                }
+                self.drain(response).await?;
                 at += bytes.len() as u64;
             }
             if !is_open {
@@ -392,10 +395,24 @@ impl Link {
         }
     }
 
+    /// Drains the body of `response`, so that the connection can be reused.
+    async fn drain(&mut self, response: Response<Incoming>) -> io::Result<()> {
+        let body = Limited::new(response.into_body(), SMALL_BODY_MAX).collect();
+        match timeout(REQUEST_TIMEOUT, body).await {
+            Ok(Ok(_)) => {}
+            Ok(Err(error)) if error.is::<LengthLimitError>() => {
+                return Err(io::Error::other(error));
+            }
+            _ => self.requests = None,
+        }
+        Ok(())
+    }
+
     async fn download(mut self, mut pipe: WriteHalf<DuplexStream>) -> io::Result<()> {
         let mut at = 0_u64;
         loop {
-            let (sent_offset, sent) = (at, Instant::now());
+            let sent_offset = at;
+            let sent = Instant::now();
             let mut response = self.send("down", at, None).await?.into_body();
             while let Some(frame) = timeout(REQUEST_TIMEOUT, response.frame()).await.transpose() {
                 let Ok(Ok(frame)) = frame else {
@@ -408,6 +425,7 @@ impl Link {
                     at += bytes.len() as u64;
                 }
             }
+
             if at == sent_offset {
                 sleep_until(sent + EMPTY_POLL_INTERVAL).await;
             }
@@ -422,7 +440,8 @@ impl Link {
         bytes: Option<&Bytes>,
     ) -> io::Result<Response<Incoming>> {
         let path = format!("{PATH}/{}/{direction}?at={at}", self.session);
-        let (begin, mut pause) = (Instant::now(), PAUSE_MIN);
+        let begin = Instant::now();
+        let mut pause = PAUSE_MIN;
         loop {
             let sent = timeout(REQUEST_TIMEOUT, self.try_once(&path, bytes)).await;
             let error = match sent.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
@@ -433,6 +452,7 @@ impl Link {
                 Ok(response) => io::Error::other(format!("status {}", response.status())),
                 Err(error) => error,
             };
+
             self.requests = None;
             tracing::debug!(address = %self.address, %error, direction, at, "retrying request");
             if begin.elapsed() > TCP_SILENCE_MAX {
@@ -453,6 +473,7 @@ impl Link {
             _ => self.web.connect(&self.address).await?,
         };
         requests.sender.ready().await.map_err(io::Error::other)?;
+
         // Use a new boundary for each attempt, so that a retry may avoid a firewall's false
         // positive.
         let boundary = format!("{:016x}", getrandom::u64().unwrap_or_default());

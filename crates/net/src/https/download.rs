@@ -36,18 +36,19 @@ pub async fn download(
     let wrong = || io::Error::new(io::ErrorKind::InvalidInput, "invalid file URL");
     let url: Uri = url.parse().map_err(|_| wrong())?;
     let is_plain = url.scheme() == Some(&Scheme::HTTP);
+    let default_port = if is_plain { PORT_HTTP } else { PORT_HTTPS };
     let address = WebAddress {
         name: url.host().ok_or_else(wrong)?.to_owned(),
-        port: url
-            .port_u16()
-            .unwrap_or(if is_plain { PORT_HTTP } else { PORT_HTTPS }),
+        port: url.port_u16().unwrap_or(default_port),
     };
     let path = url.path_and_query().map_or("/", |path| path.as_str());
+
     let web = Web::new(DialRules::unrestricted().with_proxy(proxy));
     let response = timeout(SILENCE_MAX, async {
-        let mut requests = match is_plain {
-            true => Requests::handshake(web.open_socket(&address).await?).await?,
-            false => web.connect(&address).await?,
+        let mut requests = if is_plain {
+            Requests::handshake(web.open_socket(&address).await?).await?
+        } else {
+            web.connect(&address).await?
         };
         let request = request(Method::GET, &address, path, None);
         let response = requests.send_request(request).await;
@@ -58,7 +59,9 @@ pub async fn download(
     if response.status() != StatusCode::OK {
         return Err(io::Error::other(HttpsError::Status(response.status())));
     }
-    let (mut body, mut written) = (response.into_body(), 0);
+
+    let mut body = response.into_body();
+    let mut written = 0;
     let start = Instant::now();
     // Also enforce a minimum average rate, or a server could trickle bytes forever.
     let deadline = |written: u64| {

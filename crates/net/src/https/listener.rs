@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use futures::{StreamExt, TryFutureExt};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::{Bytes, Incoming};
-use hyper::header::{CACHE_CONTROL, CONTENT_TYPE};
+use hyper::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper::{Method, Request, Response, StatusCode};
@@ -118,6 +118,7 @@ async fn accept(listener: TcpListener, shared: Arc<Shared>) {
     let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     let mut sweep = interval(SWEEP_EVERY);
     sweep.set_missed_tick_behavior(MissedTickBehavior::Delay);
+
     loop {
         let accepted = async {
             // The semaphore is never closed.
@@ -164,6 +165,7 @@ async fn serve(stream: TcpStream, from: IpAddr, shared: &Shared) {
     let _ = stream.set_nodelay(true);
     let mut stream = TimeoutStream::new(stream);
     stream.set_write_timeout(Some(HEAD_WITHIN));
+
     let service = service_fn(move |request: Request<Incoming>| async move {
         let sender = shared.servers.sender(from, request.headers());
         let reply = timeout(REQUEST_MAX, handle(request, sender, shared)).await;
@@ -173,6 +175,7 @@ async fn serve(stream: TcpStream, from: IpAddr, shared: &Shared) {
             Err(_) => text(StatusCode::REQUEST_TIMEOUT, "too slow"),
         })
     });
+
     let served = http1::Builder::new()
         .timer(TokioTimer::new())
         .header_read_timeout(HEAD_WITHIN)
@@ -196,6 +199,7 @@ async fn handle(
     let Some(rest) = request.uri().path().strip_prefix(PATH) else {
         return Ok(text(StatusCode::NOT_FOUND, "nothing is here"));
     };
+
     let mut parts = rest.trim_start_matches('/').split('/');
     let wanted = (parts.next(), parts.next(), parts.next());
     let (number, direction) = match wanted {
@@ -216,14 +220,12 @@ async fn handle(
         }
         _ => return Ok(text(StatusCode::NOT_FOUND, "nothing is here")),
     };
-    let at = request
-        .uri()
-        .query()
-        .and_then(|query| query.strip_prefix("at="))
-        .and_then(|at| at.parse::<u64>().ok());
+
+    let at = query_number(&request, "at=");
     let (Some(number), Some(at)) = (number, at) else {
         return Ok(text(StatusCode::BAD_REQUEST, "no session or no place"));
     };
+
     let is_upload = direction == "up";
     let (session, slot) = match shared.sessions.find(number) {
         Some(session) if session.is_established() => (session, None),
@@ -232,6 +234,7 @@ async fn handle(
             (open_session(sender, number, at, shared).await?, Some(slot))
         }
     };
+
     let transfer = async {
         if is_upload {
             let received = timeout(BODY_WITHIN, receive(request, &session, at)).await;
@@ -283,12 +286,8 @@ fn hello_response(shared: &Shared) -> Response<Full<Bytes>> {
 
 /// Answers a test request from `doctor` after a delay.
 async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<Full<Bytes>> {
-    let held = request
-        .uri()
-        .query()
-        .and_then(|query| query.strip_prefix("held="))
-        .and_then(|held| held.parse().ok())
-        .map_or(Duration::ZERO, Duration::from_secs);
+    let held = query_number(&request, "held=").map_or(Duration::ZERO, Duration::from_secs);
+
     let mut body = Limited::new(request.into_body(), FORM_MAX);
     while let Some(frame) = body.frame().await {
         if frame.is_err() {
@@ -315,13 +314,20 @@ async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Resu
             .await?
             .ok_or(multer::Error::IncompleteStream)
     };
-    let mut mask = None;
+
+    let mut mask: Option<u8> = None;
     let bytes = file.try_flatten_stream().map(|bytes| {
         let bytes = bytes.map_err(io::Error::other)?;
-        let begin = usize::from(mask.is_none() && !bytes.is_empty());
-        mask = mask.or(bytes.first().copied());
+        // The first byte of the file is the mask for all others.
+        let mut masked = &bytes[..];
+        if mask.is_none()
+            && let Some((first, rest)) = masked.split_first()
+        {
+            mask = Some(*first);
+            masked = rest;
+        }
         let mask = mask.unwrap_or_default();
-        Ok(bytes[begin..].iter().map(|byte| byte ^ mask).collect())
+        Ok(masked.iter().map(|byte| byte ^ mask).collect())
     });
     session.receive(at, Box::pin(bytes)).await
 }
@@ -350,10 +356,18 @@ async fn open_session(
     Ok(session)
 }
 
+/// Parses a query that consists of `prefix` and a number.
+fn query_number(request: &Request<Incoming>, prefix: &str) -> Option<u64> {
+    request.uri().query()?.strip_prefix(prefix)?.parse().ok()
+}
+
 /// Parses a session ID of 32 hexadecimal digits.
 fn number_of(session: &str) -> Option<u128> {
     let is_valid = session.len() == 32 && session.bytes().all(|byte| byte.is_ascii_hexdigit());
-    is_valid.then(|| u128::from_str_radix(session, 16).ok())?
+    if !is_valid {
+        return None;
+    }
+    u128::from_str_radix(session, 16).ok()
 }
 
 fn text(status: StatusCode, text: impl Into<Bytes>) -> Response<Full<Bytes>> {
@@ -364,16 +378,13 @@ fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full
     let mut reply = Response::new(Full::new(body));
     *reply.status_mut() = status;
     let headers = reply.headers_mut();
-    headers.insert(CONTENT_TYPE, hyper::header::HeaderValue::from_static(kind));
+    headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));
     // Otherwise nginx buffers all but the smallest responses on disk.
-    headers.insert(
-        "x-accel-buffering",
-        hyper::header::HeaderValue::from_static("no"),
-    );
+    headers.insert("x-accel-buffering", HeaderValue::from_static("no"));
     // Proxies must not cache or transform the response.
     headers.insert(
         CACHE_CONTROL,
-        hyper::header::HeaderValue::from_static("no-store, no-transform"),
+        HeaderValue::from_static("no-store, no-transform"),
     );
     reply
 }

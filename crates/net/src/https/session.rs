@@ -170,6 +170,7 @@ impl Session {
             closed: CancellationToken::new(),
             closed_at: OnceLock::new(),
         };
+
         let stream = SessionStream {
             pipe: connection,
             _open: session.closed.clone().drop_guard(),
@@ -207,6 +208,7 @@ impl Session {
                     .min(bytes.len());
                 bytes.advance(skipped);
                 known -= skipped as u64;
+
                 while !bytes.is_empty() {
                     let written = up.pipe.write(&bytes).await.map_err(|_| Refused::Ended)?;
                     up.received += written as u64;
@@ -215,6 +217,7 @@ impl Session {
             }
             Ok(())
         });
+
         let received = self.closed.run_until_cancelled(received).await;
         self.touch();
         received.unwrap_or(Err(Refused::Ended))
@@ -235,6 +238,7 @@ impl Session {
             }
             down.kept.advance(taken);
             down.acknowledged = at;
+
             if down.ended.is_none()
                 && let Ok(Ok(false) | Err(_)) =
                     timeout(HELD, gather(&mut down.pipe, &mut down.kept)).await
@@ -246,6 +250,7 @@ impl Session {
             }
             Ok(Bytes::copy_from_slice(&down.kept))
         });
+
         let sent = sent.await;
         self.touch();
         sent
@@ -267,6 +272,7 @@ impl Session {
         if seen.elapsed() > TCP_SILENCE_MAX {
             return true;
         }
+
         let Ok(mut down) = self.down.state.try_lock() else {
             return false;
         };
@@ -299,6 +305,7 @@ impl Sessions {
         if sessions.len() >= SESSIONS_MAX {
             return Err(Refused::Full);
         }
+
         let (session, connection) = Session::begin();
         let session = Arc::new(session);
         sessions.insert(number, Arc::clone(&session));

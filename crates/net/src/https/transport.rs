@@ -112,30 +112,36 @@ impl Transport for HttpTransport {
             tracing::debug!(%refusal, "address not dialled");
             return Err(TransportError::MultiaddrNotSupported(address));
         }
+
         match Destination::of(&address) {
             Ok(Destination::Http(socket)) => {
                 let proxy = self.rules.proxy().clone();
-                Ok(async move {
+                Ok(Box::pin(async move {
                     let host = socket.ip().to_string();
                     let stream = proxy.tunnel(&host, socket.port()).await?;
                     Ok(Either::Left(buffered(stream)).compat())
-                }
-                .boxed())
+                }))
             }
             Ok(Destination::Web(server)) => {
                 let dial = self.web.clone().dial(server);
-                Ok(async move { Ok(Either::Right(Either::Left(dial.await?)).compat()) }.boxed())
+                Ok(Box::pin(async move {
+                    let stream = dial.await?;
+                    Ok(Either::Right(Either::Left(stream)).compat())
+                }))
             }
             Ok(Destination::Host(host)) => {
                 let web = self.web.clone();
-                Ok(async move {
-                    Ok(Either::Left(buffered(web.connect_directly(&host).await?)).compat())
-                }
-                .boxed())
+                Ok(Box::pin(async move {
+                    let stream = web.connect_directly(&host).await?;
+                    Ok(Either::Left(buffered(stream)).compat())
+                }))
             }
             Ok(Destination::ProxiedHost(host)) => {
                 let web = self.web.clone();
-                Ok(async move { Ok(Either::Left(buffered(web.tunnel_to_host(&host).await?)).compat()) }.boxed())
+                Ok(Box::pin(async move {
+                    let stream = web.tunnel_to_host(&host).await?;
+                    Ok(Either::Left(buffered(stream)).compat())
+                }))
             }
             _ => Err(TransportError::MultiaddrNotSupported(address)),
         }
@@ -146,12 +152,14 @@ impl Transport for HttpTransport {
         context: &mut Context<'_>,
     ) -> Poll<TransportEvent<Self::ListenerUpgrade, io::Error>> {
         for (id, listener) in &mut self.listeners {
-            if !std::mem::replace(&mut listener.is_reported, true) {
+            if !listener.is_reported {
+                listener.is_reported = true;
                 return Poll::Ready(TransportEvent::NewAddress {
                     listener_id: *id,
                     listen_addr: listener.address.clone(),
                 });
             }
+
             if let Poll::Ready(Some(arrival)) = listener.arriving.poll_recv(context) {
                 let Arrival {
                     from,
@@ -171,6 +179,7 @@ impl Transport for HttpTransport {
                 });
             }
         }
+
         self.waker = Some(context.waker().clone());
         Poll::Pending
     }

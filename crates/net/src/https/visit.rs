@@ -31,6 +31,7 @@ pub struct Visit {
 
 pub(crate) async fn visit(web: &Web, address: &WebAddress, test: TestRequest) -> io::Result<Visit> {
     let (mut requests, issuer) = web.connect_with_issuer(address).await?;
+
     let held = format!("{PATH}?held={}", HELD.as_secs());
     let request = match test {
         TestRequest::Greet => request(Method::GET, address, PATH, None),
@@ -48,6 +49,7 @@ pub(crate) async fn visit(web: &Web, address: &WebAddress, test: TestRequest) ->
         .send_request(request)
         .await
         .map_err(io::Error::other)?;
+
     let date = response.headers().get(DATE);
     let date = date.and_then(|date| Some(date.to_str().ok()?.to_owned()));
     Ok(Visit {

@@ -59,6 +59,7 @@ impl Streams {
         if in_progress >= self.bounds.opened {
             return Err(OpenError::TooMany);
         }
+
         self.traffic.asked();
         let id = OpenId(self.next_id);
         self.next_id += 1;
@@ -104,6 +105,7 @@ impl Streams {
                 self.used.remove(&peer);
             }
         }
+
         let lost: Vec<OpenId> = self
             .opening
             .extract_if(.., |_, other| *other == connection)
@@ -172,6 +174,7 @@ impl NetworkBehaviour for Streams {
         let event = match event {
             HandlerEvent::Arrived(mut stream) => {
                 if let Some(connections) = self.connections.get_mut(&peer) {
+                    // Move this connection to the end, where `open` picks it.
                     connections.sort_by_key(|other| *other == connection);
                 }
                 stream._used = Some(Arc::clone(self.used.entry(peer).or_default()));

@@ -165,13 +165,14 @@ impl ConnectionHandler for Handler {
             ConnectionEvent::FullyNegotiatedOutbound(FullyNegotiatedOutbound {
                 protocol,
                 info: Opening { id, counted },
-            }) => self.events.push_back(HandlerEvent::Opened(
-                id,
-                SyncStream::new(protocol, self.traffic.clone(), counted),
-            )),
-            ConnectionEvent::DialUpgradeError(DialUpgradeError { info, error }) => self
-                .events
-                .push_back(HandlerEvent::OpenFailed(info.id, open_error(error))),
+            }) => {
+                let stream = SyncStream::new(protocol, self.traffic.clone(), counted);
+                self.events.push_back(HandlerEvent::Opened(id, stream));
+            }
+            ConnectionEvent::DialUpgradeError(DialUpgradeError { info, error }) => {
+                let failed = HandlerEvent::OpenFailed(info.id, open_error(error));
+                self.events.push_back(failed);
+            }
             _ => {}
         }
     }
