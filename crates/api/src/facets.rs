@@ -76,6 +76,7 @@ pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
         ("funding", Open),
         ("licence_family", Families),
     ];
+
     let mut facets = Vec::from(common.map(|(name, values)| Facet { name, values }));
     for schema in schema::all() {
         for declared in schema.facets {
@@ -241,7 +242,10 @@ fn find_by_word(vocabularies: &[&Vocabulary], word: &str) -> Option<&'static Ter
         .iter()
         .flat_map(|terms| terms.terms)
         .filter(|term| contains_word(term.de) || contains_word(term.en));
-    found.next().filter(|_| found.next().is_none())
+    match (found.next(), found.next()) {
+        (Some(only), None) => Some(only),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

@@ -230,7 +230,8 @@ impl Checks {
 
     /// Records a failed check. `args` are the arguments of its message and hint.
     pub fn report(&mut self, id: CheckId, args: &Args) {
-        let (name, language) = (id.as_str(), self.language);
+        let name = id.as_str();
+        let language = self.language;
         let check = Check {
             id: name.to_owned(),
             level: id.level(),

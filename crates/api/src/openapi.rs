@@ -53,6 +53,7 @@ fn document(methods: &[Method]) -> Value {
     for schema in schemas.values_mut() {
         apply(schema, tidy);
     }
+
     json!({
         "openapi": "3.1.0",
         "info": {
@@ -112,7 +113,9 @@ impl Builder<'_> {
         if route.body != Body::Json {
             parameters.extend(query_parameters(&request));
         }
-        parameters.extend(responses.get("206").map(|_| range_parameter()));
+        if responses.get("206").is_some() {
+            parameters.push(range_parameter());
+        }
 
         responses["4XX"] = json!({ "$ref": "#/components/responses/ClientError" });
         responses["5XX"] = json!({ "$ref": "#/components/responses/ServerError" });
@@ -125,6 +128,7 @@ impl Builder<'_> {
         if !parameters.is_empty() {
             operation["parameters"] = parameters.into();
         }
+
         let content = match route.body {
             Body::None => None,
             Body::Json => Some(json!({ "application/json": { "schema": request } })),
@@ -135,6 +139,7 @@ impl Builder<'_> {
         if let Some(content) = content {
             operation["requestBody"] = json!({ "required": true, "content": content });
         }
+
         let method = match route.method {
             Method::Get => "get",
             Method::Post => "post",
@@ -185,6 +190,7 @@ fn query_parameters(request: &Value) -> impl Iterator<Item = Value> {
         if let Some(values) = schema.get_mut("enum").and_then(Value::as_array_mut) {
             values.retain(|value| !value.is_null());
         }
+
         let mut parameter = parameter("query", name, required, schema);
         if !required {
             parameter["allowEmptyValue"] = true.into();
@@ -259,9 +265,10 @@ fn flatten_enum(schema: &mut Schema) {
         .and_then(Value::as_array)
         .cloned()
         .unwrap_or_default();
-    if variants.is_empty() || !variants.iter().all(|it| it["type"] == "string") {
+    if variants.is_empty() || !variants.iter().all(|variant| variant["type"] == "string") {
         return;
     }
+
     let mut description = String::from(
         schema
             .get("description")
@@ -270,20 +277,15 @@ fn flatten_enum(schema: &mut Schema) {
     );
     let mut values = Vec::new();
     for variant in &variants {
-        values.extend(
-            variant["enum"]
-                .as_array()
-                .into_iter()
-                .flatten()
-                .chain(variant.get("const"))
-                .cloned(),
-        );
+        let listed = variant["enum"].as_array().into_iter().flatten();
+        values.extend(listed.chain(variant.get("const")).cloned());
         if let (Some(value), Some(text)) =
             (variant["const"].as_str(), variant["description"].as_str())
         {
             description += &format!("\n\n`{value}`: {text}");
         }
     }
+
     *schema = json_schema!({ "description": description.trim(), "type": "string", "enum": values });
 }
 

@@ -48,6 +48,7 @@ pub(crate) fn fill_path(template: &str, mut fields: Fields) -> (String, Fields) 
         fields.insert("county".to_owned(), county.into());
         fields.insert("slug".to_owned(), slug.into());
     }
+
     let fill = |segment: &str| {
         if !segment.starts_with('{') {
             return segment.to_owned();
@@ -134,6 +135,7 @@ fn normalise(
     {
         return Err(malformed_query());
     }
+
     let mut pairs: Vec<(String, String)> = Vec::new();
     let parameters = form_urlencoded::parse(query.as_bytes()).into_owned();
     for (name, value) in parameters.chain(path_fields(path)) {
@@ -144,6 +146,7 @@ fn normalise(
                 .with("field", name)
                 .with("known", known.join(", ")));
         };
+
         let value = match (default.is_boolean(), value.as_str()) {
             (true, "" | "1") => "true".to_owned(),
             (true, "0") => "false".to_owned(),

@@ -34,13 +34,21 @@ impl<'a> Report<'a> {
             counties,
             ..
         } = self.entries;
-        let offered = offers.iter().filter(|it| is_offered(&it.entry)).count();
-        let operated =
-            || (uses.iter().map(|it| &it.adoption)).filter(|it| it.stage == Stage::Operation);
-        let products = operated().filter(|it| it.product.is_some()).count();
-        let reused = operated()
-            .filter(|it| it.product.is_none() && it.publisher.admission != Admission::Own)
+        let offered = offers.iter().filter(|own| is_offered(&own.entry)).count();
+        let operated = || {
+            uses.iter()
+                .map(|own| &own.adoption)
+                .filter(|adoption| adoption.stage == Stage::Operation)
+        };
+        let products = operated()
+            .filter(|adoption| adoption.product.is_some())
             .count();
+        let reused = operated()
+            .filter(|adoption| {
+                adoption.product.is_none() && adoption.publisher.admission != Admission::Own
+            })
+            .count();
+
         [
             ("ours-count-offers", offered as u64),
             ("ours-count-running", counties.confirmed),
@@ -81,8 +89,10 @@ impl<'a> Report<'a> {
         let language = self.language;
         let parts = [
             Some(labels::kind(language, &entry.kind)),
-            (entry.version.as_ref())
-                .map(|it| language.text("paper-version", &args!["version" => it])),
+            entry
+                .version
+                .as_ref()
+                .map(|version| language.text("paper-version", &args!["version" => version])),
             labels::state(language, entry),
         ];
         join_nonempty(parts, ", ")
@@ -97,9 +107,12 @@ impl<'a> Report<'a> {
     /// Returns the caveats about an adopter, such as a recall.
     pub fn caveats(&self, item: &Adopter) -> String {
         let language = self.language;
-        let confirmed = item.confirmed.filter(|_| item.stage == Stage::Operation);
-        let confirmed = confirmed
-            .map(|on| language.text("ours-confirmed-on", &args!["day" => day(language, on)]));
+        let confirmed = match item.confirmed {
+            Some(on) if item.stage == Stage::Operation => {
+                Some(language.text("ours-confirmed-on", &args!["day" => day(language, on)]))
+            }
+            _ => None,
+        };
         join_nonempty([confirmed, recalls::of_adopter(language, item)], "; ")
     }
 
@@ -118,11 +131,15 @@ impl<'a> Report<'a> {
         let say = |key| self.language.say(key);
         let overview = self.overview;
         let compared = overview.compared_at.map(|at| at.day());
+
         let mut rows = vec![
             (say("ours-report-author"), Cell::text(self.county())),
             (say("column-updated"), Cell::Day(self.day)),
         ];
-        rows.extend((self.figures()).map(|(label, count)| (label, Cell::Number(count))));
+        rows.extend(
+            self.figures()
+                .map(|(label, count)| (label, Cell::Number(count))),
+        );
         rows.extend(
             [
                 ("ours-report-catalogs", Cell::Number(overview.catalogs)),
@@ -135,49 +152,53 @@ impl<'a> Report<'a> {
             ]
             .map(|(key, cell)| (say(key), cell)),
         );
+
         Sheet::from_items(
             self.language,
             "ours-report-summary",
             &rows,
             &[
-                ("ours-column-statement", &|row| Cell::text(&row.0)),
-                ("column-value", &|row| row.1.clone()),
+                ("ours-column-statement", &|(label, _)| Cell::text(label)),
+                ("column-value", &|(_, cell)| cell.clone()),
             ],
         )
     }
 
     fn offers_sheet(&self) -> Sheet {
         let language = self.language;
-        let entries: Vec<&Entry> = self.entries.offers.iter().map(|it| &it.entry).collect();
+        let entries: Vec<&Entry> = self.entries.offers.iter().map(|own| &own.entry).collect();
+
         Sheet::from_items(
             language,
             "ours-list-offers",
             &entries,
             &[
-                ("compare-title", &|it| Cell::title(language, it)),
-                ("column-kind", &|it| {
-                    Cell::text(labels::kind(language, &it.kind))
+                ("compare-title", &|entry| Cell::title(language, entry)),
+                ("column-kind", &|entry| {
+                    Cell::text(labels::kind(language, &entry.kind))
                 }),
-                ("column-state", &|it| {
-                    Cell::optional(labels::state(language, it))
+                ("column-state", &|entry| {
+                    Cell::optional(labels::state(language, entry))
                 }),
-                ("column-version", &|it| Cell::foreign(&it.version)),
-                ("ours-column-running", &|it| {
-                    Cell::Number(it.adopters.confirmed)
+                ("column-version", &|entry| Cell::foreign(&entry.version)),
+                ("ours-column-running", &|entry| {
+                    Cell::Number(entry.adopters.confirmed)
                 }),
-                ("ours-column-unconfirmed", &|it| {
-                    Cell::Number(it.adopters.unconfirmed)
+                ("ours-column-unconfirmed", &|entry| {
+                    Cell::Number(entry.adopters.unconfirmed)
                 }),
-                ("ours-column-preparing", &|it| {
-                    Cell::Number(it.adopters.on_the_way)
+                ("ours-column-preparing", &|entry| {
+                    Cell::Number(entry.adopters.on_the_way)
                 }),
-                ("ours-column-ended", &|it| Cell::Number(it.adopters.ended)),
-                ("compare-licence", &|it| Cell::foreign(&it.licence)),
-                ("column-updated", &|it| Cell::Day(it.updated.day())),
-                ("column-freshness", &|it| {
-                    Cell::text(labels::freshness(language, it))
+                ("ours-column-ended", &|entry| {
+                    Cell::Number(entry.adopters.ended)
                 }),
-                ("column-entry", &|it| Cell::text(&it.reference)),
+                ("compare-licence", &|entry| Cell::foreign(&entry.licence)),
+                ("column-updated", &|entry| Cell::Day(entry.updated.day())),
+                ("column-freshness", &|entry| {
+                    Cell::text(labels::freshness(language, entry))
+                }),
+                ("column-entry", &|entry| Cell::text(&entry.reference)),
             ],
         )
     }
@@ -187,28 +208,34 @@ impl<'a> Report<'a> {
         Sheet::from_items(
             language,
             "ours-list-adopters",
-            &Vec::from_iter(self.adopters()),
+            &self.adopters().collect::<Vec<_>>(),
             &[
                 ("compare-title", &|(entry, _)| Cell::title(language, entry)),
-                ("column-county", &|(_, it)| {
-                    Cell::foreign(&it.publisher.name)
+                ("column-county", &|(_, adopter)| {
+                    Cell::foreign(&adopter.publisher.name)
                 }),
-                ("sheet-ags", &|(_, it)| {
-                    Cell::optional(it.publisher.ags.clone())
+                ("sheet-ags", &|(_, adopter)| {
+                    Cell::optional(adopter.publisher.ags.clone())
                 }),
-                ("column-stage", &|(_, it)| {
-                    Cell::text(labels::stage(language, it.stage))
+                ("column-stage", &|(_, adopter)| {
+                    Cell::text(labels::stage(language, adopter.stage))
                 }),
-                ("column-since", &|(_, it)| Cell::day(it.since)),
-                ("column-confirmed", &|(_, it)| Cell::day(it.confirmed)),
-                ("column-version", &|(_, it)| Cell::foreign(&it.version)),
-                ("office-recall", &|(_, it)| {
-                    Cell::alert(recalls::of_adopter(language, it))
+                ("column-since", &|(_, adopter)| Cell::day(adopter.since)),
+                ("column-confirmed", &|(_, adopter)| {
+                    Cell::day(adopter.confirmed)
                 }),
-                ("ours-column-says", &|(_, it)| {
-                    Cell::text(self.experience(it, usize::MAX))
+                ("column-version", &|(_, adopter)| {
+                    Cell::foreign(&adopter.version)
                 }),
-                ("column-entry", &|(_, it)| Cell::text(&it.adoption_ref)),
+                ("office-recall", &|(_, adopter)| {
+                    Cell::alert(recalls::of_adopter(language, adopter))
+                }),
+                ("ours-column-says", &|(_, adopter)| {
+                    Cell::text(self.experience(adopter, usize::MAX))
+                }),
+                ("column-entry", &|(_, adopter)| {
+                    Cell::text(&adopter.adoption_ref)
+                }),
             ],
         )
     }
@@ -218,17 +245,17 @@ impl<'a> Report<'a> {
         Sheet::from_items(
             language,
             "ours-list-findings",
-            &Vec::from_iter(self.findings()),
+            &self.findings().collect::<Vec<_>>(),
             &[
                 ("compare-title", &|(entry, _)| Cell::title(language, entry)),
-                ("ours-column-author", &|(_, it)| {
-                    Cell::foreign(&it.publisher.name)
+                ("ours-column-author", &|(_, report)| {
+                    Cell::foreign(&report.publisher.name)
                 }),
-                ("column-updated", &|(_, it)| Cell::Day(it.at.day())),
-                ("ours-column-finding", &|(_, it)| {
-                    Cell::text(self.finding(it, usize::MAX))
+                ("column-updated", &|(_, report)| Cell::Day(report.at.day())),
+                ("ours-column-finding", &|(_, report)| {
+                    Cell::text(self.finding(report, usize::MAX))
                 }),
-                ("column-entry", &|(_, it)| Cell::text(&it.reference)),
+                ("column-entry", &|(_, report)| Cell::text(&report.reference)),
             ],
         )
     }
@@ -240,24 +267,30 @@ impl<'a> Report<'a> {
             "ours-list-uses",
             &self.entries.uses,
             &[
-                ("compare-title", &|it| {
-                    Cell::marked(language, line(&it.title), it.adoption.is_recalled())
+                ("compare-title", &|own| {
+                    Cell::marked(language, line(&own.title), own.adoption.is_recalled())
                 }),
-                ("column-publisher", &|it| Cell::text(provider(it))),
-                ("column-kind", &|it| Cell::text(self.use_kind(it))),
-                ("column-stage", &|it| {
-                    Cell::text(labels::stage(language, it.adoption.stage))
+                ("column-publisher", &|own| Cell::text(provider(own))),
+                ("column-kind", &|own| Cell::text(self.use_kind(own))),
+                ("column-stage", &|own| {
+                    Cell::text(labels::stage(language, own.adoption.stage))
                 }),
-                ("column-since", &|it| Cell::day(it.adoption.since)),
-                ("column-version", &|it| Cell::foreign(&it.adoption.version)),
-                ("sheet-year", &|it| {
-                    Cell::cents(it.adoption.costs.year_cents)
+                ("column-since", &|own| Cell::day(own.adoption.since)),
+                ("column-version", &|own| {
+                    Cell::foreign(&own.adoption.version)
                 }),
-                ("sheet-once", &|it| {
-                    Cell::cents(it.adoption.costs.once_cents)
+                ("sheet-year", &|own| {
+                    Cell::cents(own.adoption.costs.year_cents)
                 }),
-                ("column-confirm-by", &|it| Cell::day(it.adoption.confirm_by)),
-                ("column-entry", &|it| Cell::text(&it.adoption.adoption_ref)),
+                ("sheet-once", &|own| {
+                    Cell::cents(own.adoption.costs.once_cents)
+                }),
+                ("column-confirm-by", &|own| {
+                    Cell::day(own.adoption.confirm_by)
+                }),
+                ("column-entry", &|own| {
+                    Cell::text(&own.adoption.adoption_ref)
+                }),
             ],
         )
     }
@@ -275,6 +308,7 @@ impl<'a> Report<'a> {
                 Block::Table(headings.iter().map(|key| language.say(key)).collect(), rows)
             }],
         };
+
         let offers = self.entries.offers.iter().map(|own| {
             vec![
                 cell(self.title(&own.entry), self.description(&own.entry)),
@@ -306,13 +340,17 @@ impl<'a> Report<'a> {
                 ),
             ]
         });
-        let figures =
-            (self.figures()).map(|(label, count)| format!("{label}: {}", integer(language, count)));
+
+        let figures = self
+            .figures()
+            .map(|(label, count)| format!("{label}: {}", integer(language, count)));
         let section = |key, block| Section {
             heading: language.say(key),
             blocks: vec![block],
         };
-        let [title, stage] = ["compare-title", "column-stage"];
+        let title = "compare-title";
+        let stage = "column-stage";
+
         Paper {
             language,
             letterhead: language.text(
@@ -365,7 +403,8 @@ impl<'a> Report<'a> {
     }
 
     fn basis(&self) -> String {
-        let (language, overview) = (self.language, self.overview);
+        let language = self.language;
+        let overview = self.overview;
         let counts = args!["held" => overview.catalogs, "all" => overview.expected_catalogs];
         let compared = overview.compared_at.map(|at| {
             let args = args!["day" => utc_day(language, at)];

@@ -39,13 +39,20 @@ impl QueryView {
         for known in self.derived.publishers.values() {
             *slug_counts.entry(known.stable_slug()).or_default() += 1;
         }
+
         // Identities received since admission was last computed.
-        let new =
-            (self.derived.publishers.keys().copied()).filter(|id| admission.reason(id).is_none());
-        let mut items: Vec<PendingItem> = (admission.all().map(|(id, _)| id).chain(new))
+        let new = self
+            .derived
+            .publishers
+            .keys()
+            .copied()
+            .filter(|id| admission.reason(id).is_none());
+        let ids = admission.all().map(|(id, _)| id).chain(new);
+        let mut items: Vec<PendingItem> = ids
             .filter(|id| !admission.membership(id).is_member())
             .map(|id| self.pending_item(id, &slug_counts))
             .collect();
+
         let own = self.membership.own.to_string();
         let slug = |item: &PendingItem| {
             item.publisher
@@ -55,6 +62,7 @@ impl QueryView {
         items.sort_by_cached_key(|item| {
             (item.id != own, item.standing, slug(item), item.id.clone())
         });
+
         self.respond(PendingData { items, hidden: 0 })
     }
 
@@ -64,10 +72,9 @@ impl QueryView {
         data: &mut PendingData,
         home: &HomeView,
     ) -> Result<(), Failure> {
-        let (own, ignored) = (
-            self.membership.own.to_string(),
-            policy::ignored(&home.policy)?,
-        );
+        let own = self.membership.own.to_string();
+        let ignored = policy::ignored(&home.policy)?;
+
         let before = data.items.len();
         data.items
             .retain(|item| item.id == own || !ignored.contains(&item.id));
@@ -78,20 +85,21 @@ impl QueryView {
     /// Returns a publisher's fingerprint and its status in the local trust policy.
     pub fn trust(&self, county: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
         let known = self.any_publisher(county)?;
-        let (id, policy) = (
-            known.identity.publisher(),
-            self.membership.register.policy(),
-        );
+        let id = known.identity.publisher();
+        let policy = self.membership.register.policy();
         let local = match (policy.blocks(&id), policy.allows(&id)) {
             (true, _) => LocalRule::Blocked,
             (false, true) => LocalRule::Allowed,
             (false, false) => LocalRule::None,
         };
+
         Ok(self.respond(TrustData {
             dry_run: false,
             publisher: self.membership.publisher(known),
             check_digits: id.check_digits().to_string(),
-            own_check_digits: (self.own().ok())
+            own_check_digits: self
+                .own()
+                .ok()
                 .map(|own| own.identity.publisher().check_digits().to_string())
                 .unwrap_or_default(),
             local,
@@ -122,18 +130,22 @@ impl QueryView {
 
     /// Returns the membership section of the `status` response.
     pub(super) fn members(&self, own: Option<&KnownPublisher>) -> Members {
-        let (membership, admission) = (&self.membership, &self.membership.admission);
+        let membership = &self.membership;
+        let admission = &membership.admission;
         let known = || self.derived.publishers.iter();
         let is_first_of_ags =
             |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
+
         let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
         // More vouches do not help a municipality: only its county's vouch counts.
         let advised =
             is_vouched && own.is_some_and(|own| own.identity.class() != Class::Municipality);
+
         let lapsed = known().filter(|(id, _)| {
             !admission.membership(id).is_member()
                 && self.pending_status(id) == PendingStatus::Lapsed
         });
+
         Members {
             admitted: admission.members().filter(is_first_of_ags).count() as u64,
             pending: known()
@@ -161,9 +173,13 @@ impl QueryView {
         own: &KnownPublisher,
         is_running: bool,
     ) {
-        let (id, admission) = (self.membership.own, &self.membership.admission);
+        let id = self.membership.own;
+        let admission = &self.membership.admission;
         if !admission.membership(&id).is_member() {
-            let rival = (own.identity.ags()).and_then(|ags| admission.with_ags(ags).first());
+            let rival = own
+                .identity
+                .ags()
+                .and_then(|ags| admission.with_ags(ags).first());
             let cause = match admission.reason(&id) {
                 Some(MembershipReason::Blocked { by_charter: true }) => "charter",
                 _ if self.membership.charter.trustees.is_empty() => "unfounded",
@@ -177,12 +193,14 @@ impl QueryView {
                 &args!["cause" => cause, "rival" => rival],
             );
         }
+
         let vouched = self
             .derived
             .vouches
             .by_author(&id)
-            .map(|(_, it)| it.publisher());
-        let disputed: Vec<_> = (std::iter::once(id).chain(vouched))
+            .map(|(_, vouch)| vouch.publisher());
+        let disputed: Vec<_> = std::iter::once(id)
+            .chain(vouched)
             .filter_map(|id| self.derived.publisher(&id))
             .filter(|known| known.is_disputed)
             .collect();
@@ -195,7 +213,8 @@ impl QueryView {
 
     fn vouchers(&self, id: &PublisherId) -> Vec<Publisher> {
         let vouchers = self.membership.admission.vouchers(id);
-        (self.membership).publishers(&self.derived, vouchers.iter().copied())
+        self.membership
+            .publishers(&self.derived, vouchers.iter().copied())
     }
 
     fn pending_status(&self, id: &PublisherId) -> PendingStatus {
@@ -233,6 +252,7 @@ impl QueryView {
         else {
             return Vec::new();
         };
+
         let to_item = |lack: &UnmetRequirement| {
             let (what, have, need) = match lack {
                 UnmetRequirement::Counties { have, need } => {
@@ -259,7 +279,8 @@ impl QueryView {
     /// Builds the list item for a publisher that is not a member yet. `slug_counts` holds the
     /// number of known identities per slug.
     fn pending_item(&self, id: PublisherId, slug_counts: &BTreeMap<String, usize>) -> PendingItem {
-        let (known, standing) = (self.derived.publisher(&id), self.pending_status(&id));
+        let known = self.derived.publisher(&id);
+        let standing = self.pending_status(&id);
         PendingItem {
             id: id.to_string(),
             publisher: known.map(|known| self.membership.publisher(known)),
@@ -286,10 +307,12 @@ impl QueryView {
         name: &str,
         standing: PendingStatus,
     ) -> Option<String> {
-        let (id, own) = (known.identity.publisher(), self.own().ok()?);
+        let id = known.identity.publisher();
+        let own = self.own().ok()?;
         if id == self.membership.own {
             return Some("kreisnetz help admission".to_owned());
         }
+
         match standing {
             PendingStatus::Pending | PendingStatus::Lapsed => {
                 // We vouch for only one identity per AGS. We switch to another identity only if
@@ -366,6 +389,7 @@ pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchI
             VouchStatus::NotEligible => VouchValidity::NotEligible,
         },
     };
+
     let slugs = derived.vouches.by_author(&own).map(|(slug, _)| slug);
     let evaluated = membership.current_register(derived).vouch_statuses(&own);
     slugs.zip(evaluated).map(to_item).collect()

@@ -25,10 +25,10 @@ impl QueryView {
         request: &AdoptersRequest,
     ) -> Result<ApiResponse<AdoptersData>, Failure> {
         let lang = request.lang.as_deref().unwrap_or("de");
-        let (subject, reference, costs) = match self
+        let found = self
             .find(&request.reference)
-            .map(|found| self.as_solution(found))
-        {
+            .map(|found| self.as_solution(found));
+        let (subject, reference, costs) = match found {
             Ok(found) => (
                 found.subject(),
                 found.reference(),
@@ -47,9 +47,11 @@ impl QueryView {
             }
             Err(failure) => return Err(failure),
         };
+
         let mut items = self.describe_users(&subject, lang)?;
         items.retain(|item| request.all || item.stage != Stage::Ended);
         let counts = self.adoption_counts(&subject);
+
         let leaf = self
             .reader
             .leaf(&subject.0, &subject.1)
@@ -57,6 +59,7 @@ impl QueryView {
         let is_recalled = leaf.is_some_and(
             |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
         );
+
         let response = self.respond(AdoptersData {
             reference: reference.clone(),
             items,
@@ -92,6 +95,7 @@ impl QueryView {
                 known.slug(),
             )
         });
+
         let users = users
             .into_iter()
             .map(|(known, adoption)| self.adopter(subject, known, adoption, lang));
@@ -109,18 +113,20 @@ impl QueryView {
         let found = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
         let Some((found, view)) = found
             .as_ref()
-            .and_then(|it| Some((it, it.entry.adoption()?)))
+            .and_then(|found| Some((found, found.entry.adoption()?)))
         else {
             return Ok(None);
         };
+
         let version = self.version_in_use(adoption)?;
         let distance = self.own().ok().and_then(|own| distance(own, known));
         Ok(Some(Adopter {
             publisher: self.membership.publisher(known),
             inhabitants: self.inhabitants(known)?,
-            distance: distance.filter(Distance::is_similar).map(|it| it.sum()),
+            distance: distance
+                .filter(Distance::is_similar)
+                .map(|distance| distance.sum()),
             adoption_ref: found.reference(),
-
             updated: moment_of(known.updated_at(adoption.rev, Some(&found.entry))),
             stage: adoption.stage,
             since: adoption.since.map(Day::from),

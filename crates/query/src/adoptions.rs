@@ -46,6 +46,7 @@ impl QueryView {
             .map(|stage| choice::term("--stage", stage, &STAGE))
             .transpose()?;
         let own = self.own()?.identity.publisher();
+
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(own) {
             let item = self.adoption_item(subject, adoption)?;
@@ -54,6 +55,7 @@ impl QueryView {
                 items.push(item);
             }
         }
+
         items.sort_by(|a, b| (&a.reference, &a.adoption_ref).cmp(&(&b.reference, &b.adoption_ref)));
         let has_silent = items.iter().any(|item| item.silent_since.is_some());
         Ok(self.warn_if_out_of_touch(self.respond(AdoptionsData { items }), has_silent))
@@ -64,14 +66,23 @@ impl QueryView {
         subject: &Subject,
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
-        let upstream = (self.live_entry(subject)?).filter(|_| !adoption.is_product());
+        let upstream = self.live_entry(subject)?;
+        let upstream = if adoption.is_product() {
+            None
+        } else {
+            upstream
+        };
         let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
         let view = own.as_ref().and_then(|own| own.entry.adoption());
-        let confirm_by = adoption
-            .confirmed_on
-            .filter(|_| adoption.stage == Stage::Operation);
+        let confirm_by = match adoption.stage {
+            Stage::Operation => adoption
+                .confirmed_on
+                .and_then(|day| day.checked_add(RECONFIRM_MONTHS.months()).ok()),
+            _ => None,
+        };
         let version = self.own_version(adoption)?;
         let is_recalled = self.is_version_recalled(subject, version.as_ref())?;
+
         Ok(AdoptionItem {
             reference: self.solution_name(subject),
             adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
@@ -88,16 +99,15 @@ impl QueryView {
                 .as_ref()
                 .and_then(|upstream| upstream.entry.content_version())
                 .map(UntrustedText::from),
-            confirm_by: confirm_by
-                .and_then(|day| day.checked_add(RECONFIRM_MONTHS.months()).ok())
-                .map(Day::from),
+            confirm_by: confirm_by.map(Day::from),
             note: own
                 .as_ref()
                 .and_then(|own| best_text(own.entry.description(), LANGUAGE)),
             product: own
                 .as_ref()
                 .and_then(|own| Some(own.entry.product()?.name.into())),
-            contract: (view.as_ref())
+            contract: view
+                .as_ref()
                 .map(super::adopters::contract)
                 .unwrap_or_default(),
             costs: own
@@ -107,35 +117,58 @@ impl QueryView {
             effort_days: view.as_ref().and_then(AdoptionView::effort_days),
             held_bytes: 0,
             total_bytes: upstream.as_ref().and_then(total_bytes).unwrap_or_default(),
-            silent_since: (upstream.as_ref())
+            silent_since: upstream
+                .as_ref()
                 .and_then(|upstream| upstream.known.silent_since(self.now))
                 .map(moment_of),
-            provider_state: match &upstream {
-                _ if adoption.is_product() => None,
-                _ if self.membership.blocks(subject) => Some(BLOCKED.to_owned()),
-                _ if is_recalled => Some(RECALLED.to_owned()),
-                Some(upstream) => upstream.entry.state().map(|state| state.to_string()),
-                None if self.derived.head(&subject.0).is_some()
-                    && !self.membership.is_member_or_own(&subject.0) =>
-                {
-                    Some(NOT_ADMITTED.to_owned())
-                }
-                // The entry is missing, but was not withdrawn. Report no state, since a notice
-                // explains why it is unavailable.
-                None if (adoption.target != *subject
-                    || !self.membership.is_member_or_own(&subject.0))
-                    && (self.reader.leaf(&subject.0, &subject.1))
-                        .map_err(read_failure)?
-                        .is_none() =>
-                {
-                    None
-                }
-                None => self
-                    .derived
-                    .publisher(&subject.0)
-                    .map(|_| WITHDRAWN.to_owned()),
-            },
+            provider_state: self.provider_state(
+                subject,
+                adoption,
+                upstream.as_ref(),
+                is_recalled,
+            )?,
         })
+    }
+
+    /// Returns the state of an adopted entry at its publisher.
+    fn provider_state(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        upstream: Option<&ResolvedEntry<'_>>,
+        is_recalled: bool,
+    ) -> Result<Option<String>, Failure> {
+        if adoption.is_product() {
+            return Ok(None);
+        }
+        if self.membership.blocks(subject) {
+            return Ok(Some(BLOCKED.to_owned()));
+        }
+        if is_recalled {
+            return Ok(Some(RECALLED.to_owned()));
+        }
+        if let Some(upstream) = upstream {
+            return Ok(upstream.entry.state().map(|state| state.to_string()));
+        }
+
+        let (publisher, slug) = subject;
+        let is_member = self.membership.is_member_or_own(publisher);
+        if self.derived.head(publisher).is_some() && !is_member {
+            return Ok(Some(NOT_ADMITTED.to_owned()));
+        }
+
+        if adoption.target != *subject || !is_member {
+            let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
+            // The entry is missing, but was not withdrawn. Report no state, since a notice
+            // explains why it is unavailable.
+            if leaf.is_none() {
+                return Ok(None);
+            }
+        }
+        Ok(self
+            .derived
+            .publisher(publisher)
+            .map(|_| WITHDRAWN.to_owned()))
     }
 
     /// Returns the entry's publisher, or a placeholder if the publisher is unknown.
@@ -162,12 +195,9 @@ impl Query for AdoptionsRequest {
         let Some(node) = context.node else {
             return Ok(response);
         };
-        for item in response
-            .data
-            .items
-            .iter_mut()
-            .filter(|item| item.total_bytes > 0)
-        {
+
+        let items = response.data.items.iter_mut();
+        for item in items.filter(|item| item.total_bytes > 0) {
             // Keep the adoption in the list even if the asset is no longer available.
             if let Ok(asset) = context.catalogs.asset(&item.reference, None) {
                 item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();

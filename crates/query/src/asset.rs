@@ -25,21 +25,25 @@ impl QueryView {
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
         let (mut known, mut reference) = self.current_reference(text)?;
+
         // The adopted version may belong to a predecessor or an earlier identity.
         let subject = (known.identity.publisher(), reference.slug().clone());
         let adoption = in_use(&self.derived, self.membership.own, &subject);
         let digest = digest.or_else(|| {
-            self.derived
-                .versions
-                .digest(adoption.filter(|_| !self.membership.is_member_or_own(&subject.0))?)
+            if self.membership.is_member_or_own(&subject.0) {
+                return None;
+            }
+            self.derived.versions.digest(adoption?)
         });
         if let Some(adoption) = adoption
             && digest.is_some()
             && digest == self.derived.versions.digest(adoption)
             && let Some(named) = self.derived.publisher(&adoption.target.0)
         {
-            (known, reference) = (named, Reference::new(None, adoption.target.1.clone()));
+            known = named;
+            reference = Reference::new(None, adoption.target.1.clone());
         }
+
         let name = format!("{}/{}", known.slug(), reference.slug());
         let subject = (known.identity.publisher(), reference.slug().clone());
         // An adopted version stays accessible if its publisher is blocked, but not if the entry is.
@@ -49,6 +53,7 @@ impl QueryView {
         {
             self.membership.require_unblocked(&subject, &name)?;
         }
+
         let entry = match digest {
             None => self.find_entry(text)?.entry,
             Some(digest) => {
@@ -60,6 +65,7 @@ impl QueryView {
                 entry
             }
         };
+
         self.check_file_access(known, &entry, &name)?;
         let publisher = known.identity.publisher();
         Ok(NamedAsset::new(name, publisher, &entry, digest))
@@ -84,7 +90,8 @@ impl QueryView {
         entry: &Entry,
         name: &str,
     ) -> Result<(), Failure> {
-        let (id, own) = (known.identity.publisher(), self.membership.own);
+        let id = known.identity.publisher();
+        let own = self.membership.own;
         let is_pinned = self.is_pinned(&id, entry);
         if !is_pinned && !self.is_current(&id, entry)? {
             // The store looks up entries by digest only, so the entry may belong to another publisher.

@@ -66,6 +66,7 @@ impl QueryView {
             .as_deref()
             .map(|name| self.subject(name))
             .transpose()?;
+
         let mut selections = Vec::new();
         for known in self.resolve_publishers(&request.publisher)? {
             match &request.slug {
@@ -73,6 +74,7 @@ impl QueryView {
                 None => selections.extend(self.selection(known, &kinds, programme.as_ref())?),
             }
         }
+
         let names: Vec<String> = selections
             .iter()
             .map(|selection| {
@@ -93,6 +95,7 @@ impl QueryView {
         {
             return Err(Failure::new(ErrorCode::NotFound).with("ref", slug));
         }
+
         let left_out = dcat::count_omitted_files(&catalogues);
         let written = match (&request.after, &mut catalogues[..]) {
             (Some(after), [catalogue]) => {
@@ -117,8 +120,9 @@ impl QueryView {
     /// large ones.
     fn attach_manifests(&self, catalogue: &mut Catalog<'_>) -> Result<(), Failure> {
         for item in &mut catalogue.entries {
-            let files = AssetFiles::from_entry(catalogue.id, item.entry);
-            if let Some(files) = files.filter(|_| catalogue.id == self.membership.own) {
+            if catalogue.id == self.membership.own
+                && let Some(files) = AssetFiles::from_entry(catalogue.id, item.entry)
+            {
                 item.manifest = kreisnetz_blobs::read_manifest(&self.blobs, &files.id())
                     .map_err(|error| write_failure(&error))?;
             }
@@ -138,6 +142,7 @@ impl QueryView {
             });
             resolved.collect::<Result<_, Failure>>()?
         };
+
         publishers.retain(|(_, known)| known.head.is_some());
         publishers.sort_by_key(|(id, _)| *id);
         publishers.dedup_by_key(|(id, _)| *id);
@@ -164,17 +169,19 @@ impl QueryView {
             if !leaf.kind().parse().is_ok_and(is_requested) {
                 continue;
             }
-            match self.exportable_entry(known, leaf.slug())? {
-                Some(found)
-                    if is_funded_by(&found.entry, programme)
-                        && !self.derived.is_continued(&found.subject())
-                        && !found.entry.mirror().is_some_and(|it| it.is_delisted()) =>
-                {
-                    selected.entries.push(self.exported_entry(found))
-                }
-                _ => {}
+
+            if let Some(found) = self.exportable_entry(known, leaf.slug())?
+                && is_funded_by(&found.entry, programme)
+                && !self.derived.is_continued(&found.subject())
+                && !found
+                    .entry
+                    .mirror()
+                    .is_some_and(|mirror| mirror.is_delisted())
+            {
+                selected.entries.push(self.exported_entry(found));
             }
         }
+
         // If a filter is set, omit publishers without matching entries.
         let is_requested =
             (kinds.is_empty() && programme.is_none()) || !selected.entries.is_empty();

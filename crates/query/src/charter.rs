@@ -48,7 +48,10 @@ impl QueryView {
         let (data, update) = match operation {
             CharterOperation::Examine(contents) => (self.examine(&self.decode(contents)?), None),
             CharterOperation::Propose(request) => {
-                let merged = request.merge.as_deref().map(|it| self.decode(it));
+                let merged = request
+                    .merge
+                    .as_deref()
+                    .map(|contents| self.decode(contents));
                 let merged = merged.transpose()?;
                 let published = |id: &PublisherId| self.published_addresses(id);
                 let chain = proposal::propose(
@@ -59,6 +62,7 @@ impl QueryView {
                     published,
                 )?;
                 self.require_entries(request)?;
+
                 let data = CharterData {
                     contents: Some(hex::encode(chain.encode())),
                     ..self.examine(&chain)
@@ -94,11 +98,18 @@ impl QueryView {
         mut response: ApiResponse<CharterData>,
     ) -> ApiResponse<CharterData> {
         let current = &self.membership.charter.trustees;
-        let is_new = |id: &str| current.iter().all(|it| it.publisher().to_string() != id);
+        let is_new = |id: &str| {
+            current
+                .iter()
+                .all(|trustee| trustee.publisher().to_string() != id)
+        };
         for trustee in &response.data.trustees {
             let party = &trustee.party;
             if trustee.addresses.is_empty() && is_new(&party.id) {
-                let name = party.publisher.as_ref().map_or(&party.id, |it| &it.slug);
+                let name = party
+                    .publisher
+                    .as_ref()
+                    .map_or(&party.id, |publisher| &publisher.slug);
                 response
                     .warnings
                     .push(Warning::new("charter_no_address", Some(name.clone())));
@@ -125,12 +136,8 @@ impl QueryView {
                 continue;
             };
             let id = self.any_publisher(name)?.identity.publisher();
-            if self
-                .reader
-                .leaf(&id, &slug)
-                .map_err(read_failure)?
-                .is_none()
-            {
+            let leaf = self.reader.leaf(&id, &slug).map_err(read_failure)?;
+            if leaf.is_none() {
                 return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
             }
         }
@@ -138,7 +145,8 @@ impl QueryView {
     }
 
     fn plan_apply(&self, request: &ApplyCharter) -> Result<(CharterData, Option<Update>), Failure> {
-        let (current, chain) = (&self.membership.charter, self.decode(&request.contents)?);
+        let current = &self.membership.charter;
+        let chain = self.decode(&request.contents)?;
         let relation = relation(current, &chain);
         let data = CharterData {
             dry_run: request.dry_run,
@@ -149,10 +157,13 @@ impl QueryView {
             let update = (!request.dry_run).then(|| Update::Extend(Arc::new(chain)));
             return Ok((data, update));
         }
+
         if !charter_file::is_founded(&chain) {
             return Err(Failure::new(ErrorCode::Usage).detail("charter_unfounded"));
         }
-        if let Some(approval) = missing_approval(&chain).filter(|_| !request.without_majority) {
+        if !request.without_majority
+            && let Some(approval) = missing_approval(&chain)
+        {
             return Err(Failure::new(ErrorCode::SignaturesMissing)
                 .detail("charter_majority")
                 .hint("charter_majority")
@@ -161,6 +172,7 @@ impl QueryView {
                 .with("have", approval.signers.len())
                 .with("need", approval.needed));
         }
+
         if request.dry_run {
             return Ok((data, None));
         }
@@ -177,18 +189,24 @@ impl QueryView {
     }
 
     fn examine(&self, chain: &Chain) -> CharterData {
-        let (current, own) = (&self.membership.charter, self.membership.own);
+        let current = &self.membership.charter;
+        let own = self.membership.own;
         let names = NameResolver::new(&self.derived, &self.membership, &[chain]);
         let relation = relation(current, chain);
         let is_new_version = relation != CharterRelation::Held;
         let is_compared = is_new_version
             && charter_file::is_founded(current)
             && !chain.predecessors().contains(&current.digest());
+
         let ags = self
             .derived
             .publisher(&own)
-            .and_then(|it| it.identity.ags());
-        let mut others = chain.trustees.iter().filter(|it| it.publisher() != own);
+            .and_then(|known| known.identity.ags());
+        let mut others = chain
+            .trustees
+            .iter()
+            .filter(|trustee| trustee.publisher() != own);
+
         let effect = CharterEffect {
             held: current.digest().to_string(),
             relation,
@@ -203,7 +221,7 @@ impl QueryView {
             } else {
                 Vec::new()
             },
-            other_identity: ags.is_some() && others.any(|it| it.ags() == ags),
+            other_identity: ags.is_some() && others.any(|trustee| trustee.ags() == ags),
         };
         CharterData {
             effect: Some(effect),
@@ -213,23 +231,35 @@ impl QueryView {
 
     pub fn charter_status(&self) -> CharterStatus {
         let chain = &self.membership.charter;
-        let members = self.derived.publishers.iter();
-        let members =
-            members.filter(|(id, _)| self.membership.admission.membership(id).is_member());
-        let meets_threshold =
-            |(counties, laender)| counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED;
-        let trustees = chain.trustees.iter().map(|it| &*it.identity);
-        let trustees = proposal::count_counties_and_laender(trustees);
-        let members = proposal::count_counties_and_laender(members.map(|(_, it)| &*it.identity));
-        let trustees_advised = if !meets_threshold(trustees) && meets_threshold(members) {
+        let trustees = chain.trustees.iter().map(|trustee| &*trustee.identity);
+        let (trustee_counties, trustee_laender) = proposal::count_counties_and_laender(trustees);
+        let members = self
+            .derived
+            .publishers
+            .iter()
+            .filter(|(id, _)| self.membership.admission.membership(id).is_member())
+            .map(|(_, known)| &*known.identity);
+        let (member_counties, member_laender) = proposal::count_counties_and_laender(members);
+
+        let meets_threshold = |counties: usize, laender: usize| {
+            counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED
+        };
+        let trustees_advised = if !meets_threshold(trustee_counties, trustee_laender)
+            && meets_threshold(member_counties, member_laender)
+        {
             Some(TRUSTEES_ADVISED)
         } else {
             // Two trustees are stuck when one falls silent.
-            let is_due = trustees.0 == 2 || (trustees.0 == 1 && members.0 >= TRUSTEES_FIRST);
+            let is_due = trustee_counties == 2
+                || (trustee_counties == 1 && member_counties >= TRUSTEES_FIRST);
             is_due.then_some(TRUSTEES_FIRST)
         };
-        let sole_trustee = chain.county_trustees().next().filter(|_| trustees.0 == 1);
-        let sole_trustee = sole_trustee.and_then(|it| self.derived.publisher(&it.publisher()));
+
+        let sole_trustee = match chain.county_trustees().next() {
+            Some(trustee) if trustee_counties == 1 => self.derived.publisher(&trustee.publisher()),
+            _ => None,
+        };
+
         CharterStatus {
             version: chain.number(),
             check_digits: chain.check_digits().to_string(),
@@ -245,6 +275,7 @@ impl QueryView {
             let args = args!["version" => rival.number(), "digits" => digits];
             checks.report(CheckId::CharterRival, &args);
         }
+
         let slugs = self.live_blocked_slugs();
         if let Some(first) = slugs.first() {
             let args = args!["first" => first, "names" => slugs.join(", ")];
@@ -254,13 +285,17 @@ impl QueryView {
 
     /// Returns the slugs of our published entries that the charter blocks.
     fn live_blocked_slugs(&self) -> Vec<String> {
-        let (chain, own) = (&self.membership.charter, self.membership.own);
+        let chain = &self.membership.charter;
+        let own = self.membership.own;
         if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
             return Vec::new();
         }
+
         let signed = self.reader.delta(&own, kreisnetz_catalog::Since::Start);
         let signed = signed.ok().flatten();
-        (signed.iter().flat_map(|delta| delta.leaves()))
+        signed
+            .iter()
+            .flat_map(|delta| delta.leaves())
             .filter(|leaf| leaf.entry().is_some() && chain.blocks_entry(&own, leaf.slug()))
             .map(|leaf| leaf.slug().to_string())
             .collect()

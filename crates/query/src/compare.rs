@@ -41,6 +41,7 @@ impl QueryView {
                 .detail("compare_number")
                 .with("number", request.references.len()));
         }
+
         let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
         for name in &request.references {
             let one = self.as_solution(self.find(name)?);
@@ -52,23 +53,24 @@ impl QueryView {
             }
         }
         check_comparable(&found)?;
+
+        let has_mirror = found
+            .iter()
+            .any(|one| !one.is_product && one.entry.mirror().is_some());
         let lang = request.lang.as_deref();
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
         for one in &found {
             let item = self.item(one, lang);
-
             let mut cells = self.cells(one, &item)?;
-            if found
-                .iter()
-                .any(|found| !found.is_product && found.entry.mirror().is_some())
-            {
+            if has_mirror {
                 let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
                 cells.insert(0, ("mirrored_from", source.map(FactValue::text)));
             }
             columns.push(cells);
             items.push(item);
         }
+
         let (rows, equal) = rows(&columns, request.only_diff);
         let mut response = self.respond(CompareData { items, rows, equal });
         for one in found.iter().filter(|one| self.is_recalled(one)) {
@@ -86,26 +88,25 @@ impl QueryView {
         match compared_kind(found) {
             Some(Kind::County) => self.county_cells(found),
             Some(Kind::Asset) => self.solution_cells(found, item),
-
             _ => Ok(self.field_cells(&found.entry)),
         }
     }
 
     fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
-
-        let mut counts = [0; 2];
-
-        let mut adopters = BTreeSet::new();
-        for leaf in self
+        let leaves = self
             .reader
             .leaves(&id)
-            .map_err(kreisnetz_home::store::read_failure)?
-        {
+            .map_err(kreisnetz_home::store::read_failure)?;
+
+        let mut services = 0;
+        let mut assets = 0;
+        let mut adopters = BTreeSet::new();
+        for leaf in leaves {
             let subject = (id, leaf.slug().clone());
-            let index = match leaf.kind().parse() {
-                Ok(Kind::Service) => 0,
-                Ok(Kind::Asset) => 1,
+            let counter = match leaf.kind().parse() {
+                Ok(Kind::Service) => &mut services,
+                Ok(Kind::Asset) => &mut assets,
                 _ => continue,
             };
             let Some(live) = self.live_entry(&subject)? else {
@@ -114,7 +115,7 @@ impl QueryView {
             if live.entry.mirror().is_some() {
                 continue;
             }
-            counts[index] += 1;
+            *counter += 1;
 
             let counted = self
                 .derived
@@ -126,6 +127,7 @@ impl QueryView {
                     .map(|(known, _, _)| known.voice()),
             );
         }
+
         let adopted = self
             .derived
             .adoptions
@@ -138,13 +140,14 @@ impl QueryView {
             .funding()
             .map(|programme| self.target_name(&programme));
         let land = found.known.county().map(|county| county.land());
+
         Ok(vec![
             ("population", self.inhabitants(found.known)?.map(Number)),
             ("density", density.map(Decimal)),
             ("land", land.map(FactValue::text)),
             ("programmes", texts(programmes)),
-            ("services", count(counts[0])),
-            ("assets", count(counts[1])),
+            ("services", count(services)),
+            ("assets", count(assets)),
             ("adopted", count(adopted)),
             ("adopted_by", count(adopters.len())),
         ])
@@ -155,17 +158,25 @@ impl QueryView {
         found: &ResolvedEntry<'_>,
         item: &kreisnetz_api::Entry,
     ) -> Result<Cells, Failure> {
-        let (users, usage) = (self.users(found), self.usage(found, &item.lang)?);
+        let users = self.users(found);
+        let usage = self.usage(found, &item.lang)?;
         let is_similar = |known| {
             self.own()
                 .ok()
                 .and_then(|own| distance(own, known))
-                .is_some_and(|it| it.is_similar())
+                .is_some_and(|distance| distance.is_similar())
         };
-        let like_mine = users.iter().filter(|(known, it)| {
-            it.stage == Stage::Operation && it.adopter != self.membership.own && is_similar(known)
+        let like_mine = users.iter().filter(|(known, adoption)| {
+            adoption.stage == Stage::Operation
+                && adoption.adopter != self.membership.own
+                && is_similar(known)
         });
-        let asset = found.entry.asset().filter(|_| !found.is_product);
+
+        let asset = if found.is_product {
+            None
+        } else {
+            found.entry.asset()
+        };
         let mut body = asset
             .and(found.entry.body())
             .map(|body| self.body(body))
@@ -174,6 +185,7 @@ impl QueryView {
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
         let offered = (!found.is_product).then_some(item);
         let asset_type = asset.and_then(|asset| asset.asset_type());
+
         Ok(vec![
             ("title", Some(text(&item.title))),
             (
@@ -184,16 +196,19 @@ impl QueryView {
                 "vendor",
                 item.product
                     .as_ref()
-                    .and_then(|it| it.vendor.as_ref())
+                    .and_then(|product| product.vendor.as_ref())
                     .map(text),
             ),
             ("kind", Some(FactValue::Kind(item.kind.clone()))),
-            ("type", asset_type.map(|it| term(&ASSET_TYPE, it.value()))),
+            (
+                "type",
+                asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value())),
+            ),
             (
                 "tasks",
                 FactValue::list(item.tasks.iter().cloned().map(FactValue::Task)),
             ),
-            ("state", item.state.map(|it| term(&STATE, it.value()))),
+            ("state", item.state.map(|state| term(&STATE, state.value()))),
             field("period"),
             ("in_use", Some(Adoptions(item.adopters))),
             ("used_by", texts(usage.used_by.iter().cloned())),
@@ -216,8 +231,11 @@ impl QueryView {
             field("privacy"),
             field("accessibility"),
             field("maintained_until"),
-            ("contact", usage.contact.as_ref().map(|it| text(&it.email))),
-            ("updated", offered.map(|it| Time(it.updated))),
+            (
+                "contact",
+                usage.contact.as_ref().map(|contact| text(&contact.email)),
+            ),
+            ("updated", offered.map(|item| Time(item.updated))),
             ("evaluations", Some(Number(item.evaluations))),
         ])
     }
@@ -255,6 +273,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     if let [only] = found {
         return Err(usage("compare_same").with("ref", only.reference()));
     }
+
     let group = compared_kind;
     let size = |kind| found.iter().filter(|one| group(one) == Some(kind)).count();
     // Reversed because `max_by_key` returns the last element on a tie.
@@ -269,6 +288,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     if odd.is_empty() {
         return Ok(());
     }
+
     let names = |entries: &[&ResolvedEntry<'_>]| {
         entries
             .iter()
@@ -294,6 +314,7 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
     let Some(first) = columns.first() else {
         return (Vec::new(), 0);
     };
+
     let mut equal = 0;
     let mut rows = Vec::new();
     for (index, (key, _)) in first.iter().enumerate() {

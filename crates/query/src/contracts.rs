@@ -24,24 +24,26 @@ impl QueryView {
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(until) = adoption
-            .contract_until
-            .filter(|until| adoption.stage.is_in_use() && *until >= self.today())
-        else {
+        let Some(until) = adoption.contract_until else {
             return Ok(None);
         };
+        if !adoption.stage.is_in_use() || until < self.today() {
+            return Ok(None);
+        }
+
         let mut days = REMINDER_MONTHS
             .iter()
             .map(|months| until.saturating_sub(months.months()));
         let Some(due) = days.find(|due| *due <= self.today()) else {
             return Ok(None);
         };
-        let (name, own) = (
-            self.solution_name(subject),
-            self.qualified_name(&adoption.adopter, &adoption.slug),
-        );
+
+        let name = self.solution_name(subject);
+        let own = self.qualified_name(&adoption.adopter, &adoption.slug);
         Ok(Some(InboxItem {
-            title: self.live_entry(subject)?.map(|it| self.title(&it, lang)),
+            title: self
+                .live_entry(subject)?
+                .map(|found| self.title(&found, lang)),
             reason: Some(until.to_string()),
             next: format!("kreisnetz show {name}"),
             reference: name,
@@ -63,38 +65,44 @@ impl QueryView {
         lang: &str,
     ) -> Result<Option<ContractNotice>, Failure> {
         let mut adoptions = self.derived.adoptions.by_adopter(own.0);
-        let Some((subject, ours)) = adoptions.find(|(_, it)| it.slug == own.1) else {
+        let Some((subject, ours)) = adoptions.find(|(_, adoption)| adoption.slug == own.1) else {
             return Ok(None);
         };
+
         let voice = self.own()?.voice();
         let mut others = self.derived.users(subject, &self.membership);
-        others.retain(|(known, it)| known.voice() != voice && it.stage.is_in_use());
+        others.retain(|(known, adoption)| known.voice() != voice && adoption.stage.is_in_use());
         let year = price(&others, |amounts| amounts.yearly);
 
         let near = ours
             .contract_until
             .map(|day| day.saturating_sub(1.year())..=day.saturating_add(1.year()));
-        others.retain(|(_, it)| {
+        others.retain(|(_, adoption)| {
             near.as_ref()
-                .zip(it.contract_until)
+                .zip(adoption.contract_until)
                 .is_some_and(|(near, day)| near.contains(&day))
         });
         others.dedup_by_key(|(known, _)| known.voice());
-        let also_ending = others.iter().filter_map(|(known, it)| {
-            Some((known.name().as_ref().into(), it.contract_until?.into()))
+        let also_ending = others.iter().filter_map(|(known, adoption)| {
+            Some((
+                known.name().as_ref().into(),
+                adoption.contract_until?.into(),
+            ))
         });
 
         let lead = self.derived.products.lead(subject);
-        let rivals = self.derived.adoptions.all().filter(|(other, it)| {
-            it.tasks()
+        let rivals = self.derived.adoptions.all().filter(|(other, adoption)| {
+            adoption
+                .tasks()
                 .any(|task| !task.is_general() && ours.tasks().any(|own| own.id() == task.id()))
-                && it.stage.is_in_use()
-                && it.adopter != ours.adopter
-                && self.membership.is_member_or_own(&it.adopter)
+                && adoption.stage.is_in_use()
+                && adoption.adopter != ours.adopter
+                && self.membership.is_member_or_own(&adoption.adopter)
                 && self.derived.products.lead(other) != lead
         });
         let mut alternatives = self.known_solutions(rivals.map(|(other, _)| other), lang)?;
         alternatives.truncate(LISTED_MAX);
+
         Ok(Some(ContractNotice {
             year,
             alternatives,

@@ -41,12 +41,14 @@ impl QueryView {
         let adopted = adopted.filter(|subject| in_use(&self.derived, own, subject).is_some());
         let mut subjects: Vec<_> = adopted.cloned().collect();
         let publishers: BTreeSet<_> = subjects.iter().map(|(id, _)| *id).chain([own]).collect();
+
         let mut low = BTreeSet::new();
         for id in publishers {
             let audits = copies::read(&self.reader, &id).into_iter();
             let found = audits.filter(|(_, audit)| self.is_low(audit));
             low.extend(found.map(|(digest, _)| (id, digest)));
         }
+
         if low.iter().any(|(id, _)| *id == own) {
             let leaves = self.reader.leaves(&own).unwrap_or_default();
             let assets = leaves
@@ -54,9 +56,12 @@ impl QueryView {
                 .filter(|leaf| schema::by_name(leaf.kind()).is_some_and(Schema::has_files));
             subjects.extend(assets.map(|leaf| (own, leaf.slug().clone())));
         }
+        if low.is_empty() {
+            return;
+        }
+
         let names: Vec<String> = subjects
             .iter()
-            .filter(|_| !low.is_empty())
             .filter_map(|subject| {
                 let found = self.live_entry(subject).ok()??;
                 let digest = found.entry.manifest()?.digest();
@@ -76,7 +81,7 @@ impl QueryView {
         let live = self
             .searched()
             .filter(|(_, known)| !known.is_silent(self.now));
-        let voices = BTreeSet::from_iter(live.map(|(_, known)| known.voice()));
+        let voices: BTreeSet<_> = live.map(|(_, known)| known.voice()).collect();
         let possible = voices.len().clamp(1, COPIES_MIN);
         let is_past_grace = |since| self.now.since(since) >= LOW_COPIES_GRACE_SECONDS;
         audit.low_since.is_none_or(is_past_grace)

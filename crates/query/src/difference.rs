@@ -30,7 +30,10 @@ impl QueryView {
         if self.derived.versions.digest(adoption).is_none() {
             return Err(missing("unknown_version"));
         }
-        let before = (self.adopted_entry(adoption)?).ok_or_else(|| missing("adopted_version"))?;
+
+        let before = self
+            .adopted_entry(adoption)?
+            .ok_or_else(|| missing("adopted_version"))?;
         let before = before.read(&found.known.writer()).entry;
         Ok(Difference::between(
             &self.diffed_fields(&before),

@@ -35,12 +35,14 @@ impl QueryView {
         }
         selected.sort_by_key(|(id, _)| *id);
         selected.dedup_by_key(|(id, _)| *id);
+
         let (available, missing): (Vec<_>, Vec<_>) = selected
             .into_iter()
             .partition(|(_, known)| known.head.is_some());
         if available.is_empty() {
             return Err(Failure::new(ErrorCode::NotFound).detail("catalogs"));
         }
+
         let skip = |(_, known): &(PublisherId, &KnownPublisher)| SkippedPublisher {
             publisher: known.slug(),
             reason: NO_CATALOG.to_owned(),

@@ -48,6 +48,7 @@ pub(super) fn referrers<'a>(
             .or_default()
             .push((known, referrer, 0));
     }
+
     for list in by_voice.values_mut() {
         list.sort_by_key(|(known, referrer, _)| {
             (
@@ -55,7 +56,10 @@ pub(super) fn referrers<'a>(
                 Reverse(referrer.modified),
             )
         });
-        list[0].2 = list.len().saturating_sub(REFERRERS_MAX) as u64;
+        let omitted = list.len().saturating_sub(REFERRERS_MAX);
+        if let Some((_, _, more)) = list.first_mut() {
+            *more = omitted as u64;
+        }
         list.truncate(REFERRERS_MAX);
     }
     by_voice.into_values().flatten().collect()
@@ -72,23 +76,28 @@ pub(super) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
     let mut queues: BTreeMap<_, Vec<(usize, InboxItem)>> = BTreeMap::new();
     for (position, item) in items.into_iter().enumerate() {
         let urgency = item.what.needs_decision().then_some(item.what);
-        let voice = item.publisher.as_ref().map(|it| it.voice().to_owned());
+        let voice = item
+            .publisher
+            .as_ref()
+            .map(|publisher| publisher.voice().to_owned());
         let queue = queues.entry((urgency, voice)).or_default();
         queue.push((position, item));
     }
+
     let mut turns = Vec::new();
     for ((urgency, _), mut queue) in queues {
         if urgency.is_none() && queue.len() > MESSAGES_MAX {
             let held_back = queue.split_off(MESSAGES_MAX);
             let unread = held_back.iter().filter(|(_, item)| !item.read);
-            queue[MESSAGES_MAX - 1].1.more = unread.count() as u64;
+            let (_, last_shown) = &mut queue[MESSAGES_MAX - 1];
+            last_shown.more = unread.count() as u64;
         }
-        turns.extend(
-            (queue.into_iter().enumerate()).map(|(turn, (position, item))| {
-                ((urgency.is_none(), urgency, turn, position), item)
-            }),
-        );
+        for (turn, (position, item)) in queue.into_iter().enumerate() {
+            let order = (urgency.is_none(), urgency, turn, position);
+            turns.push((order, item));
+        }
     }
+
     turns.sort_by_key(|(order, _)| *order);
     turns.into_iter().map(|(_, item)| item).collect()
 }

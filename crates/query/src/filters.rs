@@ -60,6 +60,7 @@ impl QueryView {
             };
             filters.add(name, name, resolved, echoed);
         }
+
         self.add_adoption_filters(request, &mut filters)?;
         self.add_facets(&request.facet, &mut filters)?;
         if let Some(since) = &request.since {
@@ -88,6 +89,7 @@ impl QueryView {
             let resolved = self.resolve_values(&format!("--where {name}"), &name, &values)?;
             filters.facets.entry(name).or_default().extend(resolved);
         }
+
         if !input.is_empty() {
             filters
                 .echoed
@@ -120,7 +122,10 @@ impl QueryView {
 
     /// Returns the slug under which the publisher `name` is indexed.
     fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
-        if (self.searched()).any(|(_, known)| known.is_disputed && known.stable_slug() == name) {
+        if self
+            .searched()
+            .any(|(_, known)| known.is_disputed && known.stable_slug() == name)
+        {
             return Ok(name.to_owned());
         }
         Ok(self.publisher(name)?.stable_slug())
@@ -135,6 +140,7 @@ impl QueryView {
             let slug = self.indexed_slug(name)?;
             filters.add("adopted_by", hidden::ADOPTED_BY, vec![slug.clone()], slug);
         }
+
         match request.min_adopters {
             None | Some(0) => {}
             Some(number) if number <= MIN_ADOPTERS_MAX => {
@@ -153,17 +159,18 @@ impl QueryView {
                 ));
             }
         }
+
         for wanted in &request.has {
             require_one_of("--has", wanted, hidden::HAS.iter().map(|(name, _)| *name))?;
             let facets = hidden::HAS.iter().filter(|(name, _)| name == wanted);
-            facets.for_each(|(_, facet)| {
+            for (_, facet) in facets {
                 filters.add(
                     "has",
                     facet,
                     vec![hidden::YES.to_owned()],
                     request.has.clone(),
-                )
-            });
+                );
+            }
         }
         Ok(())
     }
@@ -174,12 +181,14 @@ impl QueryView {
         if input.is_empty() {
             return Ok(Vec::new());
         }
+
         let everything = self.search_index(&Query::default())?;
         let indexed = everything
             .facets
             .get(LICENCE)
             .map(Vec::as_slice)
             .unwrap_or_default();
+
         let mut resolved = Vec::new();
         for text in input {
             let wanted = LicenceFilter::parse(flag, text.trim())?;
@@ -192,6 +201,7 @@ impl QueryView {
             // the licence, so the search correctly yields no hits.
             resolved.push(text.clone());
         }
+
         resolved.sort();
         resolved.dedup();
         Ok(resolved)
@@ -199,15 +209,14 @@ impl QueryView {
 }
 
 fn resolve_value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
-    facet.value(word).map_or_else(
-        || match facet.invalid_value_error(flag, word) {
-            Some(failure) => Err(failure),
-            None => {
-                require_one_of(flag, word, facet.values().into_iter()).map(|()| word.to_owned())
-            }
-        },
-        Ok,
-    )
+    if let Some(value) = facet.value(word) {
+        return Ok(value);
+    }
+    if let Some(failure) = facet.invalid_value_error(flag, word) {
+        return Err(failure);
+    }
+    require_one_of(flag, word, facet.values().into_iter())?;
+    Ok(word.to_owned())
 }
 
 enum LicenceFilter {
@@ -320,6 +329,7 @@ fn parse_age(text: &str) -> Option<Span> {
         "gestern" | "yesterday" => "1d",
         age => age.trim_start_matches("vor ").trim_end_matches(" ago"),
     };
+
     let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit())?);
     let number = i64::from(number.parse::<u16>().ok()?);
     match unit.trim() {

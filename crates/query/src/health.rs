@@ -62,12 +62,14 @@ impl QueryView {
             None if own.is_none() || !home.expects_service() => {}
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
+
         let clock =
             ClockComparison::new(self.now, context.node.and_then(|node| node.network.clock));
         if clock.is_skewed() {
             let [own, others] = clock.local_times();
             checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
         }
+
         if let Some(own) = own {
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
@@ -76,8 +78,12 @@ impl QueryView {
             self.check_upkeep(&mut checks, own);
             self.check_backup(&mut checks, own, context, home);
         }
+
         if !damaged_proposals.is_empty() {
-            let files = Vec::from_iter(damaged_proposals.iter().map(|it| it.to_string_lossy()));
+            let files: Vec<_> = damaged_proposals
+                .iter()
+                .map(|path| path.to_string_lossy())
+                .collect();
             let args = args!["files" => files.join(", ")];
             checks.report(CheckId::ProposalDamaged, &args);
         }
@@ -86,6 +92,7 @@ impl QueryView {
         self.check_version(&mut checks, context.node);
         self.check_load(&mut checks, context.node);
         check_disk(&mut checks, disk, context.disk_free_min);
+
         let mut checks = checks.finish(context.node.is_some());
         let needs_identity = |check: &Check| {
             let mut ids = CheckId::ALL.iter();
@@ -98,13 +105,13 @@ impl QueryView {
     /// Checks that all node components are working and the configured settings are in effect.
     fn check_components(&self, checks: &mut Checks, node: &RuntimeStatus) {
         let index = self.index.state();
-        let failed = node
-            .failed
-            .iter()
-            .chain((index == IndexState::Failed).then_some(&Component::Index));
-        let failed: Vec<String> = failed
-            .map(|part| checks.language().say(&format!("part-{}", part.as_str())))
-            .collect();
+        let part_name =
+            |part: &Component| checks.language().say(&format!("part-{}", part.as_str()));
+        let mut failed: Vec<String> = node.failed.iter().map(part_name).collect();
+        if index == IndexState::Failed {
+            failed.push(part_name(&Component::Index));
+        }
+
         if !node.lost_files.is_empty() {
             checks.report(
                 CheckId::FilesLost,
@@ -126,11 +133,13 @@ impl QueryView {
         if index == IndexState::Rebuilding {
             checks.report(CheckId::IndexRebuilding, &Args::default());
         }
+
         match node.space {
             SpaceLevel::Plenty => {}
             SpaceLevel::Low => checks.report(CheckId::DiskScarce, &Args::default()),
             SpaceLevel::Full => checks.report(CheckId::DiskFull, &Args::default()),
         }
+
         match &node.changed_settings {
             None => checks.report(CheckId::SettingsRefused, &Args::default()),
             Some(ChangedSettings {
@@ -165,12 +174,14 @@ impl QueryView {
                 ],
             );
         }
+
         if !node.stale_addresses.is_empty() {
             checks.report(
                 CheckId::AddressStale,
                 &args!["addresses" => node.stale_addresses.join(", ")],
             );
         }
+
         let lag = network
             .reconciled_at
             .map_or(node.uptime_seconds, |at| self.now.since(at));
@@ -193,13 +204,16 @@ impl QueryView {
         context: &StatusContext<'_>,
         home: &Home,
     ) {
-        let Some(folder) = context.backups.filter(|_| own.head.is_some()) else {
+        let Some(folder) = context.backups else {
             return;
         };
-        let (last, now) = (
-            self.last_backup(own, Some(folder)).last_at,
-            moment_of(self.now),
-        );
+        if own.head.is_none() {
+            return;
+        }
+
+        let last = self.last_backup(own, Some(folder)).last_at;
+        let now = moment_of(self.now);
+
         // If there is no backup yet, measure from the creation of the home. The transport key's
         // modification time gives that date.
         let since = last.or_else(|| modified_time(&home.transport_key()));
@@ -220,7 +234,12 @@ impl QueryView {
         let is_searched = |subject: &&Subject| {
             self.membership.is_member_or_own(&subject.0) && !self.membership.blocks(subject)
         };
-        let entries = Vec::from_iter(self.derived.unsupported.iter().filter(is_searched));
+        let entries: Vec<_> = self
+            .derived
+            .unsupported
+            .iter()
+            .filter(is_searched)
+            .collect();
         let names = self.names(&entries.iter().map(|(id, _)| *id).collect());
         let entries = entries.len();
         let statements = node.map_or(0, |node| node.network.left_out);
@@ -240,6 +259,7 @@ impl QueryView {
         if self.derived.is_full() {
             checks.report(CheckId::StoreFull, &catalogs());
         }
+
         let Some(RuntimeStatus { network, files, .. }) = node else {
             return;
         };
@@ -252,20 +272,23 @@ impl QueryView {
                 &args!["names" => self.names(&network.undelivered)],
             );
         }
+
         if files.is_full {
-            let sizes = (files.copies.iter())
+            let sizes = files
+                .copies
+                .iter()
                 .filter_map(|(id, bytes)| Some((self.derived.publisher(id)?, *bytes)));
             checks.report(
                 CheckId::CopiesFull,
                 &args!["names" => self.largest(sizes, language)],
             );
         }
-        let names = Vec::from_iter(
-            files
-                .to_delete
-                .iter()
-                .map(|(id, slug)| self.qualified_name(id, slug)),
-        );
+
+        let names: Vec<_> = files
+            .to_delete
+            .iter()
+            .map(|(id, slug)| self.qualified_name(id, slug))
+            .collect();
         if let Some(first) = names.first() {
             checks.report(
                 CheckId::FilesToDelete,
@@ -281,8 +304,11 @@ impl QueryView {
                 .publisher(id)
                 .map_or_else(|| id.to_string(), KnownPublisher::slug)
         };
-        let more = (publishers.len() > NAMES_MAX).then(|| "…".to_owned());
-        Vec::from_iter(publishers.iter().take(NAMES_MAX).map(slug).chain(more)).join(", ")
+        let mut names: Vec<String> = publishers.iter().take(NAMES_MAX).map(slug).collect();
+        if publishers.len() > NAMES_MAX {
+            names.push("…".to_owned());
+        }
+        names.join(", ")
     }
 
     /// Lists the voices with the most bytes. A county is named for its municipalities.
@@ -299,17 +325,23 @@ impl QueryView {
                 *named = known;
             }
         }
-        let mut voices = Vec::from_iter(voices.into_values());
+
+        let mut voices: Vec<_> = voices.into_values().collect();
         voices.sort_by_key(|(bytes, _)| Reverse(*bytes));
         let name = |(bytes, known): &(u64, &KnownPublisher)| {
             format!("{} ({})", known.slug(), size(language, *bytes))
         };
-        Vec::from_iter(voices.iter().take(NAMES_MAX).map(name)).join(", ")
+        let names: Vec<_> = voices.iter().take(NAMES_MAX).map(name).collect();
+        names.join(", ")
     }
 
     /// Warns about adopted entries that were recalled.
     fn check_adopted(&self, checks: &mut Checks) {
-        let recalled = Vec::from_iter(self.recalled_in_use().unwrap_or_default());
+        let recalled: Vec<_> = self
+            .recalled_in_use()
+            .unwrap_or_default()
+            .into_iter()
+            .collect();
         if let Some(first) = recalled.first() {
             let args = args!["first" => first, "names" => recalled.join(", ")];
             checks.report(CheckId::Recalled, &args);
@@ -355,6 +387,7 @@ fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatu
     if let count @ 1.. = keys.foreign_heads.count {
         checks.report(CheckId::ForeignHead, &args!["count" => count]);
     }
+
     let Some(head) = &own.head else { return };
     if keys.moved {
         checks.report(CheckId::Moved, &args!["epoch" => head.epoch.to_string()]);

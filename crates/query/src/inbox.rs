@@ -4,9 +4,7 @@
 //! so another change to the same entry yields a new message. The hash never includes a `rev`,
 //! because a recovery resets it.
 
-use super::item::best_text;
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -14,14 +12,14 @@ use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
     UntrustedText,
 };
-use kreisnetz_catalog::Content;
+use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::entry::{Entry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 
-use super::item::title;
+use super::item::{best_text, title};
 use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
@@ -50,12 +48,14 @@ impl QueryView {
         let (mut items, read_count) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
+
         // A recall stays visible for as long as it affects an adoption.
         let recalled = self.recalled_in_use()?;
         items.retain(|item| {
             !item.read || (item.what == InboxKind::Recall && recalled.contains(&item.reference))
         });
         self.add_details(&mut items, lang)?;
+
         let response = self.respond(InboxData {
             items,
             unread,
@@ -70,12 +70,8 @@ impl QueryView {
 
     /// Returns the number of unread messages.
     pub(super) fn unread(&self) -> Result<u64, Failure> {
-        Ok(self
-            .messages("en")?
-            .0
-            .iter()
-            .filter(|item| !item.read)
-            .count() as u64)
+        let (items, _) = self.messages("en")?;
+        Ok(items.iter().filter(|item| !item.read).count() as u64)
     }
 
     /// Returns the ids of the messages that would count as read after marking `id` as read. The id
@@ -91,6 +87,7 @@ impl QueryView {
             request.read = read.contains(&request.id);
             items.push(request);
         }
+
         if id != ALL && !items.iter().any(|item| item.id == id) {
             return Err(Failure::new(ErrorCode::NotFound).with("message", id));
         }
@@ -107,11 +104,14 @@ impl QueryView {
         let all = self.all_messages(lang)?;
         let read_count = all.iter().filter(|item| item.read).count() as u64;
         let mut items = fair_share::messages(all);
+
         // Read messages must not displace unread ones.
         let mut excess = items.len().saturating_sub(ITEMS_MAX);
         items.retain(|item| {
             let is_dropped = excess > 0 && item.read && !item.what.needs_decision();
-            excess -= usize::from(is_dropped);
+            if is_dropped {
+                excess -= 1;
+            }
             !is_dropped
         });
         items.truncate(ITEMS_MAX);
@@ -128,7 +128,11 @@ impl QueryView {
                 items.extend(self.notices(subject, adoption, lang)?);
             }
         }
-        let products = (self.derived.adoptions.by_adopter(self.membership.own))
+
+        let products = self
+            .derived
+            .adoptions
+            .by_adopter(self.membership.own)
             .filter(|(_, adoption)| adoption.is_product())
             .filter_map(|(subject, adoption)| self.confirmation_message(subject, adoption));
         items.extend(products.take(PRODUCT_REMINDERS_MAX));
@@ -138,9 +142,11 @@ impl QueryView {
             self.add_own_entry_messages(own, lang, &mut items)?;
             self.add_referrer_messages(lang, &mut items)?;
         }
+
         items.sort_by(|a, b| (a.what, b.at, &a.id).cmp(&(b.what, a.at, &b.id)));
         let mut seen = BTreeSet::new();
         items.retain(|item| seen.insert(item.id.clone()));
+
         let read = self.stored_read_ids()?;
         for item in &mut items {
             item.read = read.contains(&item.id);
@@ -151,11 +157,14 @@ impl QueryView {
     /// Adds what is too expensive to look up for every page: `about_title`, `contact` and `contract`.
     pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
         for item in items {
-            let about = item.about.as_deref().and_then(|it| self.find(it).ok());
-            item.about_title = about.as_ref().map(|it| self.title(it, lang));
+            let about = item
+                .about
+                .as_deref()
+                .and_then(|reference| self.find(reference).ok());
+            item.about_title = about.as_ref().map(|found| self.title(found, lang));
             if item.what == InboxKind::ContractEnding {
                 item.contract = about
-                    .map(|it| self.contract_notice(&it.subject(), lang))
+                    .map(|found| self.contract_notice(&found.subject(), lang))
                     .transpose()?
                     .flatten();
             } else if let Ok(found) = self.find_entry(&item.reference)
@@ -192,9 +201,12 @@ impl QueryView {
             .reader
             .leaf(&subject.0, &subject.1)
             .map_err(read_failure)?;
+
         // Blocked entries get a separate notice.
-        let leaf = leaf.filter(|_| !self.membership.blocks(subject));
-        if let (Some(known), Some(leaf)) = (known, leaf) {
+        if !self.membership.blocks(subject)
+            && let Some(known) = known
+            && let Some(leaf) = leaf
+        {
             match leaf.content() {
                 Content::Withdrawn { reason } if reason == RECALL => {}
                 Content::Withdrawn { reason } => {
@@ -202,7 +214,9 @@ impl QueryView {
                     let key = format!("{reason} {:?}", self.derived.versions.digest(adoption));
                     items.push(InboxItem {
                         about: Some(about.clone()),
-                        title: self.adopted_entry(adoption)?.map(|it| title(&it, lang)),
+                        title: self
+                            .adopted_entry(adoption)?
+                            .map(|entry| title(&entry, lang)),
                         version_before: self.own_version(adoption)?,
                         reason: Some(reason.clone()),
                         next: "kreisnetz help withdrawn".to_owned(),
@@ -216,6 +230,7 @@ impl QueryView {
                 }
             }
         }
+
         items.extend(self.confirmation_message(subject, adoption));
         Ok(())
     }
@@ -226,13 +241,21 @@ impl QueryView {
         subject: &Subject,
         adoption: &Adoption,
     ) -> Option<InboxItem> {
-        let due = (adoption.confirmed_on)
-            .filter(|_| adoption.stage == Stage::Operation)
-            .and_then(|day| day.checked_add(REMIND_MONTHS.months()).ok())
-            .filter(|due| *due <= self.today())?;
+        if adoption.stage != Stage::Operation {
+            return None;
+        }
+        let due = adoption
+            .confirmed_on?
+            .checked_add(REMIND_MONTHS.months())
+            .ok()?;
+        if due > self.today() {
+            return None;
+        }
+
         let name = self.qualified_name(&subject.0, &subject.1);
         let known = self.derived.publisher(&subject.0);
-        let (at, key) = (midnight(due), due.to_string());
+        let at = midnight(due);
+        let key = due.to_string();
         Some(InboxItem {
             about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
             stage: Some(adoption.stage),
@@ -254,42 +277,13 @@ impl QueryView {
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let subject = (id, leaf.slug().clone());
             let name = self.qualified_name(&id, leaf.slug());
-            for (known, adoption, _) in
-                self.derived
-                    .direct_adoptions(&subject, &self.membership, self.today())
-            {
-                if adoption.is_product() {
-                    continue;
-                }
-                let adopted = self.qualified_name(&adoption.adopter, &adoption.slug);
-                let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?
-                else {
-                    continue;
-                };
-                // Do not treat the yearly reconfirmation as a new event.
-                let mut at = moment_of(known.updated_at(adoption.rev, Some(&live.entry)));
-                if let Some(since) = adoption.since
-                    && live.entry.issued() < adoption.modified
-                    && Some(since) < adoption.modified
-                {
-                    at = midnight(since.max(live.entry.issued().unwrap_or(since)));
-                }
-                let (stage, since) = (&adoption.stage, adoption.since);
-                let key = format!("{stage} {since:?} {:?}", adoption.version());
-                let mut item = self.message(InboxKind::Adoption, &adopted, Some(known), at, &key);
-                item.version_before = self.version_in_use(adoption)?;
-                item.title = leaf
-                    .entry()
-                    .map(|(digest, _)| self.title_by_digest(&digest, lang))
-                    .transpose()?
-                    .flatten();
-                item.next = format!("kreisnetz show {name} --all");
-                items.push(InboxItem {
-                    about: Some(name.clone()),
-                    stage: Some(adoption.stage),
-                    ..item
-                });
+            let adoptions = self
+                .derived
+                .direct_adoptions(&subject, &self.membership, self.today());
+            for (known, adoption, _) in adoptions {
+                items.extend(self.new_adoption_message(known, adoption, &leaf, &name, lang)?);
             }
+
             let Some(live) = self.live_entry(&subject)? else {
                 continue;
             };
@@ -298,49 +292,101 @@ impl QueryView {
                     .iter()
                     .map(|violation| format!("{}: {}", violation.path(), violation.slug()))
                     .collect();
-                let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
-                let mut item =
-                    self.message(InboxKind::Refused, &name, Some(own), at, &rules.join(" "));
-                item.next = format!("kreisnetz edit {}", leaf.slug());
-                item.problems = violations
+                let problems = violations
                     .iter()
-                    .map(|violation| Problem::from_violation(&name, violation))
-                    .collect();
+                    .map(|violation| Problem::from_violation(&name, violation));
+                let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
                 items.push(InboxItem {
                     about: Some(name.clone()),
                     reason: Some(rules.join(", ")),
-                    ..item
+                    problems: problems.collect(),
+                    next: format!("kreisnetz edit {}", leaf.slug()),
+                    ..self.message(InboxKind::Refused, &name, Some(own), at, &rules.join(" "))
                 });
             }
-            let adoption = live.entry.adoption();
-            let is_active = match &adoption {
-                Some(adoption) => adoption.stage() != Stage::Ended,
-                None => {
-                    live.entry.schema().is_some_and(|it| it.adoptable)
-                        && !live.entry.is_discontinued()
-                        && live.entry.mirror().is_none()
-                }
-            };
-            if is_active {
-                let adopted = adoption.and_then(|it| Some(self.derived.resolve(it.about()?)));
-                let adopted = adopted
-                    .map(|it| self.live_entry(&it))
-                    .transpose()?
-                    .flatten();
-                let ids = live
-                    .entry
-                    .tasks()
-                    .chain(adopted.iter().flat_map(|it| it.entry.tasks()));
-                for task in ids
-                    .filter_map(task::by_id)
-                    .filter(|task| !task.is_general())
-                {
-                    tasks.entry(task.id()).or_insert_with(|| name.clone());
-                }
+
+            for task in self.active_tasks(&live.entry)? {
+                tasks.entry(task).or_insert_with(|| name.clone());
             }
         }
+
         items.extend(self.task_messages(&tasks, lang)?);
         Ok(())
+    }
+
+    /// Returns the message that `adopter` has adopted our entry `leaf`, whose reference is `name`.
+    fn new_adoption_message(
+        &self,
+        adopter: &KnownPublisher,
+        adoption: &Adoption,
+        leaf: &Leaf,
+        name: &str,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        if adoption.is_product() {
+            return Ok(None);
+        }
+        let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
+            return Ok(None);
+        };
+
+        // Do not treat the yearly reconfirmation as a new event.
+        let mut at = moment_of(adopter.updated_at(adoption.rev, Some(&live.entry)));
+        if let Some(since) = adoption.since
+            && live.entry.issued() < adoption.modified
+            && Some(since) < adoption.modified
+        {
+            at = midnight(since.max(live.entry.issued().unwrap_or(since)));
+        }
+
+        let reference = self.qualified_name(&adoption.adopter, &adoption.slug);
+        let key = format!(
+            "{} {:?} {:?}",
+            adoption.stage,
+            adoption.since,
+            adoption.version()
+        );
+        Ok(Some(InboxItem {
+            about: Some(name.to_owned()),
+            stage: Some(adoption.stage),
+            version_before: self.version_in_use(adoption)?,
+            title: match leaf.entry() {
+                Some((digest, _)) => self.title_by_digest(&digest, lang)?,
+                None => None,
+            },
+            next: format!("kreisnetz show {name} --all"),
+            ..self.message(InboxKind::Adoption, &reference, Some(adopter), at, &key)
+        }))
+    }
+
+    /// Returns the ids of the specific tasks for which our `entry` says that we use or plan
+    /// something. For an adoption, this includes the tasks of the adopted entry.
+    fn active_tasks(&self, entry: &Entry) -> Result<Vec<&'static str>, Failure> {
+        let adoption = entry.adoption();
+        let is_active = match &adoption {
+            Some(adoption) => adoption.stage() != Stage::Ended,
+            None => {
+                entry.schema().is_some_and(|schema| schema.adoptable)
+                    && !entry.is_discontinued()
+                    && entry.mirror().is_none()
+            }
+        };
+        if !is_active {
+            return Ok(Vec::new());
+        }
+
+        let subject = adoption.and_then(|adoption| Some(self.derived.resolve(adoption.about()?)));
+        let adopted = match subject {
+            Some(subject) => self.live_entry(&subject)?,
+            None => None,
+        };
+        let ids = entry
+            .tasks()
+            .chain(adopted.iter().flat_map(|found| found.entry.tasks()));
+        let tasks = ids
+            .filter_map(task::by_id)
+            .filter(|task| !task.is_general());
+        Ok(tasks.map(|task| task.id()).collect())
     }
 
     /// Adds messages about the reports and offers that refer to what we publish or use.
@@ -350,22 +396,32 @@ impl QueryView {
             .derived
             .adoptions
             .by_adopter(own)
-            .filter(|(_, it)| it.stage != Stage::Ended);
-        let published = self.derived.referrers.subjects().filter(|it| it.0 == own);
-        for subject in BTreeSet::from_iter(used.map(|(subject, _)| subject).chain(published)) {
+            .filter(|(_, adoption)| adoption.stage != Stage::Ended);
+        let published = self
+            .derived
+            .referrers
+            .subjects()
+            .filter(|(publisher, _)| *publisher == own);
+        let subjects: BTreeSet<_> = used.map(|(subject, _)| subject).chain(published).collect();
+
+        for subject in subjects {
             let mut referrers = self.derived.referrers_of(subject, &self.membership);
-            referrers.retain(|(_, it)| it.entry.0 != own);
+            referrers.retain(|(_, referrer)| referrer.entry.0 != own);
+
             for (_, referrer, _) in fair_share::referrers(referrers) {
                 let Some(found) = self
                     .live_entry(&referrer.entry)?
-                    .filter(|it| !self.is_expired(it))
+                    .filter(|found| !self.is_expired(found))
                 else {
                     continue;
                 };
                 let what = match found.entry.kind() {
                     Some(Kind::Report) => InboxKind::Report,
                     Some(Kind::Offer) => {
-                        match self.live_entry(subject)?.and_then(|it| it.entry.kind()) {
+                        match self
+                            .live_entry(subject)?
+                            .and_then(|target| target.entry.kind())
+                        {
                             Some(Kind::Request) => InboxKind::Answer,
                             _ => InboxKind::Offer,
                         }
@@ -391,14 +447,18 @@ impl QueryView {
         about: &str,
         lang: &str,
     ) -> InboxItem {
-        let (name, key) = (found.reference(), found.entry.digest().to_string());
+        let name = found.reference();
+        let key = found.entry.digest().to_string();
         let at = moment_of(found.known.updated_at(found.leaf.rev(), Some(&found.entry)));
         InboxItem {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),
-            text: matches!(what, InboxKind::Answer | InboxKind::Request)
-                .then(|| best_text(found.entry.description().or(found.entry.summary()), lang))
-                .flatten(),
+            text: match what {
+                InboxKind::Answer | InboxKind::Request => {
+                    best_text(found.entry.description().or(found.entry.summary()), lang)
+                }
+                _ => None,
+            },
             next: match what {
                 InboxKind::Request => format!("kreisnetz new --answer {name}"),
                 _ => format!("kreisnetz show {name}"),

@@ -31,8 +31,12 @@ impl QueryView {
     /// `not_found` if no member has a usable address.
     pub fn invitation(&self, own: Option<Contact>) -> Result<InvitationData, Failure> {
         let charter = &self.membership.charter;
-        let trustees = charter.trustees.iter().map(|it| it.publisher());
-        let mut members: Vec<PublisherId> = (self.derived.publishers.keys().copied())
+        let trustees = charter.trustees.iter().map(|trustee| trustee.publisher());
+        let mut members: Vec<PublisherId> = self
+            .derived
+            .publishers
+            .keys()
+            .copied()
             .chain(trustees)
             .filter(|id| self.membership.is_member_or_own(id))
             .collect();
@@ -40,20 +44,22 @@ impl QueryView {
             let known = self.derived.publisher(id);
             (
                 *id != self.membership.own,
-                known.is_none_or(|it| it.is_silent(self.now)),
+                known.is_none_or(|known| known.is_silent(self.now)),
                 charter.trustee(id).is_none(),
-                Reverse(known.and_then(|it| it.last_signed())),
+                Reverse(known.and_then(|known| known.last_signed())),
                 *id,
             )
         });
         members.dedup();
-        let mut own = own.filter(|it| !it.addresses().is_empty());
+
+        let mut own = own.filter(|contact| !contact.addresses().is_empty());
         let nodes = members.iter().take(CANDIDATES_MAX).map(|id| {
             let running = own.take_if(|_| *id == self.membership.own);
-            running.map_or_else(|| self.member_contacts(id), |it| vec![it])
+            running.map_or_else(|| self.member_contacts(id), |contact| vec![contact])
         });
         let invitation = Invitation::new(charter, nodes)
             .ok_or_else(|| Failure::new(ErrorCode::NotFound).detail("invitation"))?;
+
         Ok(InvitationData {
             invitation: invitation.to_string(),
             network: charter.name.clone(),
@@ -70,7 +76,9 @@ impl QueryView {
             .iter()
             .flat_map(|found| AddressBook::nodes(id, &found.entry, charter))
             .map(|node| node.contact);
-        let listed = (charter.trustee(id).into_iter())
+        let listed = charter
+            .trustee(id)
+            .into_iter()
             .flat_map(|trustee| &trustee.addresses)
             .filter_map(|address| Contact::parse(address).ok());
         published.chain(listed).collect()

@@ -40,12 +40,12 @@ pub(super) fn best_text(text: Option<LangMap<'_>>, lang: &str) -> Option<Untrust
 pub(super) fn count_classes(classes: impl Iterator<Item = AdoptionClass>) -> AdoptionCounts {
     let mut counts = AdoptionCounts::default();
     for class in classes {
-        *match class {
-            AdoptionClass::Confirmed => &mut counts.confirmed,
-            AdoptionClass::Unconfirmed => &mut counts.unconfirmed,
-            AdoptionClass::InProgress => &mut counts.on_the_way,
-            AdoptionClass::Ended => &mut counts.ended,
-        } += 1;
+        match class {
+            AdoptionClass::Confirmed => counts.confirmed += 1,
+            AdoptionClass::Unconfirmed => counts.unconfirmed += 1,
+            AdoptionClass::InProgress => counts.on_the_way += 1,
+            AdoptionClass::Ended => counts.ended += 1,
+        }
     }
     counts
 }
@@ -66,10 +66,8 @@ impl QueryView {
             // unverified.
             return found.known.full_name().into();
         }
-        if let Some(product) = found
-            .entry
-            .product()
-            .filter(|_| found.is_product || found.is_adoption())
+        if (found.is_product || found.is_adoption())
+            && let Some(product) = found.entry.product()
         {
             return product.name.into();
         }
@@ -112,6 +110,7 @@ impl QueryView {
     ) -> kreisnetz_api::Entry {
         let entry = &found.entry;
         let language = language.unwrap_or(LANGUAGE);
+
         // Titles such as "kuubu" often exist in only one language, so pick the display language
         // from the summary.
         let best_text = entry
@@ -126,6 +125,7 @@ impl QueryView {
             .summary()
             .and_then(|summary| summary.best(lang))
             .map(|(_, summary)| summary);
+
         let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
         let subject = found.subject();
         let item = kreisnetz_api::Entry {
@@ -169,6 +169,7 @@ impl QueryView {
                 held_bytes: 0,
             }),
         };
+
         if found.is_product {
             self.as_product(item, &subject, language)
         } else {
@@ -189,14 +190,17 @@ impl QueryView {
             let args = args!["text" => statement.summary.as_ref()?, "name" => statement.author()];
             Some(text_language(language).text("according-to", &args).into())
         });
+
         // Nobody is named with these tasks, so they are only those that most counties agree on.
         let tasks = self.product_tasks(subject);
+        let most_counties = tasks.first().map_or(0, |(_, counties)| counties.len());
+
         kreisnetz_api::Entry {
             kind: PRODUCTS.to_owned(),
             summary,
             tasks: tasks
                 .iter()
-                .take_while(|it| 2 * it.1.len() > tasks[0].1.len())
+                .take_while(|(_, counties)| 2 * counties.len() > most_counties)
                 .map(|(task, _)| task.id().to_owned())
                 .collect(),
             version: None,
@@ -237,7 +241,9 @@ impl QueryView {
         } else if self.silent_since(found).is_some() {
             Freshness::Silent
         } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS
-            && (found.known.last_confirmed())
+            && found
+                .known
+                .last_confirmed()
                 .is_none_or(|day| day.saturating_add(1.year()) < self.today())
         {
             Freshness::Unchanged
@@ -255,15 +261,19 @@ impl QueryView {
         response: ApiResponse<T>,
         reports_silence: bool,
     ) -> ApiResponse<T> {
-        let since = reports_silence.then(|| self.derived.stale_since(&self.membership, self.now));
-        match since.flatten() {
+        if !reports_silence {
+            return response;
+        }
+        match self.derived.stale_since(&self.membership, self.now) {
             Some(since) => response.warn("out_of_touch", Some(day_of(since).to_string())),
             None => response,
         }
     }
 
     pub(super) fn adoption_counts(&self, subject: &Subject) -> AdoptionCounts {
-        let counted = (self.derived).counted_adoptions(subject, &self.membership, self.today());
+        let counted = self
+            .derived
+            .counted_adoptions(subject, &self.membership, self.today());
         count_classes(counted.into_iter().map(|(.., class)| class))
     }
 

@@ -39,7 +39,8 @@ struct Candidate {
 impl QueryView {
     /// Returns the members that could vouch for us, or `None` if we are already a member.
     pub fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
-        let (own, admission) = (&self.own()?.identity, &self.membership.admission);
+        let own = &self.own()?.identity;
+        let admission = &self.membership.admission;
         if admission.membership(&own.publisher()).is_member() {
             return Ok(None);
         }
@@ -59,10 +60,14 @@ impl QueryView {
             member: AskedMember {
                 name: candidate.county.full_name(),
                 land: candidate.county.land().to_owned(),
-                email: profile.and_then(|it| Some(it.entry.contact()?.email()?.into())),
+                email: profile.and_then(|found| Some(found.entry.contact()?.email()?.into())),
                 notified: false,
             },
-            nodes: Contact::merged(addresses.iter().filter_map(|it| Contact::parse(it).ok())),
+            nodes: Contact::merged(
+                addresses
+                    .iter()
+                    .filter_map(|address| Contact::parse(address).ok()),
+            ),
         })
     }
 
@@ -73,8 +78,11 @@ impl QueryView {
                 Some(known) => &known.identity,
                 None => &self.membership.charter.trustee(&id)?.identity,
             };
-            let ags = identity.ags().filter(|_| identity.class() == Class::County);
-            let county = county::by_ags(ags?)?;
+            if identity.class() != Class::County {
+                return None;
+            }
+
+            let county = county::by_ags(identity.ags()?)?;
             let vouches = self.derived.vouches.by_author(&id);
             let vouches = vouches.filter(|(_, vouch)| vouch.class() != Class::Municipality);
             Some(Candidate {
@@ -82,9 +90,10 @@ impl QueryView {
                 county,
                 is_trustee: self.membership.charter.trustee(&id).is_some(),
                 is_last_resort: vouches.count() >= self.membership.register.vouches_max(&id)
-                    || known.is_some_and(|it| it.is_disputed || it.is_silent(self.now)),
+                    || known.is_some_and(|known| known.is_disputed || known.is_silent(self.now)),
             })
         };
+
         let members = self.membership.admission.members();
         members.filter_map(candidate).collect()
     }
@@ -98,8 +107,10 @@ impl QueryView {
         if pending.items.is_empty() {
             return Ok((Vec::new(), 0));
         }
+
         self.hide_ignored(&mut pending, home)?;
-        let (mut items, read) = (self.requests(pending.items), self.stored_read_ids()?);
+        let mut items = self.requests(pending.items);
+        let read = self.stored_read_ids()?;
         items.retain(|item| !read.contains(&item.id));
         let omitted = items.len().saturating_sub(REQUESTS_MAX);
         items.truncate(REQUESTS_MAX);
@@ -113,18 +124,27 @@ impl QueryView {
         if pending.is_empty() {
             return Vec::new();
         }
-        let (own, candidates) = (self.membership.own, self.voucher_candidates());
+
+        let own = self.membership.own;
+        let candidates = self.voucher_candidates();
         // The suggested command names the id only if several identities have the same name.
         let is_contested = |item: &PendingItem| {
-            (item.next.as_ref()).is_some_and(|command| command.ends_with(&item.id))
+            item.next
+                .as_ref()
+                .is_some_and(|command| command.ends_with(&item.id))
         };
         pending.sort_by_key(|item| (std::cmp::Reverse(item.vouchers.len()), is_contested(item)));
+
         let message = |item: PendingItem| {
             let known = self.derived.publisher(&item.id.parse().ok()?)?;
             let next = item.next?;
             let selected = select(&known.identity, &candidates);
-            selected.iter().find(|candidate| candidate.id == own)?;
-            let (name, at) = (known.stable_slug(), midnight(self.today()));
+            if !selected.iter().any(|candidate| candidate.id == own) {
+                return None;
+            }
+
+            let name = known.stable_slug();
+            let at = midnight(self.today());
             Some(InboxItem {
                 reason: Some(item.check_digits),
                 next,
@@ -140,33 +160,50 @@ impl QueryView {
 /// The first [`QUORUM`] counties span enough federal states for the newcomer to be admitted. If
 /// all members are in one state, the trustees come first.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
-    let (id, ags) = (newcomer.publisher(), newcomer.ags());
+    let id = newcomer.publisher();
+    let ags = newcomer.ags();
     let mut rest = candidates.to_vec();
     if newcomer.class() == Class::Municipality {
-        rest.retain(|it| Some(it.county.ags()) == ags.map(|ags| ags.county()));
+        rest.retain(|candidate| Some(candidate.county.ags()) == ags.map(|ags| ags.county()));
         rest.truncate(1);
         return rest;
     }
-    rest.retain(|it| Some(it.county.ags()) != ags);
+
+    rest.retain(|candidate| Some(candidate.county.ags()) != ags);
     match ags.and_then(county::by_ags) {
-        Some(county) => rest.sort_by_cached_key(|it| county.distance_km(it.county)),
+        Some(county) => rest.sort_by_cached_key(|candidate| county.distance_km(candidate.county)),
         None => {
-            rest.sort_by_cached_key(|it| Digest::of(&[*id.as_bytes(), *it.id.as_bytes()].concat()));
+            rest.sort_by_cached_key(|candidate| {
+                Digest::of(&[*id.as_bytes(), *candidate.id.as_bytes()].concat())
+            });
         }
     }
-    let laender: BTreeSet<_> = rest.iter().map(|it| it.county.land_code()).collect();
+    let laender: BTreeSet<_> = rest
+        .iter()
+        .map(|candidate| candidate.county.land_code())
+        .collect();
     let needs_trustees = laender.len() < LAENDER_MIN;
-    rest.sort_by_key(|it| (it.is_last_resort, needs_trustees && !it.is_trustee));
+    rest.sort_by_key(|candidate| {
+        (
+            candidate.is_last_resort,
+            needs_trustees && !candidate.is_trustee,
+        )
+    });
+
     let mut selected: Vec<Candidate> = Vec::new();
     while selected.len() < VOUCHES_RECOMMENDED && !rest.is_empty() {
-        let laender: BTreeSet<_> = selected.iter().map(|it| it.county.land_code()).collect();
+        let laender: BTreeSet<_> = selected
+            .iter()
+            .map(|candidate| candidate.county.land_code())
+            .collect();
         let needs_land = selected.len() + LAENDER_MIN.saturating_sub(laender.len()) >= QUORUM
             && laender.len() < LAENDER_MIN;
-        let index = (rest.iter())
-            .position(|it| !needs_land || !laender.contains(it.county.land_code()))
+        let index = rest
+            .iter()
+            .position(|candidate| !needs_land || !laender.contains(candidate.county.land_code()))
             .unwrap_or_default();
         let next = rest.remove(index);
-        rest.retain(|it| it.county.ags() != next.county.ags());
+        rest.retain(|candidate| candidate.county.ags() != next.county.ags());
         selected.push(next);
     }
     selected

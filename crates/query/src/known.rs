@@ -2,14 +2,13 @@
 //!
 //! Similar names, repositories and words are compared only here. They never join entries.
 
-use super::tasks::suggest_task;
-
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_replica::derived::{Subject, links};
 
+use super::tasks::suggest_task;
 use super::{Context, Query, QueryView};
 
 /// Maximum number of solutions that are suggested for one product.
@@ -22,13 +21,13 @@ impl QueryView {
         let mut candidates = self.resembling(&key);
         candidates.extend(self.linked(request.url.as_deref().and_then(links::source_key))?);
         candidates.extend(self.assets_named(&request.name)?);
-        candidates.retain(|it| it.0 != self.membership.own && !entries.contains(it));
+        candidates.retain(|subject| subject.0 != self.membership.own && !entries.contains(subject));
         let mut solutions = self.known_solutions(candidates.iter(), "de")?;
-        solutions.truncate(if self.is_shared(&key) {
-            0
-        } else {
-            SUGGESTIONS_MAX
-        });
+        if self.is_shared(&key) {
+            solutions.clear();
+        }
+        solutions.truncate(SUGGESTIONS_MAX);
+
         let chosen = entries
             .first()
             .and_then(|lead| Some(self.product_tasks(lead).first()?.0));
@@ -36,7 +35,6 @@ impl QueryView {
 
         Ok(KnownData {
             solutions,
-
             task: chosen
                 .or_else(by_words)
                 .or_else(|| suggest_task(&request.name))
@@ -78,7 +76,7 @@ impl QueryView {
                 && products
                     .entries(lead)
                     .iter()
-                    .all(|it| it.0 != self.membership.own)
+                    .all(|entry| entry.0 != self.membership.own)
         });
         similar.map(|(_, lead)| lead.clone()).collect()
     }

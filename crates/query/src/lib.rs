@@ -127,11 +127,10 @@ impl QueryView {
 
     /// Takes a snapshot of a running node.
     pub fn from_node(view: &StoreView, now: Timestamp) -> Self {
-        let (reader, blobs) = (view.reader.clone(), Arc::clone(&view.blobs));
         Self::new(
-            reader,
+            view.reader.clone(),
             view.index(),
-            blobs,
+            Arc::clone(&view.blobs),
             view.derived(),
             view.membership(),
             now,

@@ -42,11 +42,14 @@ impl QueryView {
         if self.membership.blocks(subject) {
             return Ok(vec![self.blocked_notice(subject, adoption)?]);
         }
-        let mut items = Vec::from_iter(self.return_notice(subject, adoption)?);
+
+        let mut items = Vec::new();
+        items.extend(self.return_notice(subject, adoption)?);
         let Some(live) = self.live_entry(subject)?.filter(|live| !live.is_recalled()) else {
             items.extend(self.unavailable_notice(subject, adoption)?);
             return Ok(items);
         };
+
         let name = live.reference();
         let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
         let notice = |kind, at, reason: Option<String>| {
@@ -90,6 +93,7 @@ impl QueryView {
                 ..notice(kind, at, day.map(|day| day.to_string()))
             }));
         }
+
         if adoption.target != *subject {
             let ags = self.derived.publisher(&adoption.target.0);
             let ags = ags.map_or(adoption.target_ags, |known| known.identity.ags());
@@ -130,24 +134,24 @@ impl QueryView {
             let day = day_of(silence.until);
             self.today() <= day.saturating_add(WARNING_DAYS.days()) && adoption.since <= Some(day)
         };
-        Ok(silence.filter(is_news).map(|Silence { since, until }| {
-            let (name, since) = (
-                self.qualified_name(&subject.0, &subject.1),
-                day_of(since).to_string(),
-            );
-            let known = self.derived.publisher(&subject.0);
-            InboxItem {
-                about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-                next: format!("kreisnetz show {name}"),
-                reason: Some(since.clone()),
-                ..self.message(
-                    InboxKind::PublisherReturned,
-                    &name,
-                    known,
-                    moment_of(until),
-                    &since,
-                )
-            }
+        let Some(Silence { since, until }) = silence.filter(is_news) else {
+            return Ok(None);
+        };
+
+        let name = self.qualified_name(&subject.0, &subject.1);
+        let since = day_of(since).to_string();
+        let known = self.derived.publisher(&subject.0);
+        Ok(Some(InboxItem {
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            next: format!("kreisnetz show {name}"),
+            reason: Some(since.clone()),
+            ..self.message(
+                InboxKind::PublisherReturned,
+                &name,
+                known,
+                moment_of(until),
+                &since,
+            )
         }))
     }
 
@@ -157,10 +161,9 @@ impl QueryView {
         let by_charter =
             charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
         let source = if by_charter { "charter" } else { "policy" };
-        let (name, known) = (
-            self.qualified_name(publisher, slug),
-            self.derived.publisher(publisher),
-        );
+
+        let name = self.qualified_name(publisher, slug);
+        let known = self.derived.publisher(publisher);
         Ok(InboxItem {
             about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
             reason: Some(source.to_owned()),
@@ -198,6 +201,7 @@ impl QueryView {
         if !is_gone {
             return Ok(None);
         }
+
         let name = self.qualified_name(&subject.0, &subject.1);
         // Membership changes have no date, so use the time at which the old publisher last signed a
         // head.
@@ -206,7 +210,8 @@ impl QueryView {
             .publisher(&adoption.target.0)
             .and_then(KnownPublisher::last_signed);
         let at = signed.map(moment_of).or(adoption.modified.map(midnight));
-        let (at, key) = (at.unwrap_or(self.as_of), adoption.target.0.to_string());
+        let at = at.unwrap_or(self.as_of);
+        let key = adoption.target.0.to_string();
         let about = self.qualified_name(&adoption.adopter, &adoption.slug);
         Ok(Some(InboxItem {
             next: format!("kreisnetz show {about}"),
@@ -226,26 +231,32 @@ impl QueryView {
         if live.entry.is_discontinued() {
             return vec![(InboxKind::Discontinued, changed, None)];
         }
+
+        let mut losses = Vec::new();
         let today = self.today();
-        let maintenance = maintained_until(&live.entry).and_then(|until| {
+        if let Some(until) = maintained_until(&live.entry) {
             let (kind, from) = if until < today {
                 (InboxKind::MaintenanceEnded, until.saturating_add(1.day()))
             } else {
                 let from = until.saturating_sub(WARNING_DAYS.days());
                 (InboxKind::MaintenanceEnding, from)
             };
-            (from <= today).then(|| (kind, midnight(from).max(changed), Some(until)))
-        });
-        let is_in_touch = || {
-            let since = self.derived.stale_since(&self.membership, self.now);
-            since.is_none()
-        };
-        let silence = live.known.silent_since(self.now).filter(|_| is_in_touch());
-        let silence = silence.map(|since| {
+            if from <= today {
+                losses.push((kind, midnight(from).max(changed), Some(until)));
+            }
+        }
+
+        // If our own data is stale, a publisher may only seem to be silent.
+        if let Some(since) = live.known.silent_since(self.now)
+            && self
+                .derived
+                .stale_since(&self.membership, self.now)
+                .is_none()
+        {
             let at = moment_of(since.plus(kreisnetz_catalog::SILENT_AFTER_SECONDS));
-            (InboxKind::PublisherSilent, at, Some(day_of(since)))
-        });
-        maintenance.into_iter().chain(silence).collect()
+            losses.push((InboxKind::PublisherSilent, at, Some(day_of(since))));
+        }
+        losses
     }
 
     /// Returns the email addresses of the other adopters, confirmed ones first.
@@ -259,6 +270,7 @@ impl QueryView {
                 && self.derived.successors(adoption.adopter).next().is_none()
         });
         counted.sort_by_key(|(_, _, class)| *class);
+
         let mut mailboxes = Vec::new();
         for (_, adoption, _) in counted {
             if let Some(found) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?
@@ -273,7 +285,8 @@ impl QueryView {
 
     /// Returns the unread notices for all our adoptions.
     fn unread_notices(&self) -> Result<Vec<InboxItem>, Failure> {
-        let (read, mut unread) = (self.stored_read_ids()?, Vec::new());
+        let read = self.stored_read_ids()?;
+        let mut unread = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             let mut items = self.notices(subject, adoption, "en")?;
             items.retain(|item| !read.contains(&item.id));
@@ -284,7 +297,8 @@ impl QueryView {
 
     /// Returns the slugs of our entries that have not been changed or confirmed for a year.
     pub(super) fn stale_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
-        let (id, limit) = (self.membership.own, self.today().saturating_sub(1.year()));
+        let id = self.membership.own;
+        let limit = self.today().saturating_sub(1.year());
         let mut slugs = Vec::new();
         if own.last_confirmed() >= Some(limit) {
             return Ok(slugs);
@@ -311,6 +325,7 @@ impl QueryView {
             let kind = language.say(&format!("inbox-what-{}", item.what.name()));
             format!("{} ({kind})", item.reference)
         });
+
         for (id, mut names) in [
             (CheckId::SupportEnding, losses.collect()),
             (

@@ -29,7 +29,9 @@ impl QueryView {
         let mut hidden = 0;
         for id in self.derived.publishers.keys() {
             let leaf = self.reader.leaf(id, &node).map_err(read_failure)?;
-            hidden += u64::from(leaf.is_some_and(|leaf| leaf.entry().is_some()));
+            if leaf.is_some_and(|leaf| leaf.entry().is_some()) {
+                hidden += 1;
+            }
             hidden += self.derived.vouches.by_author(id).count() as u64;
         }
         let stored = self.reader.entry_count().map_err(read_failure)?;
@@ -40,10 +42,9 @@ impl QueryView {
 impl Query for OverviewRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<OverviewData> {
         let view = context.catalogs;
-        let (own, node) = (
-            view.own().ok(),
-            context.node.map(RunningNode::status).transpose()?,
-        );
+        let own = view.own().ok();
+        let node = context.node.map(RunningNode::status).transpose()?;
+
         let mut members: Vec<_> = view
             .searched()
             .map(|(_, known)| view.membership.publisher(known))
@@ -57,12 +58,15 @@ impl Query for OverviewRequest {
             .len()
             .max(view.membership.admission.members().count())
             as u64;
+
         let compared_at = node
             .as_ref()
             .and_then(|node| node.network.reconciled_at)
             .or_else(|| {
-                let home = Home::new(context.home.store.parent()?);
-                last_sync(&home).filter(|_| own.is_none())
+                if own.is_some() {
+                    return None;
+                }
+                last_sync(&Home::new(context.home.store.parent()?))
             })
             .or_else(|| {
                 let others = view
@@ -74,6 +78,14 @@ impl Query for OverviewRequest {
         // A reader has fetched all catalogs before its node starts.
         let is_recent_start = compared_at.is_none()
             || own.is_some() && node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
+        // Our own catalog is not among those that we wait for.
+        let lacks_own_catalog = own.is_some_and(|own| own.head.is_none());
+        let accounted_for = if lacks_own_catalog {
+            catalogs + 1
+        } else {
+            catalogs
+        };
+
         let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
         // A recall stays for as long as it affects an adoption.
         let recalled = view.recalled_in_use()?;
@@ -91,9 +103,7 @@ impl Query for OverviewRequest {
             members,
             catalogs,
             expected_catalogs,
-            is_starting: is_recent_start
-                && catalogs + u64::from(own.is_some_and(|own| own.head.is_none()))
-                    < expected_catalogs,
+            is_starting: is_recent_start && accounted_for < expected_catalogs,
             entries,
             compared_at: compared_at.map(moment_of),
             news,

@@ -18,9 +18,10 @@ impl QueryView {
     /// Returns this county's entries with their adopters and reviews. Leaves `proposals` empty.
     pub(super) fn own_entries(&self, lang: &str) -> Result<OwnEntries, Failure> {
         let known = self.own()?;
-        let (id, own) = (self.membership.own, self.membership.publisher(known));
+        let id = self.membership.own;
+        let own = self.membership.publisher(known);
         let is_other = |publisher: &Publisher| publisher.voice() != own.voice();
-        let stale = BTreeSet::from_iter(self.stale_entries(known)?);
+        let stale: BTreeSet<_> = self.stale_entries(known)?.into_iter().collect();
 
         let mut all = OwnEntries {
             uses: self.own_uses(lang)?,
@@ -30,7 +31,7 @@ impl QueryView {
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let schema = schema::by_name(leaf.kind());
             if leaf.kind() == Kind::Adoption.name()
-                || schema.is_some_and(|it| it.listing == Listing::Hidden)
+                || schema.is_some_and(|schema| schema.listing == Listing::Hidden)
             {
                 continue;
             }
@@ -41,8 +42,10 @@ impl QueryView {
             if found.entry.mirror().is_some() {
                 continue;
             }
+
             let mut counted =
-                (self.derived).counted_adoptions(&subject, &self.membership, self.today());
+                self.derived
+                    .counted_adoptions(&subject, &self.membership, self.today());
             counted.retain(|(adopter, ..)| adopter.voice() != known.voice());
 
             let mut item = OwnEntry {
@@ -52,12 +55,15 @@ impl QueryView {
                 reports: self.reports(&subject, lang)?,
             };
             let mut recalls = self.derived.recalls_of(&subject, &self.membership);
-            if item.entry.recalled && !recalls.any(|it| !it.is_cleared && it.versions.is_empty()) {
+            if item.entry.recalled
+                && !recalls.any(|recall| !recall.is_cleared && recall.versions.is_empty())
+            {
                 all.partly_recalled.insert(item.entry.reference.clone());
             }
-            item.reports.retain(|it| is_other(&it.publisher));
+            item.reports.retain(|report| is_other(&report.publisher));
             item.entry.adopters = count_classes(counted.iter().map(|(.., class)| *class));
-            if !schema.is_some_and(|it| it.adoptable) {
+
+            if !schema.is_some_and(|schema| schema.adoptable) {
                 all.others.push(item);
                 continue;
             }
@@ -68,6 +74,7 @@ impl QueryView {
             item.adopters = self.describe_users(&subject, lang)?;
             all.offers.push(item);
         }
+
         all.counties = count_classes(counties.into_values());
         let title = |item: &OwnEntry| item.entry.title.as_untrusted().to_lowercase();
         all.others.sort_by_cached_key(title);
@@ -89,11 +96,12 @@ impl QueryView {
                 .and_then(|own| Some(own.entry.product()?.vendor?.into()));
             let title = match &item.product {
                 Some(name) => name.clone(),
-                None => (self.live_entry(subject)?).map_or_else(
+                None => self.live_entry(subject)?.map_or_else(
                     || item.reference.as_str().into(),
                     |adopted| self.title(&adopted, lang),
                 ),
             };
+
             uses.push(OwnUse {
                 title,
                 vendor,
@@ -109,9 +117,10 @@ impl QueryView {
                 },
             });
         }
-        uses.sort_by_cached_key(|it| {
-            let title = it.title.as_untrusted().to_lowercase();
-            (it.adoption.stage == Stage::Ended, title)
+
+        uses.sort_by_cached_key(|own| {
+            let title = own.title.as_untrusted().to_lowercase();
+            (own.adoption.stage == Stage::Ended, title)
         });
         Ok(uses)
     }

@@ -66,7 +66,8 @@ impl QueryView {
     /// from the store.
     pub fn picture_sources(&self, publisher: PublisherId) -> Result<Vec<PictureSource>, Failure> {
         let leaves = self.reader.leaves(&publisher).map_err(read_failure)?;
-        (leaves.iter())
+        leaves
+            .iter()
             .filter(|leaf| {
                 leaf.entry().is_some()
                     && [Kind::Asset, Kind::Service]
@@ -82,23 +83,32 @@ impl QueryView {
     fn picture_source(&self, subject: &Subject) -> Result<Option<PictureSource>, Failure> {
         let found = self.live_entry(subject)?;
         let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
-        Ok(found.and_then(|found| {
-            let files = AssetFiles::from_entry(subject.0, &found.entry)?;
-            let mut key = format!("{}/{}\n{}", subject.0, subject.1, files.summary.digest);
-            let declared = found.entry.files().filter_map(|file| {
-                let (name, path) = (file.role()?, file.path()?);
-                let role = match name {
-                    "logo" => PictureRole::Logo,
-                    "screenshot" => PictureRole::Screenshot,
-                    _ => return None,
-                };
-                key += &format!("\n{name} {path}");
-                Some((role, path.parse().ok()?))
-            });
-            let paths: Vec<_> = declared.collect();
-            let key = Digest::of(key.as_bytes());
-            (!paths.is_empty()).then_some(PictureSource { key, files, paths })
-        }))
+        let Some(found) = found else {
+            return Ok(None);
+        };
+        let Some(files) = AssetFiles::from_entry(subject.0, &found.entry) else {
+            return Ok(None);
+        };
+
+        let mut key = format!("{}/{}\n{}", subject.0, subject.1, files.summary.digest);
+        let mut paths = Vec::new();
+        for file in found.entry.files() {
+            let (Some(name), Some(path)) = (file.role(), file.path()) else {
+                continue;
+            };
+            let role = match name {
+                "logo" => PictureRole::Logo,
+                "screenshot" => PictureRole::Screenshot,
+                _ => continue,
+            };
+            key += &format!("\n{name} {path}");
+            if let Ok(path) = path.parse::<SafePath>() {
+                paths.push((role, path));
+            }
+        }
+
+        let key = Digest::of(key.as_bytes());
+        Ok((!paths.is_empty()).then_some(PictureSource { key, files, paths }))
     }
 
     /// Returns an entry's picture folder and its list of pictures.
@@ -109,7 +119,10 @@ impl QueryView {
         let stored = kreisnetz_home::read_file(&folder.join(GALLERY_FILE), GALLERY_BYTES_MAX).ok();
         let gallery = stored.and_then(|json| serde_json::from_slice(&json).ok());
         let pending = || Gallery {
-            is_pending: (source.paths.iter()).any(|(role, _)| *role == PictureRole::Screenshot),
+            is_pending: source
+                .paths
+                .iter()
+                .any(|(role, _)| *role == PictureRole::Screenshot),
             ..Gallery::default()
         };
         Some((folder, gallery.unwrap_or_else(pending)))
@@ -125,6 +138,8 @@ impl QueryView {
     pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<PathBuf> {
         let (folder, gallery) = self.stored_gallery(publisher, slug)?;
         let mut pictures = gallery.logo.iter().chain(&gallery.screenshots);
-        (pictures.any(|picture| picture.name == name)).then(|| folder.join(name))
+        pictures
+            .any(|picture| picture.name == name)
+            .then(|| folder.join(name))
     }
 }

@@ -89,6 +89,7 @@ impl PublicViews {
             Some((_, public, entries)) => (public.clone(), Some(*entries)),
             None => (public_state(&local.derived, &local.membership), None),
         };
+
         let operator = local.membership.own;
         let view = QueryView {
             derived: Arc::clone(&derived),
@@ -115,7 +116,9 @@ fn is_current((derived, membership): &State, view: &QueryView) -> bool {
 }
 
 fn count_entries(view: &QueryView) -> Result<u64, Failure> {
-    let counts = (view.searched()).map(|(id, _)| Ok(listed_leaves(view, *id)?.len() as u64));
+    let counts = view
+        .searched()
+        .map(|(id, _)| Ok(listed_leaves(view, *id)?.len() as u64));
     counts.sum()
 }
 
@@ -139,6 +142,7 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let mut register = Register::clone(&local.register);
     register.set_policy(policy);
     let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
+
     let mut derived = derived.clone();
     derived.versions = Arc::default();
     derived.redirect(&membership);
@@ -154,11 +158,8 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
 impl PublicView {
     /// Returns the publisher that operates the page, or `None` if that publisher is unknown.
     pub fn operator(&self) -> Option<Publisher> {
-        Some(
-            self.view
-                .membership
-                .publisher(self.view.derived.publisher(&self.operator)?),
-        )
+        let known = self.view.derived.publisher(&self.operator)?;
+        Some(self.view.membership.publisher(known))
     }
 
     /// Starts writing the members' catalogs as a bundle.
@@ -186,9 +187,10 @@ impl PublicView {
             .as_ref()
             .zip(asset.files.as_ref())
             .is_some_and(|(offer, files)| offer.includes(files, files.subject.0 == self.operator));
-        is_offered
-            .then_some(asset)
-            .ok_or(ErrorCode::NotFound.into())
+        if !is_offered {
+            return Err(ErrorCode::NotFound.into());
+        }
+        Ok(asset)
     }
 
     /// Returns the path of an entry's picture. See [`QueryView::picture`].
@@ -220,6 +222,7 @@ impl Source for PublicView {
         let issued: Vec<_> = heads.map(|head| head.issued).collect();
         let mut members = view.publishers();
         members.sort_by(|a, b| a.slug.cmp(&b.slug));
+
         Ok(view.respond(OverviewData {
             own: None,
             catalogs: issued.len() as u64,
@@ -227,7 +230,11 @@ impl Source for PublicView {
             members,
             is_starting: false,
             entries: self.entries,
-            compared_at: (issued.into_iter().filter(|at| *at <= view.now).max()).map(moment_of),
+            compared_at: issued
+                .into_iter()
+                .filter(|at| *at <= view.now)
+                .max()
+                .map(moment_of),
             news: Vec::new(),
             needs_first_entry: false,
             is_testnet: view.is_testnet(),
@@ -239,6 +246,7 @@ impl Source for PublicView {
         for kind in filters.facets.get("kind").into_iter().flatten() {
             require_listed(kind)?;
         }
+
         let mut response = redact(self.view.search(request))?;
         for hit in response.data.items.iter().chain(&response.data.related) {
             require_listed(&hit.entry.kind)?;
@@ -260,15 +268,13 @@ impl Source for PublicView {
     }
 
     fn task(&self, request: &TaskRequest) -> ApiResult<TaskData> {
-        Ok(self
-            .view
-            .respond(self.view.task(request).map_err(redact_failure)?))
+        let data = self.view.task(request).map_err(redact_failure)?;
+        Ok(self.view.respond(data))
     }
 
     fn tasks(&self, request: &TasksRequest) -> ApiResult<TasksData> {
-        Ok(self
-            .view
-            .respond(self.view.tasks(request).map_err(redact_failure)?))
+        let data = self.view.tasks(request).map_err(redact_failure)?;
+        Ok(self.view.respond(data))
     }
 
     fn add_details(&self, _: &mut [InboxItem], _: Language) -> Result<(), Failure> {
@@ -334,11 +340,12 @@ impl Source for PublicView {
 impl PublicSource for PublicView {
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure> {
         let known = self.view.publisher(publisher)?;
-        let (leaves, name) = (
-            listed_leaves(&self.view, known.identity.publisher())?,
-            known.slug(),
-        );
-        Ok((leaves.iter().map(|leaf| format!("{name}/{}", leaf.slug()))).collect())
+        let leaves = listed_leaves(&self.view, known.identity.publisher())?;
+        let name = known.slug();
+        Ok(leaves
+            .iter()
+            .map(|leaf| format!("{name}/{}", leaf.slug()))
+            .collect())
     }
 
     fn invitation(&self) -> Result<String, Failure> {
@@ -356,7 +363,9 @@ fn require_listed(kind: &str) -> Result<(), Failure> {
 
 fn redact<T: Document>(result: ApiResult<T>) -> Result<ApiResponse<T>, Failure> {
     let mut response = result.map_err(redact_failure)?;
-    (response.warnings).retain(|warning| WARNINGS.contains(&warning.slug.as_str()));
+    response
+        .warnings
+        .retain(|warning| WARNINGS.contains(&warning.slug.as_str()));
     Ok(response)
 }
 

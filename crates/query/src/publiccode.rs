@@ -47,6 +47,7 @@ impl QueryView {
             }
         }
         users.sort_unstable();
+
         let profile = self.profile_entry(found.known)?;
         let name = found.known.full_name();
         let context = ExportContext {
@@ -56,6 +57,7 @@ impl QueryView {
             contact: profile.as_ref().and_then(Entry::contact),
             used_by: &users,
         };
+
         export(&found.entry, &context).map_err(|error| {
             let detail = match error {
                 ExportError::Mirrored => {

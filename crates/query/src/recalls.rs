@@ -65,6 +65,7 @@ impl QueryView {
         if found.is_product {
             return Ok(Vec::new());
         }
+
         let mut recalls =
             self.find_recalls(&found.subject(), found.entry.content_version(), lang)?;
         for software in self.software_of(&found.entry) {
@@ -80,15 +81,17 @@ impl QueryView {
         &self,
         subject: &Subject,
     ) -> Result<Option<UntrustedText>, Failure> {
-        let mut recalls = self.find_recalls(subject, None, "de")?.into_iter();
-        Ok(recalls.find_map(|recall| recall.info.reason.filter(|_| recall.affects)))
+        let recalls = self.find_recalls(subject, None, "de")?.into_iter();
+        Ok(recalls
+            .filter(|recall| recall.affects)
+            .find_map(|recall| recall.info.reason))
     }
 
     fn software_of(&self, entry: &Entry) -> BTreeSet<Subject> {
-        let uses = entry
-            .about()
-            .into_iter()
-            .filter(|_| entry.kind() == Some(Kind::Service));
+        if entry.kind() != Some(Kind::Service) {
+            return BTreeSet::new();
+        }
+        let uses = entry.about().into_iter();
         uses.map(|used| self.derived.resolve(&used)).collect()
     }
 
@@ -102,17 +105,29 @@ impl QueryView {
         if self.membership.blocks(subject) {
             return Ok(Vec::new());
         }
+
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
-        let mut recalls: Vec<&Recall> = (self.derived.recalls_of(subject, &self.membership))
+        let mut recalls: Vec<&Recall> = self
+            .derived
+            .recalls_of(subject, &self.membership)
             .filter(|recall| !recall.is_cleared || recall.modified >= recent)
             .collect();
-        recalls.sort_by_key(|it| (!it.affects(version), it.is_cleared, Reverse(it.modified)));
+        recalls.sort_by_key(|recall| {
+            (
+                !recall.affects(version),
+                recall.is_cleared,
+                Reverse(recall.modified),
+            )
+        });
         recalls.truncate(RECALLS_MAX);
+
         let mut found = Vec::new();
         for recall in recalls {
             found.extend(self.read_recall(subject, recall, version, lang)?);
         }
-        if !(found.iter()).any(|recall| recall.affects && recall.info.versions.is_empty())
+        if !found
+            .iter()
+            .any(|recall| recall.affects && recall.info.versions.is_empty())
             && let Some(withdrawal) = self.recall_by_withdrawal(subject)?
         {
             found.insert(0, withdrawal);
@@ -137,12 +152,15 @@ impl QueryView {
         let Some(view) = live.entry.recall() else {
             return Ok(None);
         };
+
         let at = moment_of(known.updated_at(live.leaf.rev(), Some(&live.entry)));
         let best = |text: Option<LangMap<'_>>| Some(UntrustedText::from(text?.best(lang)?.1));
         let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
         let info = RecallInfo {
             reference: self.qualified_name(&subject.0, &subject.1),
-            title: self.live_entry(subject)?.map(|it| self.title(&it, lang)),
+            title: self
+                .live_entry(subject)?
+                .map(|found| self.title(&found, lang)),
             by: known.name().into_owned().into(),
             day: day(live.entry.issued()),
             versions: view.versions().into_iter().map(Into::into).collect(),
@@ -190,12 +208,11 @@ impl QueryView {
     pub(super) fn recall_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let own = self.membership.own;
         let mut items = self.adopter_messages(lang)?;
+
         // Pairs of a service and our entry that it concerns.
         let mut services = Vec::new();
         for (subject, adoption) in self.running_adoptions() {
-            let key = (own, adoption.slug.clone());
-
-            services.push((subject.clone(), key));
+            services.push((subject.clone(), (own, adoption.slug.clone())));
         }
         for leaf in self.reader.leaves(&own).map_err(read_failure)? {
             if leaf.kind() == Kind::Service.name() {
@@ -203,13 +220,14 @@ impl QueryView {
                 services.push((key.clone(), key));
             }
         }
+
         for (service, about) in services {
             let live = self.live_entry(&service)?;
             let live = live.filter(|live| !live.entry.is_discontinued());
             for software in live.iter().flat_map(|live| self.software_of(&live.entry)) {
                 if self.needs_indirect_message(&software) {
                     let recalls = self.find_recalls(&software, None, lang)?.into_iter();
-                    items.extend(recalls.map(|it| self.recall_message(it, &about, "")));
+                    items.extend(recalls.map(|recall| self.recall_message(recall, &about, "")));
                 }
             }
         }
@@ -236,8 +254,13 @@ impl QueryView {
     }
 
     fn adopter_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
-        let (own, mut items) = (self.membership.own, Vec::new());
-        for (subject, adoption) in self.running_adoptions().filter(|(it, _)| it.0 != own) {
+        let own = self.membership.own;
+        let mut items = Vec::new();
+        for (subject, adoption) in self.running_adoptions() {
+            if subject.0 == own {
+                continue;
+            }
+
             let version = self.own_version(adoption)?;
             let name = version.as_ref().map(UntrustedText::as_untrusted);
             let mut recalls = self.find_recalls(subject, name, lang)?;
@@ -245,16 +268,22 @@ impl QueryView {
             if adoption.target != *subject && self.membership.is_member_or_own(&adoption.target.0) {
                 recalls.extend(self.recall_by_withdrawal(&adoption.target)?);
             }
+
             for recall in recalls {
                 let lacks_version = recall.affects && name.is_none();
                 let record = (lacks_version && !recall.info.versions.is_empty())
                     .then(|| format!("kreisnetz adopt {}@VERSION", recall.info.reference));
                 // An all-clear is the same message for every version.
-                let key = name.filter(|_| recall.info.all_clear.is_none());
+                let key = match recall.info.all_clear {
+                    Some(_) => "",
+                    None => name.unwrap_or_default(),
+                };
                 let about = (own, adoption.slug.clone());
-                let item = self.recall_message(recall, &about, key.unwrap_or_default());
+                let item = self.recall_message(recall, &about, key);
                 items.push(InboxItem {
-                    title: self.adopted_entry(adoption)?.map(|it| title(&it, lang)),
+                    title: self
+                        .adopted_entry(adoption)?
+                        .map(|entry| title(&entry, lang)),
                     version_before: version.clone(),
                     next: record.unwrap_or(item.next),
                     ..item
@@ -265,10 +294,8 @@ impl QueryView {
     }
 
     fn recall_message(&self, recall: Found, about: &Subject, version: &str) -> InboxItem {
-        let (name, known) = (
-            &recall.info.reference,
-            self.derived.publisher(&recall.author),
-        );
+        let name = &recall.info.reference;
+        let known = self.derived.publisher(&recall.author);
         let key = format!("{} {version}", recall.key);
         let item = self.message(recall.kind(), name, known, recall.at, &key);
         InboxItem {

@@ -2,7 +2,6 @@
 //!
 //! Any member can refer to an entry, so each county has a fixed share of the list.
 
-use super::item::best_text;
 use std::collections::BTreeSet;
 
 use kreisnetz_api::Related;
@@ -16,6 +15,7 @@ use kreisnetz_replica::derived::{Subject, links};
 use super::QueryView;
 use super::fair_share::Shares;
 use super::index::search_failure;
+use super::item::best_text;
 use super::resolve::ResolvedEntry;
 
 /// Maximum number of listed entries for each county.
@@ -34,35 +34,32 @@ impl QueryView {
         if found.is_adoption() {
             return Ok(Vec::new());
         }
+
         let subject = found.subject();
         let referrers = self
             .derived
             .referrers_of(&subject, &self.membership)
             .into_iter();
-        let mut candidates = Vec::from_iter(
-            referrers
-                .filter(|(_, it)| it.report_type.is_none())
-                .map(|(_, it)| it.entry.clone()),
-        );
+        let mut candidates: Vec<_> = referrers
+            .filter(|(_, referrer)| referrer.report_type.is_none())
+            .map(|(_, referrer)| referrer.entry.clone())
+            .collect();
         // Users attach their tenders and contracts to their adoptions.
         candidates.extend(
             self.users(found)
                 .iter()
-                .map(|(_, it)| (it.adopter, it.slug.clone())),
+                .map(|(_, adoption)| (adoption.adopter, adoption.slug.clone())),
         );
         if found.entry.kind() == Some(Kind::Programme) {
             candidates.extend(self.linked([links::funding_key(&subject)])?);
         }
-        let (mut reads, mut shares, mut list) = (
-            Shares::new(CANDIDATES_MAX),
-            Shares::new(LISTED_MAX),
-            Vec::new(),
-        );
+
+        let mut reads = Shares::new(CANDIDATES_MAX);
+        let mut shares = Shares::new(LISTED_MAX);
+        let mut list = Vec::new();
         for candidate in candidates {
-            if self
-                .derived
-                .publisher(&candidate.0)
-                .is_some_and(|it| reads.take(it.voice()))
+            if let Some(known) = self.derived.publisher(&candidate.0)
+                && reads.take(known.voice())
                 && let Some(other) = self.valid_entry(&candidate)?
                 && (!other.is_adoption() || other.entry.manifest().is_some())
                 && !self.is_expired(&other)
@@ -70,8 +67,11 @@ impl QueryView {
                 && shares.take(other.known.voice())
             {
                 let is_answer = found.entry.kind() == Some(Kind::Request);
-                let text = best_text(other.entry.description().or(other.entry.summary()), lang)
-                    .filter(|_| is_answer);
+                let text = if is_answer {
+                    best_text(other.entry.description().or(other.entry.summary()), lang)
+                } else {
+                    None
+                };
                 list.push(Related {
                     text,
                     ..self.describe_related(&other, lang)
@@ -82,7 +82,8 @@ impl QueryView {
     }
 
     fn describe_related(&self, found: &ResolvedEntry<'_>, lang: &str) -> Related {
-        let (entry, body) = (&found.entry, found.entry.body());
+        let entry = &found.entry;
+        let body = entry.body();
         let roles = PAPER_ROLES
             .iter()
             .filter(|role| entry.files().any(|file| file.role() == Some(role)));
@@ -117,12 +118,12 @@ impl QueryView {
                     .publisher(id)
                     .is_some_and(|known| shares.take(known.voice()))
         };
+
         let linked = self
             .index
             .ensure_open()?
-            .all_linked(keys, LINKED_MAX, is_listed);
-        Ok(BTreeSet::from_iter(
-            linked.map_err(|error| search_failure(&error))?,
-        ))
+            .all_linked(keys, LINKED_MAX, is_listed)
+            .map_err(|error| search_failure(&error))?;
+        Ok(linked.into_iter().collect())
     }
 }

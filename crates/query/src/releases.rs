@@ -55,6 +55,7 @@ impl QueryView {
         if self.is_recalled(upstream) || upstream.entry.is_discontinued() {
             return Ok(false);
         }
+
         let offered = upstream.entry.content_version();
         if let Some((in_use, offered)) = self.own_version(adoption)?.zip(offered) {
             return Ok(in_use.as_untrusted() != offered);
@@ -90,10 +91,15 @@ impl QueryView {
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let (entry, before) = (&live.entry, self.adopted_entry(adoption)?);
-        // A successor's copy differs from the original in any case.
-        let before = before.filter(|_| adoption.target == live.subject());
-        let before = before.map(|before| before.read(&live.known.writer()).entry);
+        let entry = &live.entry;
+        let before = match self.adopted_entry(adoption)? {
+            // A successor's copy differs from the original in any case.
+            Some(before) if adoption.target == live.subject() => {
+                Some(before.read(&live.known.writer()).entry)
+            }
+            _ => None,
+        };
+
         let offered = entry.content_version();
         let files = entry.manifest().map(|files| files.digest().to_string());
         // A county that named an older version has already seen the one on offer.
@@ -112,10 +118,15 @@ impl QueryView {
         } else {
             return Ok(None);
         };
-        let (name, is_new) = (live.reference(), kind == InboxKind::NewVersion);
+
+        let (version_after, notes) = if kind == InboxKind::NewVersion {
+            let notes = entry.asset().and_then(|asset| asset.release_notes());
+            (offered, notes.and_then(|notes| notes.best(lang)))
+        } else {
+            (None, None)
+        };
+        let name = live.reference();
         let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
-        let notes = entry.asset().and_then(|asset| asset.release_notes());
-        let notes = notes.and_then(|notes| notes.best(lang)).filter(|_| is_new);
         Ok(Some(InboxItem {
             about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
             title: Some(title(entry, lang)),
@@ -123,7 +134,7 @@ impl QueryView {
                 InboxKind::FilesChanged => offered.map(Into::into),
                 _ => self.own_version(adoption)?,
             },
-            version_after: offered.filter(|_| is_new).map(Into::into),
+            version_after: version_after.map(Into::into),
             release_notes: notes.map(|(_, text)| text.into()),
             next: if self.derived.versions.digest(adoption).is_some() {
                 format!("kreisnetz show {name} --diff")

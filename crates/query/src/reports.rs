@@ -16,12 +16,14 @@ impl QueryView {
         lang: &str,
     ) -> Result<Vec<ReportInfo>, Failure> {
         let mut referrers = self.derived.referrers_of(subject, &self.membership);
-        referrers.retain(|(_, it)| it.report_type.is_some());
+        referrers.retain(|(_, referrer)| referrer.report_type.is_some());
+
         let mut reports = Vec::new();
         for (known, referrer, more) in fair_share::referrers(referrers) {
             let found = self.live_entry(&referrer.entry)?;
             reports.extend(found.and_then(|found| {
-                let (entry, report) = (&found.entry, found.entry.report()?);
+                let entry = &found.entry;
+                let report = entry.report()?;
                 let [from, until] = report.period().map(|day| day.map(Into::into));
                 Some(ReportInfo {
                     reference: found.reference(),
@@ -40,6 +42,7 @@ impl QueryView {
                 })
             }));
         }
+
         reports.sort_by(|a, b| (b.at, &a.reference).cmp(&(a.at, &b.reference)));
         Ok(reports)
     }

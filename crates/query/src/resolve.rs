@@ -54,7 +54,10 @@ impl<'a> ResolvedEntry<'a> {
 
     /// Returns the product that this stands for.
     pub(super) fn product_key(&self) -> Option<ProductKey> {
-        Some(self.entry.product().filter(|_| self.is_product)?.key())
+        if !self.is_product {
+            return None;
+        }
+        Some(self.entry.product()?.key())
     }
 
     /// Whether this stands for one publisher's adoption.
@@ -123,6 +126,7 @@ impl QueryView {
                     .with("ref", text),
             )
         })?;
+
         if reference.publisher().is_none() && self.is_reader() {
             let failure = Failure::new(ErrorCode::NotFound).with("ref", text);
             // The default message for a bare slug speaks of the own catalog.
@@ -133,6 +137,7 @@ impl QueryView {
                 failure.detail("ref")
             });
         }
+
         let name = reference.publisher().unwrap_or(SELF);
         // An adopted entry keeps its name when its publisher is no longer a member.
         let is_adopted = |known: &&KnownPublisher| {
@@ -140,7 +145,9 @@ impl QueryView {
             in_use(&self.derived, self.membership.own, &subject).is_some()
         };
         let known = self.publisher(name).or_else(|failure| {
-            (self.any_publisher(name).ok().filter(is_adopted))
+            self.any_publisher(name)
+                .ok()
+                .filter(is_adopted)
                 .ok_or_else(|| self.with_suggestions(text, failure))
         })?;
         Ok((known, reference))
@@ -219,6 +226,7 @@ impl QueryView {
             Ok(parsed) => parsed,
             Err(failure) => return Ok(failure.code() == ErrorCode::Blocked),
         };
+
         let subject = (known.identity.publisher(), reference.slug().clone());
         if self.membership.blocks(&subject) {
             return Ok(true);
@@ -226,6 +234,7 @@ impl QueryView {
         if !kreisnetz_replica::derived::erasure::is_erased(&self.reader, &subject)? {
             return Ok(false);
         }
+
         // A foreign head is stored together with its alarm, so the alarm is read last.
         let trusted = self.reader.trusted_leaves().map_err(read_failure)?;
         Ok(subject.0 != self.membership.own || trusted.is_none())
@@ -237,13 +246,17 @@ impl QueryView {
         if let Some(key) = ProductKey::from_address(text) {
             return self.product(&key);
         }
+
         self.find_entry(text).or_else(|failure| {
             let is_unknown = matches!(failure.code(), ErrorCode::NotFound | ErrorCode::Usage);
             match self.products_named(text.trim_start_matches("product/"))[..] {
                 [key] if is_unknown => self.product(key),
                 ref keys if is_unknown && !keys.is_empty() => {
-                    let slugs =
-                        Vec::from_iter(keys.iter().take(PRODUCTS_MAX).map(ToString::to_string));
+                    let slugs: Vec<String> = keys
+                        .iter()
+                        .take(PRODUCTS_MAX)
+                        .map(ToString::to_string)
+                        .collect();
                     let failure = naming_failure(
                         text,
                         NamingError::Ambiguous {
@@ -306,6 +319,7 @@ impl QueryView {
             .leaf(&known.identity.publisher(), slug)
             .map_err(read_failure)?
             .ok_or_else(missing)?;
+
         let digest = match leaf.content() {
             Content::Withdrawn { reason } => {
                 let subject = (known.identity.publisher(), slug.clone());
@@ -321,6 +335,7 @@ impl QueryView {
             }
             Content::Live { digest, .. } => *digest,
         };
+
         // If the entry is replaced between the two reads, it briefly appears to be missing.
         let bytes = self
             .reader
@@ -337,8 +352,10 @@ impl QueryView {
         &self,
         subject: &Subject,
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
-        let known = self.derived.publisher(&subject.0);
-        let Some(known) = known.filter(|_| self.membership.is_member_or_own(&subject.0)) else {
+        if !self.membership.is_member_or_own(&subject.0) {
+            return Ok(None);
+        }
+        let Some(known) = self.derived.publisher(&subject.0) else {
             return Ok(None);
         };
         self.stored_entry(known, &subject.1)

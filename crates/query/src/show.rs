@@ -34,28 +34,41 @@ impl QueryView {
                 self.reports(&subject, &lang)?,
             )
         };
-        let (ended_list, adopters_list) =
-            users.into_iter().partition(|it| it.stage == Stage::Ended);
+        let (ended_list, adopters_list) = users
+            .into_iter()
+            .partition(|user| user.stage == Stage::Ended);
+
         // What one publisher says about a product appears only under that publisher's name.
         let own_words = (!found.is_product).then_some(&found);
-        let statements = self
-            .statements(&subject, &lang)
-            .take_while(|_| found.is_product);
+        let statements = if found.is_product {
+            self.statements(&subject, &lang).collect::<Result<_, _>>()?
+        } else {
+            Vec::new()
+        };
+        let size = match self.own() {
+            Ok(own) if is_county && subject.0 != self.membership.own => {
+                relative_size(found.known, own)
+            }
+            _ => None,
+        };
+
         let data = ShowData {
-            description: own_words.and_then(|it| best_text(it.entry.description(), &lang)),
+            description: own_words.and_then(|found| best_text(found.entry.description(), &lang)),
             body: own_words
-                .and_then(|it| Some(self.body(it.entry.body()?)))
+                .and_then(|found| Some(self.body(found.entry.body()?)))
                 .unwrap_or_default(),
             contact: usage.contact,
-            links: own_words.map(|it| links(it, &lang)).unwrap_or_default(),
+            links: own_words
+                .map(|found| links(found, &lang))
+                .unwrap_or_default(),
             // The manifest is fetched separately. Without the manifest, only the file count and
             // total size are known.
             files: Vec::new(),
-            copies: own_words.and_then(|it| self.copies(it)),
+            copies: own_words.and_then(|found| self.copies(found)),
             adopters_list,
             ended_list,
             costs: usage.costs,
-            statements: statements.collect::<Result<_, _>>()?,
+            statements,
             same_vendor: self.same_vendor(&found, &lang)?,
             tasks_list: self.task_infos(&found, &lang)?,
             related_list: self.related(&found, &lang)?,
@@ -65,11 +78,7 @@ impl QueryView {
             } else {
                 Vec::new()
             },
-            size: self
-                .own()
-                .ok()
-                .filter(|_| is_county && subject.0 != self.membership.own)
-                .and_then(|own| relative_size(found.known, own)),
+            size,
             recalls: self.recalls(&found, request.lang.as_deref().unwrap_or(&lang))?,
             diff: if request.diff {
                 Some(self.difference(&found)?)
@@ -80,9 +89,11 @@ impl QueryView {
             signed: signing_head(&found),
             entry,
         };
+
         if found.is_product {
             return Ok(self.respond(data));
         }
+
         let is_silent = data.entry.silent_since.is_some();
         let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
         if found.entry.mirror().is_some() {
@@ -94,19 +105,22 @@ impl QueryView {
         }
 
         if let keys @ [_, ..] = &self.products_named(&request.reference)[..] {
-            let names = Vec::from_iter(keys.iter().take(3).map(ToString::to_string));
+            let names: Vec<_> = keys.iter().take(3).map(ToString::to_string).collect();
             response = response.warn("other_matches", Some(names.join(", ")));
         }
+
         let named = self.subject(&request.reference)?;
         if named.0 != subject.0 && self.membership.is_member_or_own(&named.0) {
             response = response.warn("continued", Some(self.qualified_name(&named.0, &named.1)));
         }
+
         let successors = self.derived.successors(subject.0);
         let successors = successors.filter_map(|id| Some(self.derived.publisher(&id)?.slug()));
         let successors: Vec<String> = successors.collect();
         if !successors.is_empty() {
             response = response.warn("succeeded", Some(successors.join(", ")));
         }
+
         if self.has_changed_files(&found)? {
             response = response.warn("files_changed", Some(found.reference()));
         }
@@ -134,6 +148,7 @@ impl Context<'_> {
         let Some(node) = self.node else {
             return Ok(response);
         };
+
         let files = self
             .catalogs
             .asset(&data.entry.reference, None)
@@ -149,6 +164,7 @@ impl Context<'_> {
                 };
             }
         }
+
         let held_bytes = data.files.iter().map(|file| file.held_bytes).sum();
         data.entry.files = Some(FileCounts {
             held_bytes,
@@ -205,13 +221,15 @@ fn visibility_warnings(found: &ResolvedEntry<'_>) -> Vec<Warning> {
             .map(|violation| Warning::invalid_entry(&reference, violation))
             .collect(),
         Status::Readable { hidden } => {
-            let location = |path| Some(format!("{reference}: {path}"));
-            let hidden = hidden
-                .iter()
-                .map(|violation| Warning::new("field_hidden", location(violation.path())));
-            let kind = (found.entry.kind().is_none())
-                .then(|| Warning::new("unknown_kind", Some(reference.clone())));
-            kind.into_iter().chain(hidden).collect()
+            let mut warnings = Vec::new();
+            if found.entry.kind().is_none() {
+                warnings.push(Warning::new("unknown_kind", Some(reference.clone())));
+            }
+            for violation in hidden {
+                let location = format!("{reference}: {}", violation.path());
+                warnings.push(Warning::new("field_hidden", Some(location)));
+            }
+            warnings
         }
     }
 }

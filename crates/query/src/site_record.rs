@@ -48,12 +48,14 @@ impl QueryView {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
             opened => opened.map_err(|error| io_failure(&path, &error))?,
         };
+
         let mut names = Vec::new();
         for line in BufReader::new(record).lines() {
             let line = line.map_err(|error| io_failure(&path, &error))?;
             let Some((subject, recalls)) = parse(&line) else {
                 continue;
             };
+
             let leaf = self
                 .reader
                 .leaf(&subject.0, &subject.1)
@@ -62,10 +64,9 @@ impl QueryView {
                 leaf.is_erased()
                     || matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL)
             });
-            if is_gone
-                || self.membership.blocks(&subject)
-                || ![recalls, ""].contains(&self.active_recalls(&subject).as_str())
-            {
+            let active = self.active_recalls(&subject);
+            let has_new_recalls = !active.is_empty() && active != recalls;
+            if is_gone || self.membership.blocks(&subject) || has_new_recalls {
                 if names.len() == NAMES_MAX {
                     names.push("…".to_owned());
                     break;
@@ -78,11 +79,14 @@ impl QueryView {
 
     fn active_recalls(&self, subject: &Subject) -> String {
         let recalls = self.derived.recalls_of(subject, &self.membership);
-        let active = recalls.filter(|recall| !recall.is_cleared);
-        match Vec::from_iter(active.map(|it| (it.entry.1.as_str(), &it.versions))).as_slice() {
-            [] => String::new(),
-            active => Digest::of(format!("{active:?}").as_bytes()).to_string(),
+        let active: Vec<_> = recalls
+            .filter(|recall| !recall.is_cleared)
+            .map(|recall| (recall.entry.1.as_str(), &recall.versions))
+            .collect();
+        if active.is_empty() {
+            return String::new();
         }
+        Digest::of(format!("{active:?}").as_bytes()).to_string()
     }
 }
 

@@ -141,7 +141,8 @@ impl Source for Context<'_> {
         }
         // The staff page has no login, so it must not show unapproved text.
         for proposal in &mut entries.proposals {
-            (proposal.title, proposal.author) = (None, "".into());
+            proposal.title = None;
+            proposal.author = "".into();
         }
         Ok(entries)
     }

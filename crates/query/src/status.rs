@@ -49,6 +49,7 @@ impl QueryView {
         let keys = keys.transpose()?.unwrap_or_default();
         let proposals = proposals::list(home.root());
         let checks = self.checks(known, context, disk, &keys, &home, &proposals.damaged);
+
         let node = context.node;
         let data = StatusData {
             state: overall_state(&checks),
@@ -68,7 +69,8 @@ impl QueryView {
                 .map(|node| peer_counts(&node.network))
                 .unwrap_or_default(),
             traffic: node.map(|node| traffic(&node.network)),
-            catalog: (known.map(|known| self.own_catalog(known, node)))
+            catalog: known
+                .map(|known| self.own_catalog(known, node))
                 .transpose()?
                 .unwrap_or_default(),
             replica: self.replica(node, &home)?,
@@ -83,7 +85,8 @@ impl QueryView {
                 bytes: disk.store_bytes,
                 free_bytes: disk.free_bytes,
             },
-            backup: (known.map(|known| self.last_backup(known, context.backups)))
+            backup: known
+                .map(|known| self.last_backup(known, context.backups))
                 .unwrap_or_default(),
             checks,
         };
@@ -140,9 +143,10 @@ impl QueryView {
             entries: figures.entries,
             technical: figures.entries.saturating_sub(self.listed_entries()?),
             bytes: figures.entry_bytes,
-            reconciled_at: node
-                .map_or_else(|| last_sync(home), |_| reconciled)
-                .map(moment_of),
+            reconciled_at: match node {
+                Some(_) => reconciled.map(moment_of),
+                None => last_sync(home).map(moment_of),
+            },
             lag_s: reconciled.map(|at| self.now.since(at)),
         })
     }
@@ -158,6 +162,7 @@ impl Query for StatusRequest {
             node: node.as_ref(),
             language: self.language(),
         })?;
+
         // An unreadable policy file must not hide the status; `inbox` reports it.
         if let Some(unread) = &mut response.data.inbox.unread
             && let Ok((requests, _)) = context.catalogs.unread_requests(context.home)
@@ -210,9 +215,11 @@ pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
     let foreign = reader.foreign_heads().map_err(read_failure)?;
     let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();
     let own = reader.own_publisher().map_err(read_failure)?;
+
     let mut listed = Vec::new();
     for head in &foreign.listed {
-        let (mut withdrawn, mut recalled) = (Vec::new(), Vec::new());
+        let mut withdrawn = Vec::new();
+        let mut recalled = Vec::new();
         for slug in &head.changed {
             let leaf = own
                 .map_or(Ok(None), |own| reader.leaf(&own, slug))
@@ -225,6 +232,7 @@ pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
                 _ => {}
             }
         }
+
         listed.push(ForeignHead {
             epoch: head.rank.epoch,
             seq: head.rank.seq,
@@ -241,6 +249,7 @@ pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
             lost_count: head.lost_count,
         });
     }
+
     Ok(ForeignHeads {
         count: foreign.count,
         listed,

@@ -1,7 +1,5 @@
 //! Read-only access to the catalogs of a stopped node.
 
-use kreisnetz_replica::derived::Derived;
-use kreisnetz_replica::index::watermark;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::UNIX_EPOCH;
@@ -18,8 +16,8 @@ use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::{NOBODY, PrivateVersions, derive};
-use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms};
+use kreisnetz_replica::derived::{Derived, NOBODY, PrivateVersions, derive};
+use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms, watermark};
 use kreisnetz_replica::storage::compute_membership;
 
 /// Opens the store of a stopped node for reading, repairing it after a crash.
@@ -50,10 +48,14 @@ pub fn open_stopped(
     let mut derived = derive(&reader)?;
     derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let membership = compute_membership(own, charter, policy, &mut derived);
-    let (derived, membership) = (Arc::new(derived), Arc::new(membership));
+    let derived = Arc::new(derived);
+    let membership = Arc::new(membership);
+
     let index = {
-        let (home, reader) = (home.clone(), reader.clone());
-        let (derived, membership) = (Arc::clone(&derived), Arc::clone(&membership));
+        let home = home.clone();
+        let reader = reader.clone();
+        let derived = Arc::clone(&derived);
+        let membership = Arc::clone(&membership);
         IndexView::on_demand(move || {
             if let Some(searcher) = open_current_index(&home.index(), &derived) {
                 return Ok(searcher);
@@ -72,10 +74,13 @@ pub fn open_stopped(
             Ok(searcher.with_synonyms(load_synonyms(&home.index())))
         })
     };
+
     let as_of = if membership.is_reader() {
         // A failed sync also writes to the store. Before the first sync, the newest head is all
         // that dates the data.
-        let issued = (derived.publishers.values())
+        let issued = derived
+            .publishers
+            .values()
             .filter_map(|known| Some(known.head.as_ref()?.issued))
             .filter(|issued| *issued <= now);
         last_sync(home).or_else(|| issued.max()).map(moment_of)
@@ -84,6 +89,7 @@ pub fn open_stopped(
         modified_time(&home.store())
     };
     let as_of = as_of.unwrap_or(moment_of(now));
+
     Ok(QueryView {
         reader,
         index,
@@ -99,8 +105,10 @@ pub fn open_stopped(
 /// Opens the on-disk index if it is up to date with the store.
 fn open_current_index(folder: &Path, derived: &Derived) -> Option<Searcher> {
     let index = Index::open_read_only(folder).ok()?;
-    (index.watermark().ok()? == watermark(derived))
-        .then(|| index.searcher().with_synonyms(load_synonyms(folder)))
+    if index.watermark().ok()? != watermark(derived) {
+        return None;
+    }
+    Some(index.searcher().with_synonyms(load_synonyms(folder)))
 }
 
 pub(super) fn modified_time(file: &Path) -> Option<Moment> {

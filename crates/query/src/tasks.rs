@@ -1,7 +1,6 @@
 //! The tasks of an entry or a product, what else there is for them, and the requests and offers
 //! that reach this county through them.
 
-use kreisnetz_search::Classifier;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -12,6 +11,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, State};
 use kreisnetz_replica::derived::{KnownPublisher, Subject, links};
+use kreisnetz_search::Classifier;
 
 use super::QueryView;
 use super::resolve::ResolvedEntry;
@@ -38,10 +38,11 @@ impl QueryView {
                 counties.entry(known.voice()).or_insert(known);
             }
         }
-        let tasks = tasks
+
+        let mut tasks: Vec<_> = tasks
             .into_values()
-            .map(|(task, counties)| (task, Vec::from_iter(counties.into_values())));
-        let mut tasks = Vec::from_iter(tasks);
+            .map(|(task, counties)| (task, counties.into_values().collect::<Vec<_>>()))
+            .collect();
         tasks.sort_by_key(|(task, counties)| (Reverse(counties.len()), task.is_general()));
         tasks.truncate(PRODUCT_TASKS_MAX);
         tasks
@@ -69,6 +70,7 @@ impl QueryView {
         } else {
             found.entry.tasks().map(|id| (id, Vec::new())).collect()
         };
+
         let describe = |(id, counties): (&str, Vec<&KnownPublisher>)| {
             let mut info = TaskInfo {
                 id: id.to_owned(),
@@ -81,10 +83,10 @@ impl QueryView {
             };
             if let Some(task) = task::by_id(id).filter(|task| !task.is_general()) {
                 let (solutions, planners) = self.task_entries(task, &subject)?;
-                let others = solutions.iter().filter(|it| {
-                    let referrer = self.derived.referrers.by_entry(it);
-                    self.derived.products.lead(it) != self.derived.products.lead(&subject)
-                        && !referrer.is_some_and(|it| it.about.contains(&subject))
+                let others = solutions.iter().filter(|solution| {
+                    let referrer = self.derived.referrers.by_entry(solution);
+                    self.derived.products.lead(solution) != self.derived.products.lead(&subject)
+                        && !referrer.is_some_and(|referrer| referrer.about.contains(&subject))
                 });
                 info.solutions = self.known_solutions(others, lang)?;
                 info.planned_by = planners.into_iter().collect();
@@ -101,18 +103,21 @@ impl QueryView {
         shown: &Subject,
     ) -> Result<(Vec<Subject>, BTreeSet<UntrustedText>), Failure> {
         let used = self.derived.adoptions.all().filter(|(_, adoption)| {
-            adoption.tasks().any(|it| it.id() == task.id())
+            adoption.tasks().any(|named| named.id() == task.id())
                 && adoption.stage.is_in_use()
                 && self.membership.is_member_or_own(&adoption.adopter)
         });
-        let mut solutions = Vec::from_iter(used.map(|(subject, _)| subject.clone()));
+        let mut solutions: Vec<_> = used.map(|(subject, _)| subject.clone()).collect();
+
         let mut planners = BTreeSet::new();
-        for subject in
-            self.linked([Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id())))?
-        {
-            let Some(found) = self.valid_entry(&subject)?.filter(|_| subject != *shown) else {
+        let keys = [Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id()));
+        for subject in self.linked(keys)? {
+            let Some(found) = self.valid_entry(&subject)? else {
                 continue;
             };
+            if subject == *shown {
+                continue;
+            }
             if found.entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Strategy)
             {
                 planners.insert(found.known.name().as_ref().into());
@@ -152,16 +157,12 @@ impl QueryView {
 
     /// Whether `subject` is about a request.
     fn is_answer(&self, subject: &Subject) -> Result<bool, Failure> {
-        for about in self
-            .derived
-            .referrers
-            .by_entry(subject)
-            .iter()
-            .flat_map(|it| &it.about)
-        {
-            if self
-                .live_entry(about)?
-                .is_some_and(|it| it.entry.kind() == Some(Kind::Request))
+        let Some(referrer) = self.derived.referrers.by_entry(subject) else {
+            return Ok(false);
+        };
+        for about in &referrer.about {
+            if let Some(found) = self.live_entry(about)?
+                && found.entry.kind() == Some(Kind::Request)
             {
                 return Ok(true);
             }
@@ -184,6 +185,7 @@ impl QueryView {
             lang: Some(lang.to_owned()),
             ..SearchRequest::default()
         };
+
         let hits = self
             .search(&request)?
             .data
@@ -192,7 +194,7 @@ impl QueryView {
             .map(|hit| hit.entry);
         let mut counties = BTreeSet::new();
         Ok(hits
-            .filter(|it| counties.insert(it.publisher.voice().to_owned()))
+            .filter(|entry| counties.insert(entry.publisher.voice().to_owned()))
             .take(limit)
             .collect())
     }

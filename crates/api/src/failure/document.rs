@@ -83,6 +83,7 @@ impl<'de> Deserialize<'de> for Failure {
         if schema != ERROR_SCHEMA {
             return Err(de::Error::custom("not an error document"));
         }
+
         let parsed = error.slug.parse();
         let mut context = error.context;
         if parsed.is_err() {

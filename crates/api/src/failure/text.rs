@@ -26,13 +26,15 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
             args!["count" => failure.suggestions.len(), "refs" => failure.suggestions.join(", ")];
         return vec![language.text("failure-suggestions", &suggestions)];
     }
+
     let arguments = arguments(failure);
     let base_key = format!("hint-{}", failure.code);
     let hints = variants(failure, HINT)
         .map(|variant| format!("{base_key}-{variant}"))
         .find_map(|key| language.try_text(&key, &arguments))
         .unwrap_or_else(|| language.text(&base_key, &arguments));
-    (example(failure, language).into_iter())
+    example(failure, language)
+        .into_iter()
         .chain(hints.lines().map(str::to_owned))
         .collect()
 }

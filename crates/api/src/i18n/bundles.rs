@@ -55,6 +55,7 @@ fn bundle(language: Language) -> Bundle {
     // Both tags are well-formed. Falling back to the default would only affect plural forms.
     let tag = LanguageIdentifier::from_bytes(language.tag().as_bytes()).unwrap_or_default();
     let mut bundle = Bundle::new_concurrent(vec![tag]);
+
     // Disable bidi isolation marks, because they would end up in references that users copy.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(match language {
@@ -65,6 +66,7 @@ fn bundle(language: Language) -> Bundle {
     let _ = bundle.add_function("TERM", move |positional, named| {
         terms(language, positional, named)
     });
+
     for (_, english, german) in FILES {
         let text = match language {
             Language::English => english,

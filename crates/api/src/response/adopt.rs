@@ -54,12 +54,11 @@ pub struct AdoptData {
 impl AdoptData {
     /// Copies the file list and the download statistics from `fetched`.
     pub fn merge_fetch(&mut self, fetched: FetchData) {
-        (self.total_bytes, self.fetched_bytes, self.resumed_bytes) = (
-            fetched.total_bytes,
-            fetched.fetched_bytes,
-            fetched.resumed_bytes,
-        );
-        (self.files, self.holders) = (fetched.files, fetched.holders);
+        self.total_bytes = fetched.total_bytes;
+        self.fetched_bytes = fetched.fetched_bytes;
+        self.resumed_bytes = fetched.resumed_bytes;
+        self.files = fetched.files;
+        self.holders = fetched.holders;
     }
 }
 

@@ -29,6 +29,7 @@ impl Difference {
             }
             leaves
         });
+
         let paths: BTreeSet<_> = before.keys().chain(after.keys()).collect();
         let mut changes: Vec<_> = paths
             .into_iter()
@@ -56,6 +57,8 @@ fn collect_leaves<'a>(path: String, value: &'a Value, leaves: &mut BTreeMap<Stri
                 collect_leaves(format!("{path}[{index}]"), item, leaves);
             }
         }
-        _ => drop(leaves.insert(path, value)),
+        _ => {
+            leaves.insert(path, value);
+        }
     }
 }

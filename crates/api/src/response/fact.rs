@@ -51,7 +51,7 @@ impl FactValue {
 
     /// Collects `items`, returning `None` if there are none.
     pub fn list(items: impl IntoIterator<Item = Self>) -> Option<Self> {
-        let items = Vec::from_iter(items);
+        let items: Vec<_> = items.into_iter().collect();
         (!items.is_empty()).then_some(Self::List(items))
     }
 }

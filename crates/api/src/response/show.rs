@@ -93,18 +93,18 @@ impl ShowData {
                 report.report_type != ReportType::Evaluation,
             )
         };
-        let mut reports = Vec::from_iter(&self.reports_list);
+
+        let mut reports: Vec<_> = self.reports_list.iter().collect();
         // A municipality speaks for its county only if the county has published no report.
-        reports.sort_by_key(|it| {
-            (
-                it.publisher.kind == crate::PublisherKind::Municipality,
-                significance(it),
-            )
+        reports.sort_by_key(|report| {
+            let is_municipality = report.publisher.kind == crate::PublisherKind::Municipality;
+            (is_municipality, significance(report))
         });
+
         let mut voices = std::collections::BTreeSet::new();
         let (mut first, further): (Vec<&ReportInfo>, _) = reports
             .into_iter()
-            .partition(|&it| voices.insert(it.publisher.voice()));
+            .partition(|&report| voices.insert(report.publisher.voice()));
         first.sort_by_key(significance);
         (first, further)
     }

@@ -273,7 +273,9 @@ impl StatusData {
     /// Whether the node is unexpectedly stopped.
     pub fn is_stopped(&self) -> bool {
         let id = crate::health::CheckId::Stopped.as_str();
-        (self.checks.iter()).any(|check| check.id == id && check.level != Level::Ok)
+        self.checks
+            .iter()
+            .any(|check| check.id == id && check.level != Level::Ok)
     }
 }
 

@@ -81,9 +81,9 @@ pub struct TaskCount {
 impl TaskData {
     /// Returns the solutions and services that are offered for the task, but not in `used`.
     pub fn offered(&self) -> impl Iterator<Item = &Entry> {
-        let groups = self.groups.iter().filter(|it| {
+        let groups = self.groups.iter().filter(|group| {
             matches!(
-                it.what,
+                group.what,
                 TaskGroupKind::Reusable | TaskGroupKind::Services | TaskGroupKind::Mirrors
             )
         });
@@ -97,12 +97,12 @@ impl TasksData {
     pub fn of_others(&self) -> Vec<&TaskCount> {
         let is_specific =
             |id| kreisnetz_entries::task::by_id(id).is_some_and(|task| !task.is_general());
-        let mut items = Vec::from_iter(
-            self.items
-                .iter()
-                .filter(|it| !it.peers.is_empty() && !it.is_listed && is_specific(&it.id)),
-        );
-        items.sort_by_key(|it| std::cmp::Reverse((it.peers.len(), it.counties)));
+        let mut items: Vec<_> = self
+            .items
+            .iter()
+            .filter(|task| !task.peers.is_empty() && !task.is_listed && is_specific(&task.id))
+            .collect();
+        items.sort_by_key(|task| std::cmp::Reverse((task.peers.len(), task.counties)));
         items
     }
 }

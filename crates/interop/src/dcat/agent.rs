@@ -16,15 +16,18 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     graph.text(&agent, foaf::NAME, catalog.name);
     graph.lang_text(&agent, dct::TITLE, catalog.name, "de");
     graph.lang_text(&agent, skos::PREF_LABEL, catalog.name, "de");
+
     let identifier = catalog
         .ags
         .map_or_else(|| catalog.id.to_string(), |ags| ags.to_string());
     graph.text(&agent, dct::IDENTIFIER, &identifier);
+
     // A partner may be a university, an association or a company, so its type is unknown.
     if catalog.class != Class::Partner {
         graph.link(&agent, dct::TYPE, LOCAL_AUTHORITY);
         graph.concept(LOCAL_AUTHORITY, "Local Authority", "en");
     }
+
     for location in locations(catalog) {
         graph.link(&agent, dct::SPATIAL, &location);
         graph.add_type(&location, dct::LOCATION);
@@ -39,9 +42,11 @@ pub(super) fn locations(catalog: &Catalog<'_>) -> Vec<String> {
         .filter(|ags| !ags.is_municipality())
         .and_then(county::by_ags)
         .map(County::nuts3);
+
     let key = catalog.ags.map(names::geocoding);
     let nuts3 = nuts3.map(|code| format!("http://data.europa.eu/nuts/code/{code}"));
     let locations: Vec<String> = key.into_iter().chain(nuts3).collect();
+
     if locations.is_empty() {
         vec![names::authority("country", "DEU")]
     } else {

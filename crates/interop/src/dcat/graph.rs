@@ -116,6 +116,7 @@ impl Graph {
         else {
             return;
         };
+
         let triple = Triple::new(subject, predicate, object);
         let digest = Digest::of(triple.to_string().as_bytes());
         if self.seen.insert(digest)

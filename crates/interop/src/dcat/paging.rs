@@ -42,6 +42,7 @@ impl<'a> Page<'a> {
         let mut all = std::mem::take(&mut catalog.entries);
         all.retain(|item| asset::is_dataset(&catalog, item));
         let total = all.len();
+
         let size = if catalog.export_url.is_some() {
             PAGE_ENTRIES
         } else {
@@ -55,6 +56,7 @@ impl<'a> Page<'a> {
                 .map(|last| slug(&all[last]).to_owned())
                 .unwrap_or_default()
         };
+
         let links = PageLinks {
             current: after.to_owned(),
             previous: (start > 0).then(|| cursor_at(start.saturating_sub(size))),
@@ -62,11 +64,12 @@ impl<'a> Page<'a> {
             last: cursor_at(total.saturating_sub(1) / size * size),
             total,
         };
+
         catalog.entries = all.drain(start..end).collect();
         Self {
             catalog,
             omitted,
-            links: Some(links).filter(|_| total > size),
+            links: (total > size).then_some(links),
         }
     }
 
@@ -76,16 +79,11 @@ impl<'a> Page<'a> {
         agent::add(&mut graph, &self.catalog);
         asset::add(&mut graph, &self.catalog);
         asset::note_omissions(&mut graph, &self.catalog, self.omitted);
+
         if let (Some(links), Some(base)) = (&self.links, self.catalog.export_url) {
-            add_view(
-                &mut graph,
-                &format!(
-                    "{}/dcat/catalog.{}",
-                    base.trim_end_matches('/'),
-                    format.extension()
-                ),
-                links,
-            );
+            let base = base.trim_end_matches('/');
+            let document = format!("{base}/dcat/catalog.{}", format.extension());
+            add_view(&mut graph, &document, links);
         }
         graph.finish()
     }
@@ -98,6 +96,7 @@ fn slug<'i>(item: &'i Item<'_>) -> &'i str {
 fn add_view(graph: &mut Graph, document: &str, links: &PageLinks) {
     let page_url = |after: &str| format!("{document}?after={after}");
     let view = page_url(&links.current);
+
     graph.add_type(document, hydra::COLLECTION);
     graph.typed(
         document,
@@ -106,6 +105,7 @@ fn add_view(graph: &mut Graph, document: &str, links: &PageLinks) {
         xsd::INTEGER,
     );
     graph.link(document, hydra::VIEW, &view);
+
     graph.add_type(&view, hydra::PARTIAL_COLLECTION_VIEW);
     graph.link(&view, hydra::FIRST, &page_url(""));
     graph.link(&view, hydra::LAST, &page_url(&links.last));

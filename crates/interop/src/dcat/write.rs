@@ -25,6 +25,7 @@ impl Writer {
             bytes: Vec::new(),
             limit,
         };
+
         Ok(match format {
             Format::Turtle => {
                 let mut serializer = TurtleSerializer::new();

@@ -41,10 +41,12 @@ impl Node {
                 ParseErrorKind::TooLarge { bytes: bytes.len() },
             ));
         }
+
         let source = std::str::from_utf8(bytes).map_err(|error| {
             let valid = String::from_utf8_lossy(&bytes[..error.valid_up_to()]);
             ParseError::at(end_of(&valid), ParseErrorKind::NotUtf8)
         })?;
+
         let root = Builder::default().build(source)?;
         match root.value {
             Value::Map(_) => Ok(root),
@@ -138,10 +140,12 @@ impl Builder {
     fn build(mut self, source: &str) -> Result<Node, ParseError> {
         let mut options = granit_parser::options! { flow_nesting_limit: DEPTH_MAX + 1, block_nesting_limit: DEPTH_MAX + 1 };
         options.set_emit_comments(false);
+
         for next in Parser::new_from_str_with_options(source, options) {
             let (event, span) = next.map_err(|error| convert_error(&error))?;
             self.event(event, &span)?;
         }
+
         self.root
             .ok_or(ParseError::at(Mark::START, ParseErrorKind::NotMapping))
     }
@@ -151,6 +155,7 @@ impl Builder {
         if event.is_alias() || event.anchor_id().is_some() {
             return Err(ParseError::at(at, ParseErrorKind::Alias));
         }
+
         match event {
             Event::DocumentStart(..) => {
                 self.documents += 1;

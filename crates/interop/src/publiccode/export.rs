@@ -187,6 +187,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     if asset.asset_type() != Some(AssetType::Software) {
         return Err(ExportError::NotSoftware);
     }
+
     let software = asset.software().ok_or(ExportError::Missing("software"))?;
     let (_, name) = entry
         .title()
@@ -198,6 +199,7 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
             .find(|link| link.rel() == Some(rel))
             .and_then(|link| link.url())
     };
+
     let languages: Vec<&str> = software
         .texts("languages")
         .filter(|language| formats::is_language(language))
@@ -205,19 +207,23 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
     if languages.is_empty() {
         return Err(ExportError::NoLanguage);
     }
+
     let platforms: Vec<&str> = software.texts("platforms").collect();
     if platforms.is_empty() {
         return Err(ExportError::Missing("software.platforms"));
     }
+
     let description = descriptions(entry, name);
     if description.is_empty() {
         return Err(ExportError::NoDescription);
     }
+
     let stated = software.texts("scopes").filter_map(publiccode::scope);
     let mut scope: Vec<&'static str> = stated.map(|known| known.term.value).collect();
     if scope.is_empty() {
         scope.extend(entry.topics().filter_map(categories::scope));
     }
+
     Ok(File {
         publiccode_yml_version: VERSION,
         name,
@@ -295,49 +301,63 @@ fn files_with_role<'a>(
 /// Builds a `description` section for each language that has a summary and a long enough
 /// description.
 fn descriptions<'a>(entry: &'a Entry, name: &'a str) -> BTreeMap<&'a str, Description<'a>> {
-    let (summary, description) = (entry.summary(), entry.description());
+    let mut sections = BTreeMap::new();
+    let (Some(summary), Some(description)) = (entry.summary(), entry.description()) else {
+        return sections;
+    };
+
+    for (language, long) in description.iter() {
+        if long.chars().count() >= DESCRIPTION_CHARS_MIN
+            && let Some(short) = summary.get(language)
+        {
+            let section = description_section(entry, name, language, short, long);
+            sections.insert(language, section);
+        }
+    }
+    sections
+}
+
+fn description_section<'a>(
+    entry: &'a Entry,
+    name: &'a str,
+    language: &'a str,
+    short: &'a str,
+    long: &'a str,
+) -> Description<'a> {
     let links = |rel: &'static str| {
         entry
             .links()
             .filter(move |link| link.rel() == Some(rel))
             .filter_map(|link: Link<'a>| link.url())
     };
-    let section = |language: &'a str, short: &'a str, long: &'a str| {
-        let features = entry
-            .asset()
-            .map(|asset| asset.features())
-            .unwrap_or_default();
-        let features: Vec<&str> = features
-            .iter()
-            .filter_map(|feature| feature.best(language).map(|(_, text)| text))
-            .collect();
-        let text = Description {
-            localised_name: entry
-                .title()
-                .and_then(|title| title.get(language))
-                .unwrap_or(name),
-            short_description: short,
-            long_description: long,
-            documentation: links("documentation").next(),
-            api_documentation: links("api").next(),
-            // The standard requires at least one feature, so fall back to the summary. The importer
-            // recognizes this filler and drops it.
-            features: if features.is_empty() {
-                vec![short]
-            } else {
-                features
-            },
-            screenshots: files_with_role(entry, "screenshot", formats::SCREENSHOT_EXTENSIONS)
-                .collect(),
-            videos: links("video").collect(),
-        };
-        (language, text)
-    };
-    let languages = description.into_iter().flat_map(|texts| texts.iter());
-    languages
-        .filter(|(_, long)| long.chars().count() >= DESCRIPTION_CHARS_MIN)
-        .filter_map(|(language, long)| Some(section(language, summary?.get(language)?, long)))
-        .collect()
+
+    let features = entry
+        .asset()
+        .map(|asset| asset.features())
+        .unwrap_or_default();
+    let mut features: Vec<&str> = features
+        .iter()
+        .filter_map(|feature| feature.best(language).map(|(_, text)| text))
+        .collect();
+    // The standard requires at least one feature, so fall back to the summary. The importer
+    // recognizes this filler and drops it.
+    if features.is_empty() {
+        features.push(short);
+    }
+
+    Description {
+        localised_name: entry
+            .title()
+            .and_then(|title| title.get(language))
+            .unwrap_or(name),
+        short_description: short,
+        long_description: long,
+        documentation: links("documentation").next(),
+        api_documentation: links("api").next(),
+        features,
+        screenshots: files_with_role(entry, "screenshot", formats::SCREENSHOT_EXTENSIONS).collect(),
+        videos: links("video").collect(),
+    }
 }
 
 fn maintenance<'a>(
@@ -348,6 +368,7 @@ fn maintenance<'a>(
     let form = asset
         .maintenance()
         .ok_or(ExportError::Missing("maintenance"))?;
+
     let office = || {
         let contact = entry
             .contact()
@@ -363,6 +384,7 @@ fn maintenance<'a>(
             phone: contact.phone(),
         })
     };
+
     Ok(match form {
         "contract" => {
             let (Some(name), Some(until)) = (asset.maintainer(), asset.maintained_until()) else {

@@ -189,6 +189,7 @@ impl Findings {
             self.omitted += 1;
             return;
         }
+
         let args = args
             .iter()
             .map(|(name, value)| (*name, sanitize(value)))
@@ -207,6 +208,7 @@ impl Findings {
     pub(crate) fn into_sorted(mut self) -> Vec<Finding> {
         self.list
             .sort_by(|a, b| (a.line, a.column, a.slug).cmp(&(b.line, b.column, b.slug)));
+
         if self.omitted > 0 {
             let line = self.list.last().map_or(1, |last| last.line);
             let args = BTreeMap::from([("count", self.omitted.to_string())]);

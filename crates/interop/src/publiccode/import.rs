@@ -45,6 +45,7 @@ pub struct Imported {
 pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Imported, ParseError> {
     let root = Node::parse(bytes)?;
     let persons = PersonalData::find(&root);
+
     let mut reader = Reader {
         personal_data: &persons,
         findings: Default::default(),
@@ -54,8 +55,10 @@ pub fn import(bytes: &[u8], origin: &Origin, context: &Context) -> Result<Import
     if origin.is_mirrored() {
         drop_guesses(&mut mapped.draft, &findings);
     }
+
     let source = format!("from {origin}, SHA-256 {}", Digest::of(bytes));
     let (draft, missing) = render::render(&mapped.draft, &source);
+
     Ok(Imported {
         slug: derive_slug(&mapped, origin, context),
         draft,
@@ -101,6 +104,7 @@ fn derive_slug(mapped: &Mapped, origin: &Origin, context: &Context) -> String {
         .as_deref()
         .map(|url| url.trim_end_matches('/').trim_end_matches(".git"));
     let last = |text: &str| text.rsplit('/').next().and_then(Slug::from_name);
+
     suggested
         .or_else(|| mapped.name.as_deref().and_then(Slug::from_name))
         .or_else(|| repository.and_then(last))

@@ -63,14 +63,18 @@ pub(crate) fn parse_tag(text: &str) -> Tag {
     if let Some(known) = lookup(&text) {
         return Tag::Known(known, true);
     }
+
     let primary = text.split('-').next().unwrap_or_default();
     let well_formed = text.split('-').all(|part| {
         (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric())
     });
     let has_primary =
         (2..=3).contains(&primary.len()) && primary.bytes().all(|byte| byte.is_ascii_lowercase());
+    if !well_formed || !has_primary {
+        return Tag::Invalid;
+    }
+
     match lookup(primary) {
-        _ if !well_formed || !has_primary => Tag::Invalid,
         Some(known) => Tag::Known(known, false),
         None => Tag::Unsupported,
     }

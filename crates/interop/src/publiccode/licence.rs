@@ -86,6 +86,7 @@ fn expression(text: &str) -> Option<Licence> {
             Licence::Alias(canonical)
         });
     }
+
     Some(if licence::has_custom_licence(&canonical) {
         Licence::Custom(canonical)
     } else if spdx::Expression::parse(&canonical).is_ok() {

@@ -81,6 +81,7 @@ pub(crate) fn map(
     };
     let mut draft = Draft::default();
     let mut used_by = Vec::new();
+
     let entries = reader.section(&root_entry);
     let find = |name: &str| entries.iter().find(|entry| entry.name == name);
     release::check_standard_version(reader, find("publiccodeYmlVersion"));
@@ -92,6 +93,7 @@ pub(crate) fn map(
         find("organizationUri"),
         context,
     );
+
     for entry in &entries {
         match entry.name {
             "publiccodeYmlVersion"
@@ -124,8 +126,10 @@ pub(crate) fn map(
             _ => reader.report_unknown(entry, KEYS),
         }
     }
+
     links::finish(reader, &mut draft, &root_entry);
     finish_keywords(reader, &mut draft, &root_entry);
+
     Mapped {
         draft,
         name,

@@ -56,33 +56,30 @@ pub(crate) fn escape(text: &str) -> String {
     let mut rest = text;
     while let Some(at) = rest.find('<') {
         plain.push_str(&rest[..at]);
-        let after = &rest[at + 1..];
-        rest = after;
-        let link = lookahead(after)
-            .find('>')
-            .map(|end| &after[..end])
-            .filter(|link| link.contains([':', '@']) && !link.contains([' ', '\n', '<']))
-            .filter(|link| {
-                !plain.ends_with(char::is_alphanumeric)
-                    && !after[link.len() + 1..].starts_with(char::is_alphanumeric)
-            });
-        if let Some(link) = link {
+        rest = &rest[at + 1..];
+
+        if let Some(link) = autolink(&plain, rest) {
             plain.push_str(link);
-            rest = &after[link.len() + 1..];
+            rest = &rest[link.len() + 1..];
         } else {
-            plain.push_str(
-                if after
-                    .starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '/' | '!' | '?'))
-                {
-                    "< "
-                } else {
-                    "<"
-                },
-            );
+            let looks_like_tag =
+                rest.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '/' | '!' | '?'));
+            plain.push_str(if looks_like_tag { "< " } else { "<" });
         }
     }
     plain.push_str(rest);
     plain.replace("![", "!\\[")
+}
+
+/// Returns the address in `<address>`, unless the brackets touch a word. `before` and `after` are
+/// the texts on either side of the `<`.
+fn autolink<'a>(before: &str, after: &'a str) -> Option<&'a str> {
+    let end = lookahead(after).find('>')?;
+    let link = &after[..end];
+    let is_address = link.contains([':', '@']) && !link.contains([' ', '\n', '<']);
+    let touches_word = before.ends_with(char::is_alphanumeric)
+        || after[end + 1..].starts_with(char::is_alphanumeric);
+    (is_address && !touches_word).then_some(link)
 }
 
 fn strip_images(text: &str) -> String {
@@ -91,6 +88,7 @@ fn strip_images(text: &str) -> String {
     while let Some(at) = rest.find("![") {
         out.push_str(&rest[..at]);
         rest = &rest[at + 2..];
+
         let window = lookahead(rest);
         let line = &window[..window.find("\n\n").unwrap_or(window.len())];
         let image = line.find("](").and_then(|middle| {
@@ -139,6 +137,7 @@ fn tag(text: &str) -> Option<(usize, &'static str)> {
     if text.starts_with("<!--") {
         return Some((text.find("-->")? + 3, ""));
     }
+
     let end = text.find('>')?;
     let inside = text[1..end].trim_matches('/').trim_end();
     let (name, attributes) = inside
@@ -148,6 +147,7 @@ fn tag(text: &str) -> Option<(usize, &'static str)> {
     if !(attributes.is_empty() || attributes.contains('=')) {
         return None;
     }
+
     let replacement = match name.to_ascii_lowercase().as_str() {
         "sup" if text.starts_with("</") => "",
         "sup" => "^",

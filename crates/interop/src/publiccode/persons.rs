@@ -106,9 +106,11 @@ impl PersonalData {
 
     fn collect_people(&mut self, node: &Node, is_company: bool) {
         match &node.value {
-            Value::List(items) => items
-                .iter()
-                .for_each(|item| self.collect_people(item, is_company)),
+            Value::List(items) => {
+                for item in items {
+                    self.collect_people(item, is_company);
+                }
+            }
             Value::Map(pairs)
                 if pairs
                     .iter()
@@ -116,9 +118,11 @@ impl PersonalData {
             {
                 self.collect_contact(node, is_company);
             }
-            Value::Map(pairs) => pairs
-                .iter()
-                .for_each(|pair| self.collect_people(&pair.value, is_company)),
+            Value::Map(pairs) => {
+                for pair in pairs {
+                    self.collect_people(&pair.value, is_company);
+                }
+            }
             Value::Scalar { text, .. } => {
                 let organisation_name = strip_persons(text);
                 if organisation_name.as_deref() != Some(text.trim()) && !text.trim().is_empty() {
@@ -138,6 +142,7 @@ impl PersonalData {
                 .map(str::trim)
                 .filter(|text| !text.is_empty())
         };
+
         let personal_mail = text("email").is_some_and(|mail| person::owner(mail) != Owner::Role);
         let doubtful = |name: &str| {
             !is_company && (is_lone_name(name) || (personal_mail && !person::is_organisation(name)))
@@ -146,12 +151,12 @@ impl PersonalData {
             .and_then(strip_persons)
             .filter(|organisation_name| !doubtful(organisation_name));
         let personal_name = text("name").is_some() && organisation_name.is_none();
-        self.names.extend(
-            text("name")
-                .into_iter()
-                .flat_map(|name| names_in(name, personal_name)),
-        );
+
+        if let Some(name) = text("name") {
+            self.names.extend(names_in(name, personal_name));
+        }
         self.has_person |= personal_mail || organisation_name.as_deref() != text("name");
+
         if !personal_name && !personal_mail {
             return;
         }
@@ -179,19 +184,21 @@ impl PersonalData {
         if self.names.is_empty() {
             return found;
         }
+
         let words = word_ranges(text);
         let mut at = 0;
         while at < words.len() {
+            let is_name = |count: usize| {
+                let name: Vec<String> = words[at..at + count]
+                    .iter()
+                    .map(|range| text[range.clone()].to_lowercase())
+                    .collect();
+                self.names.contains(&name.join(" "))
+            };
             let longest = (2..=NAME_WORDS_MAX)
                 .rev()
-                .filter(|count| at + count <= words.len())
-                .find(|count| {
-                    let name: Vec<String> = words[at..at + count]
-                        .iter()
-                        .map(|range| text[range.clone()].to_lowercase())
-                        .collect();
-                    self.names.contains(&name.join(" "))
-                });
+                .find(|&count| at + count <= words.len() && is_name(count));
+
             if let Some(count) = longest {
                 found.push(words[at].start..words[at + count - 1].end);
             }
@@ -210,6 +217,7 @@ pub(crate) fn strip_persons(name: &str) -> Option<String> {
     if !parts(name).any(person::is_person_name) {
         return Some(name.to_owned());
     }
+
     let organisation_name: Vec<&str> = parts(name)
         .filter(|part| !person::is_person_name(part))
         .collect();
@@ -219,11 +227,14 @@ pub(crate) fn strip_persons(name: &str) -> Option<String> {
 /// Extracts the personal names from `name`. If `include_full` is set, the whole string counts as a
 /// name too.
 fn names_in(name: &str, include_full: bool) -> Vec<String> {
-    let parts = parts(name).filter(|part| person::is_person_name(part));
-    parts
-        .chain(include_full.then_some(name))
+    let mut names: Vec<String> = parts(name)
+        .filter(|part| person::is_person_name(part))
         .filter_map(full_name)
-        .collect()
+        .collect();
+    if include_full {
+        names.extend(full_name(name));
+    }
+    names
 }
 
 /// Whether a contact name is a single word that could be a surname.
@@ -273,11 +284,13 @@ fn word_ranges(text: &str) -> Vec<Range<usize>> {
     for (at, character) in text.char_indices() {
         if character.is_alphanumeric() {
             start.get_or_insert(at);
-        } else {
-            found.extend(start.take().map(|start: usize| start..at));
+        } else if let Some(start) = start.take() {
+            found.push(start..at);
         }
     }
-    found.extend(start.map(|start| start..text.len()));
+    if let Some(start) = start {
+        found.push(start..text.len());
+    }
     found
 }
 

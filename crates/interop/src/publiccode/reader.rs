@@ -77,16 +77,9 @@ impl Reader<'_> {
 
     /// Sanitizes, redacts and truncates a value for display in a finding.
     pub(crate) fn display(&self, value: &str) -> String {
-        text::shorten(
-            &text::clean_line(
-                &self
-                    .personal_data
-                    .scrub(&text::clean_line(value).text, REDACTION_MARKER)
-                    .text,
-            )
-            .text,
-            DISPLAY_CHARS_MAX,
-        )
+        let line = text::clean_line(value).text;
+        let redacted = self.personal_data.scrub(&line, REDACTION_MARKER).text;
+        text::shorten(&text::clean_line(&redacted).text, DISPLAY_CHARS_MAX)
     }
 
     /// Returns the entries of a mapping, skipping duplicate keys.
@@ -99,6 +92,7 @@ impl Reader<'_> {
             }
             return Vec::new();
         };
+
         let mut entries = Vec::new();
         for pair in pairs {
             let name = pair.key.text().unwrap_or_default();
@@ -114,6 +108,7 @@ impl Reader<'_> {
                 key_at: pair.key.at,
                 node: &pair.value,
             };
+
             if pair.key.text().is_none() {
                 self.findings.push(
                     pair.key.at,
@@ -220,6 +215,7 @@ impl Reader<'_> {
                 &[("count", clean.removed.to_string())],
             );
         }
+
         let (text, redactions) = self.redact(clean.text, reclean);
         if redactions > 0 {
             self.warn(
@@ -228,12 +224,14 @@ impl Reader<'_> {
                 &[("count", redactions.to_string())],
             );
         }
+
         let length = text::grapheme_count(&text);
         let args = |limit: usize| [("limit", limit.to_string()), ("length", length.to_string())];
         if !text::fits(&text, limits.max) {
             self.warn(entry, slug::TEXT_CUT, &args(limits.max));
             // Redact again, since truncating an email address can produce a different one.
-            return Some(self.redact(text::shorten(&text, limits.max), reclean).0);
+            let (shortened, _) = self.redact(text::shorten(&text, limits.max), reclean);
+            return Some(shortened);
         }
         if length < limits.min && length > 0 {
             self.warn(entry, slug::TEXT_SHORT, &args(limits.min));
@@ -305,6 +303,7 @@ impl Reader<'_> {
             self.report_unmapped(entry);
             return;
         }
+
         let name = self.display(entry.name);
         let similarity =
             |known: &&str| strsim::jaro_winkler(&known.to_lowercase(), &name.to_lowercase());

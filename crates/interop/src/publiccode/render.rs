@@ -29,6 +29,7 @@ pub(crate) fn render(draft: &Draft, source: &str) -> (String, Vec<Missing>) {
         text: format!("# {}\n", text::clean_line(source).text),
         ..TomlWriter::default()
     };
+
     writer.set("kind", "asset".into());
     writer.translations("title", &draft.title);
     writer.translations("summary", &draft.summary);
@@ -36,6 +37,7 @@ pub(crate) fn render(draft: &Draft, source: &str) -> (String, Vec<Missing>) {
     writer.missing_list("tasks", "e-akte, terminvergabe, …");
     writer.list("keywords", &draft.keywords);
     writer.tables("links", draft.links.iter().map(link));
+
     writer.set("type", "software".into());
     writer.text_or_missing("state", draft.state, STATES);
     writer.licence(draft);
@@ -46,9 +48,11 @@ pub(crate) fn render(draft: &Draft, source: &str) -> (String, Vec<Missing>) {
     writer.features(&draft.features);
     writer.list("standards", &draft.standards);
     writer.missing_text("privacy", PRIVACY);
+
     writer.maintenance(draft.maintenance.as_ref());
     writer.files(&draft.files);
     writer.software(&draft.software);
+
     (writer.text, writer.missing)
 }
 
@@ -172,6 +176,7 @@ impl TomlWriter {
             ));
             return;
         };
+
         let undated = maintenance.kind == "contract" && maintenance.until.is_none();
         let mut table = InlineTable::new();
         table.insert("type", maintenance.kind.into());
@@ -210,6 +215,7 @@ impl TomlWriter {
         for name in &missing_keys {
             self.record_missing(software_key(name), None);
         }
+
         let comment = if missing_keys.is_empty() {
             String::new()
         } else {

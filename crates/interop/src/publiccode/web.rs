@@ -41,23 +41,27 @@ pub(crate) fn from_git_remote(text: &str) -> Option<String> {
         Some((scheme @ ("http" | "https"), rest)) => (scheme, rest.to_owned()),
         Some(("ssh" | "git", rest)) => ("ssh", rest.to_owned()),
         Some(_) => return None,
-        None => (
-            "ssh",
-            text.split_once(':')
-                .map(|(host, path)| format!("{host}/{path}"))?,
-        ),
+        None => {
+            let (host, path) = text.split_once(':')?;
+            ("ssh", format!("{host}/{path}"))
+        }
     };
+
     let (authority, path) = rest.split_at(end_of_authority(&rest));
     let host = authority
         .rsplit_once('@')
         .map_or(authority, |(_, host)| host);
+
     // The SSH port does not apply to HTTPS.
     let (scheme, host) = if scheme == "ssh" {
         ("https", host.split(':').next().unwrap_or_default())
     } else {
         (scheme, host)
     };
-    url(&format!("{scheme}://{host}{path}")).filter(|_| host.contains('.'))
+    if !host.contains('.') {
+        return None;
+    }
+    url(&format!("{scheme}://{host}{path}"))
 }
 
 fn end_of_authority(rest: &str) -> usize {

@@ -38,6 +38,7 @@ impl Paper {
             title = text(&self.title),
             locale = locale
         );
+
         let parts = [
             ("[Content_Types].xml", include_str!("docx/types.xml")),
             ("_rels/.rels", include_str!("docx/package.rels")),
@@ -52,6 +53,7 @@ impl Paper {
             ("word/settings.xml", include_str!("docx/settings.xml")),
             ("word/styles.xml", &styles),
         ];
+
         let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
         for (name, xml) in parts {
             archive
@@ -78,7 +80,7 @@ impl Paper {
                     Block::Note(text) => paragraph("Note", "", text),
                     Block::List(items) => items
                         .iter()
-                        .map(|it| paragraph("ListBullet", "", it))
+                        .map(|item| paragraph("ListBullet", "", item))
                         .collect(),
                     Block::Table(headings, rows) => table(headings, rows),
                 };
@@ -99,15 +101,20 @@ fn paragraph(style: &str, properties: &str, content: &str) -> String {
         "" => String::new(),
         text => format!(r#"<w:r>{properties}<w:t xml:space="preserve">{text}</w:t></w:r>"#),
     };
-    let runs = String::from_iter(text(content).split_inclusive(']').map(|piece| {
-        let start = piece.rfind('[').filter(|_| piece.ends_with(']'));
-        let (plain, placeholder) = piece.split_at(start.unwrap_or(piece.len()));
-        run("", plain)
-            + &run(
-                r#"<w:rPr><w:highlight w:val="yellow"/></w:rPr>"#,
-                placeholder,
-            )
-    }));
+
+    let mut runs = String::new();
+    for piece in text(content).split_inclusive(']') {
+        let start = match piece.rfind('[') {
+            Some(start) if piece.ends_with(']') => start,
+            _ => piece.len(),
+        };
+        let (plain, placeholder) = piece.split_at(start);
+        runs += &run("", plain);
+        runs += &run(
+            r#"<w:rPr><w:highlight w:val="yellow"/></w:rPr>"#,
+            placeholder,
+        );
+    }
     format!(r#"<w:p><w:pPr><w:pStyle w:val="{style}"/>{properties}</w:pPr>{runs}</w:p>"#)
 }
 
@@ -121,6 +128,7 @@ fn table(headings: &[String], rows: &[Vec<TableCell>]) -> String {
     let row = |properties, cells: String| {
         format!("<w:tr><w:trPr><w:cantSplit/>{properties}</w:trPr>{cells}</w:tr>")
     };
+
     let header = headings.iter().zip(&widths).map(|(text, width)| {
         cell(
             width,
@@ -128,29 +136,31 @@ fn table(headings: &[String], rows: &[Vec<TableCell>]) -> String {
             paragraph("TableHeading", KEEP_NEXT, text),
         )
     });
+
     let body = rows.iter().map(|cells| {
         let cells = cells
             .iter()
             .zip(&widths)
             .map(|(TableCell { text, note }, width)| {
-                let note = (!note.is_empty()).then(|| paragraph("Note", "", note));
-                cell(
-                    width,
-                    "",
-                    paragraph("TableContents", "", text) + &note.unwrap_or_default(),
-                )
+                let mut content = paragraph("TableContents", "", text);
+                if !note.is_empty() {
+                    content += &paragraph("Note", "", note);
+                }
+                cell(width, "", content)
             });
         row("", cells.collect())
     });
+
+    let grid: String = widths
+        .iter()
+        .map(|width| format!(r#"<w:gridCol w:w="{width}"/>"#))
+        .collect();
+    let body: String = body.collect();
     format!(
         include_str!("docx/table.xml"),
         width = TEXT_WIDTH,
-        grid = String::from_iter(
-            widths
-                .iter()
-                .map(|it| format!(r#"<w:gridCol w:w="{it}"/>"#))
-        ),
-        rows = row("<w:tblHeader/>", header.collect()) + &String::from_iter(body),
+        grid = grid,
+        rows = row("<w:tblHeader/>", header.collect()) + &body,
     )
 }
 
@@ -164,5 +174,8 @@ fn column_widths(headings: &[String], rows: &[Vec<TableCell>]) -> Vec<usize> {
     };
     let weights: Vec<usize> = (0..headings.len()).map(weight).collect();
     let total: usize = weights.iter().sum();
-    weights.iter().map(|it| TEXT_WIDTH * it / total).collect()
+    weights
+        .iter()
+        .map(|weight| TEXT_WIDTH * weight / total)
+        .collect()
 }

@@ -35,8 +35,11 @@ pub(super) fn collect_quotations(
     solutions: &[(&str, &ShowData)],
 ) -> Quotations {
     let mut all = Quotations::default();
-    let entries = solutions.iter().map(|(_, it)| it.entry.reference.clone());
+    let entries = solutions
+        .iter()
+        .map(|(_, solution)| solution.entry.reference.clone());
     all.cited.extend(entries);
+
     let mut unreported = Vec::new();
     for (name, solution) in solutions {
         let quotes = (QUOTES_MAX / solutions.len()).max(QUOTES_MIN);
@@ -55,6 +58,7 @@ pub(super) fn collect_quotations(
             all.points.push(format!("{name}: {}", points.join(" ")));
         }
     }
+
     if !unreported.is_empty() {
         all.points.push(language.text(
             "paper-no-experience",
@@ -85,6 +89,7 @@ impl Quotations {
             ));
             self.cite(language, &note.reference, note.at);
         }
+
         let mut others: Vec<&Adopter> = solution
             .adopters_list
             .iter()
@@ -93,6 +98,7 @@ impl Quotations {
             .filter(|adopter| adopter.experience.is_some())
             .collect();
         others.truncate(quotes - points.len());
+
         // Former adopters are limited separately, so that positive reports cannot crowd them out.
         for adopter in others
             .into_iter()
@@ -102,18 +108,19 @@ impl Quotations {
                 line(&adopter.publisher.name),
                 adopters::stage(language, adopter.stage, adopter.since),
             ];
-            let lessons = adopter
-                .experience
-                .as_ref()
-                .filter(|_| points.len() <= quotes)
-                .filter(|_| !quoted_voices.contains(adopter.publisher.voice()))
-                .map(|text| quoted(language, text, QUOTE_CHARS_MAX));
+            let may_quote =
+                points.len() <= quotes && !quoted_voices.contains(adopter.publisher.voice());
+            let lessons = match &adopter.experience {
+                Some(text) if may_quote => Some(quoted(language, text, QUOTE_CHARS_MAX)),
+                _ => None,
+            };
             points.push(sentence(&join_nonempty(
                 [Some(join_nonempty(status, ", ")), lessons],
                 ": ",
             )));
             self.cite(language, &adopter.adoption_ref, adopter.updated);
         }
+
         if let more @ 1.. = solution.ended_list.len().saturating_sub(ENDED_MAX) {
             points.push(language.text("paper-more-ended", &args!["count" => more]));
         }
@@ -124,13 +131,14 @@ impl Quotations {
     /// Cites at most `max` of them.
     fn cite_figures(&mut self, language: Language, name: &str, solution: &ShowData, max: usize) {
         let mut reports: Vec<_> = solution.all_adopters().collect();
-        reports.retain(|it| {
+        reports.retain(|adopter| {
             let is_used = solution.entry.is_product()
-                || it.costs != Costs::default()
-                || it.contract != Contract::default()
-                || it.note.is_some();
-            is_used && !self.cited.contains(&it.adoption_ref)
+                || adopter.costs != Costs::default()
+                || adopter.contract != Contract::default()
+                || adopter.note.is_some();
+            is_used && !self.cited.contains(&adopter.adoption_ref)
         });
+
         for report in reports.iter().take(max) {
             self.cite(language, &report.adoption_ref, report.updated);
         }
@@ -142,11 +150,7 @@ impl Quotations {
     }
 
     fn cite(&mut self, language: Language, reference: &str, at: Moment) {
-        let args = args![
-            "ref" => reference,
-            "day" => utc_day(language, at),
-
-        ];
+        let args = args!["ref" => reference, "day" => utc_day(language, at)];
         if self.cited.insert(reference.to_owned()) {
             self.sources.push(language.text("paper-report", &args));
         }

@@ -40,11 +40,11 @@ fn lines(block: &Block) -> Vec<String> {
 }
 
 fn cell(TableCell { text, note }: &TableCell) -> String {
-    escape(&if text.is_empty() || note.is_empty() {
-        format!("{text}{note}")
+    if text.is_empty() || note.is_empty() {
+        escape(&format!("{text}{note}"))
     } else {
-        format!("{text} ({note})")
-    })
+        escape(&format!("{text} ({note})"))
+    }
 }
 
 /// Escapes Markdown syntax, including links.

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use crate::wording::task;
-use kreisnetz_api::TaskSolution;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{ApiResponse, OverviewData, SearchData, SearchHit, quoted_words, terminal};
+use kreisnetz_api::{TaskData, TaskSolution};
 use kreisnetz_entries::kind::Kind;
 use serde_json::Value;
 
@@ -32,11 +32,14 @@ impl Paper {
     ) -> Self {
         let data = &response.data;
         let day = utc_day(language, response.as_of);
-        let county = (overview.own.as_ref())
+        let county = overview
+            .own
+            .as_ref()
             .map_or_else(|| language.say("paper-county-blank"), labels::full_name);
         let mut scope = search_terms(language, data);
         scope.extend(catalogs(language, data, overview));
         scope.extend(response.warnings.iter().map(|note| note.text(language)));
+
         let paragraph = |key| vec![Block::Paragraph(language.say(key))];
         let sections = [
             ("paper-occasion", paragraph("record-occasion")),
@@ -45,6 +48,7 @@ impl Paper {
             ("record-limits", paragraph("record-limits-text")),
             ("record-assessment", paragraph("record-assessment-text")),
         ];
+
         Self {
             language,
             letterhead: language.text(
@@ -64,9 +68,9 @@ fn search_terms(language: Language, data: &SearchData) -> Vec<String> {
     let say = |key, value: String| language.text(key, &args!["value" => value]);
     let typed = data
         .query
-        .split(|it: char| !it.is_alphanumeric())
+        .split(|c: char| !c.is_alphanumeric())
         .chain(data.query.split_whitespace());
-    let mut named = BTreeSet::from_iter(typed.map(str::to_lowercase));
+    let mut named: BTreeSet<_> = typed.map(str::to_lowercase).collect();
     let added = data
         .words
         .iter()
@@ -76,11 +80,14 @@ fn search_terms(language: Language, data: &SearchData) -> Vec<String> {
         language,
         added.filter(|word| named.insert(word.to_lowercase())),
     );
+
     let mut lines = vec![match data.query.trim() {
         "" => language.say("record-no-words"),
         words => say("record-words", terminal::line(words)),
     }];
-    lines.extend((!added.is_empty()).then(|| say("record-also", added)));
+    if !added.is_empty() {
+        lines.push(say("record-also", added));
+    }
     let filters = filters(language, data);
     lines.push(if filters.is_empty() {
         language.say("record-no-filters")
@@ -111,6 +118,7 @@ fn filters(language: Language, data: &SearchData) -> String {
             filters.push((name.to_owned(), terminal::line(label.unwrap_or(value))));
         }
     }
+
     let groups = filters.chunk_by(|a, b| a.0 == b.0).map(|group| {
         let values = join_nonempty(group.iter().map(|(_, value)| value.clone()), ", ");
         language.text(
@@ -139,56 +147,12 @@ fn catalogs(language: Language, data: &SearchData, overview: &OverviewData) -> V
 }
 
 fn result(language: Language, data: &SearchData) -> Vec<Block> {
-    let shown = data.items.len() as u64;
-    let counts = args!["total" => data.total, "shown" => shown, "count" => data.hidden_expired];
-    let has_solution = data.items.iter().any(|hit| group(hit) == SOLUTIONS)
-        || data
-            .task
-            .as_ref()
-            .is_some_and(|it| !it.used.is_empty() || it.offered().next().is_some());
-    let no_solution = if shown < data.total {
-        "record-no-solution-listed"
-    } else {
-        "record-no-solution"
+    let mut blocks = match &data.task {
+        Some(task) => task_blocks(language, task),
+        None => Vec::new(),
     };
-    let sentences = [
-        match data.total {
-            0 if has_solution => Some("record-no-further-hits"),
-            0 => Some("record-no-hits"),
-            _ => Some("record-hits"),
-        },
-        (shown < data.total).then_some("record-first"),
-        (shown > 0 && !has_solution).then_some(no_solution),
-        (data.hidden_expired > 0).then_some("record-expired"),
-    ];
-    let sentences = sentences.map(|key| Some(language.text(key?, &counts)));
-    let mut blocks = Vec::new();
-    if let Some(task) = &data.task {
-        let key = if task.used.is_empty() {
-            "record-task-unused"
-        } else {
-            "record-task"
-        };
-        blocks.push(Block::Paragraph(
-            language.text(key, &args!["task" => labels::task(language, &task.id)]),
-        ));
-        let describe = |it: &TaskSolution| {
-            join_nonempty(
-                [
-                    line(&it.entry.title),
-                    task::origin(language, it),
-                    task::used_by(language, it),
-                ],
-                ", ",
-            )
-        };
-        let more = (task.more_used > 0)
-            .then(|| language.text("task-more-used", &args!["count" => task.more_used]));
-        let used = Vec::from_iter(task.used.iter().map(describe).chain(more));
-        blocks.extend((!used.is_empty()).then_some(Block::List(used)));
-        blocks.extend(task::offered(language, task, usize::MAX).map(Block::Paragraph));
-    }
-    blocks.push(Block::Paragraph(join_nonempty(sentences, " ")));
+    blocks.push(Block::Paragraph(hit_summary(language, data)));
+
     for key in [SOLUTIONS, REQUESTS, OTHERS] {
         let hits = data.items.iter().filter(|hit| group(hit) == key);
         let rows: Vec<_> = hits.map(|hit| row(language, hit)).collect();
@@ -211,6 +175,71 @@ fn result(language: Language, data: &SearchData) -> Vec<Block> {
     blocks
 }
 
+/// Lists what is used and offered for the task that the search names.
+fn task_blocks(language: Language, task: &TaskData) -> Vec<Block> {
+    let key = if task.used.is_empty() {
+        "record-task-unused"
+    } else {
+        "record-task"
+    };
+    let caption = language.text(key, &args!["task" => labels::task(language, &task.id)]);
+    let mut blocks = vec![Block::Paragraph(caption)];
+
+    let describe = |solution: &TaskSolution| {
+        let parts = [
+            line(&solution.entry.title),
+            task::origin(language, solution),
+            task::used_by(language, solution),
+        ];
+        join_nonempty(parts, ", ")
+    };
+    let mut used: Vec<String> = task.used.iter().map(describe).collect();
+    if task.more_used > 0 {
+        used.push(language.text("task-more-used", &args!["count" => task.more_used]));
+    }
+    if !used.is_empty() {
+        blocks.push(Block::List(used));
+    }
+
+    if let Some(offered) = task::offered(language, task, usize::MAX) {
+        blocks.push(Block::Paragraph(offered));
+    }
+    blocks
+}
+
+/// Says how many hits there are, and whether a solution is among them.
+fn hit_summary(language: Language, data: &SearchData) -> String {
+    let shown = data.items.len() as u64;
+    let is_truncated = shown < data.total;
+    let has_solution = data.items.iter().any(|hit| group(hit) == SOLUTIONS)
+        || data
+            .task
+            .as_ref()
+            .is_some_and(|task| !task.used.is_empty() || task.offered().next().is_some());
+
+    let mut keys = vec![match data.total {
+        0 if has_solution => "record-no-further-hits",
+        0 => "record-no-hits",
+        _ => "record-hits",
+    }];
+    if is_truncated {
+        keys.push("record-first");
+    }
+    if shown > 0 && !has_solution {
+        keys.push(if is_truncated {
+            "record-no-solution-listed"
+        } else {
+            "record-no-solution"
+        });
+    }
+    if data.hidden_expired > 0 {
+        keys.push("record-expired");
+    }
+
+    let counts = args!["total" => data.total, "shown" => shown, "count" => data.hidden_expired];
+    join_nonempty(keys.into_iter().map(|key| language.text(key, &counts)), " ")
+}
+
 fn group(hit: &SearchHit) -> &'static str {
     let is_solution = hit.entry.is_adoptable() || hit.entry.stage.is_some();
     match hit.entry.kind.parse() {
@@ -221,7 +250,8 @@ fn group(hit: &SearchHit) -> &'static str {
 }
 
 fn row(language: Language, hit: &SearchHit) -> Vec<TableCell> {
-    let (entry, cell) = (&hit.entry, |text, note| TableCell { text, note });
+    let entry = &hit.entry;
+    let cell = |text, note| TableCell { text, note };
     vec![
         cell(line(&entry.title), String::new()),
         cell(

@@ -15,6 +15,7 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let mut push = |label: String, cells: Vec<Cell>| {
         rows.push(once(Cell::text(label)).chain(cells).collect());
     };
+
     if items().any(|item| item.freshness != Freshness::Current || item.recalled) {
         let cells = items().map(|item| match labels::freshness(language, item) {
             text if item.recalled => Cell::alert(Some(text)),
@@ -22,6 +23,7 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
         });
         push(language.say("column-freshness"), cells.collect());
     }
+
     for row in comparison::rows(language, data) {
         let cell = |(value, text): (&Option<FactValue>, &String)| match value {
             Some(FactValue::Price(price)) => {
@@ -39,6 +41,7 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
         let cells = row.values.iter().zip(&row.texts).map(cell).collect();
         push(row.label, cells);
     }
+
     let headings = once(language.say("column-compared"))
         .chain(items().map(|item| terminal::line(&item.reference)))
         .collect();

@@ -55,19 +55,21 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             }),
             ("column-entry", &|hit| Cell::text(&hit.entry.reference)),
             ("sheet-ags", &|hit| {
-                Cell::optional(
-                    hit.entry
-                        .publisher
-                        .ags
-                        .clone()
-                        .filter(|_| !hit.entry.is_outside()),
-                )
+                if hit.entry.is_outside() {
+                    return Cell::Empty;
+                }
+                Cell::optional(hit.entry.publisher.ags.clone())
             }),
             ("compare-mirrored_from", &|hit| {
                 Cell::foreign(mirrored_from(hit))
             }),
             ("compare-vendor", &|hit| {
-                Cell::foreign(hit.entry.product.as_ref().and_then(|it| it.vendor.as_ref()))
+                Cell::foreign(
+                    hit.entry
+                        .product
+                        .as_ref()
+                        .and_then(|product| product.vendor.as_ref()),
+                )
             }),
         ],
     )

@@ -17,8 +17,14 @@ pub fn template() -> Result<Vec<u8>, Failure> {
 }
 
 fn write() -> Result<Vec<u8>, XlsxError> {
-    let terms = |vocabulary: &Vocabulary| Vec::from_iter(vocabulary.terms.iter().map(|it| it.de));
-    let mut tasks = Vec::from_iter(task::all().iter().map(|it| it.term.de));
+    let terms = |vocabulary: &Vocabulary| {
+        vocabulary
+            .terms
+            .iter()
+            .map(|term| term.de)
+            .collect::<Vec<_>>()
+    };
+    let mut tasks: Vec<_> = task::all().iter().map(|task| task.term.de).collect();
     tasks.sort_unstable();
     let columns = [
         ("Name", Vec::new()),
@@ -35,7 +41,9 @@ fn write() -> Result<Vec<u8>, XlsxError> {
         ("Webseite", Vec::new()),
         ("Vertraulich", vec!["ja", "nein"]),
     ];
-    let (mut workbook, bold) = (Workbook::new(), Format::new().set_bold().set_text_wrap());
+
+    let mut workbook = Workbook::new();
+    let bold = Format::new().set_bold().set_text_wrap();
     let sheet = workbook
         .add_worksheet()
         .set_name("Software")?
@@ -59,6 +67,7 @@ fn write() -> Result<Vec<u8>, XlsxError> {
             )?;
         }
     }
+
     let lists = workbook
         .add_worksheet()
         .set_name(LISTS_SHEET)?
@@ -66,5 +75,6 @@ fn write() -> Result<Vec<u8>, XlsxError> {
     for (column, (_, choices)) in (0..).zip(columns) {
         lists.write_column(0, column, choices)?;
     }
+
     workbook.save_to_buffer()
 }

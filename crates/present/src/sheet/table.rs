@@ -53,9 +53,10 @@ impl Cell {
 
     /// Creates a cell with a solution's name, highlighted if the solution is recalled.
     pub(crate) fn marked(language: Language, name: String, is_recalled: bool) -> Self {
-        match is_recalled {
-            true => Self::alert(Some(recalls::marked(language, name, true))),
-            false => Self::text(name),
+        if is_recalled {
+            Self::alert(Some(recalls::marked(language, name, true)))
+        } else {
+            Self::text(name)
         }
     }
 

@@ -16,8 +16,10 @@ use crate::wording::text::truncate_words;
 
 /// Maximum number of characters per cell. Stays within the XLSX limit of 32,767 UTF-16 code units.
 const CELL_CHARS_MAX: usize = 16_000;
-/// Minimum and maximum column width in characters. Longer text wraps.
-const COLUMN_CHARS: (usize, usize) = (11, 42);
+/// Minimum column width in characters.
+const COLUMN_CHARS_MIN: usize = 11;
+/// Maximum column width in characters. Longer text wraps.
+const COLUMN_CHARS_MAX: usize = 42;
 /// Maximum number of lines per row, given the format's height limit of 409 points.
 const ROW_LINES_MAX: usize = 27;
 /// Width of a printed page, in characters.
@@ -44,18 +46,21 @@ fn write(out: &mut Worksheet, sheet: &Sheet, language: Language) -> Result<(), X
         .map(|column| width(sheet, column))
         .collect();
     out.set_name(&sheet.name)?;
+
     let headings = sheet.headings.iter().map(String::as_str);
     out.set_row_height(0, height(headings, &widths))?;
     for (column, (name, width)) in (0..).zip(sheet.headings.iter().zip(&widths)) {
         out.write_string_with_format(0, column, name, &formats.heading)?;
         out.set_column_width(column, *width as f64)?;
     }
+
     for (row, cells) in (1..).zip(&sheet.rows) {
         out.set_row_height(row, height(cells.iter().map(text), &widths))?;
         for (column, cell) in (0..).zip(cells) {
             formats.write(out, row, column, cell)?;
         }
     }
+
     let pages = widths.iter().sum::<usize>().div_ceil(PAGE_CHARS);
     out.set_paper_size(A4)
         .set_landscape()
@@ -63,6 +68,7 @@ fn write(out: &mut Worksheet, sheet: &Sheet, language: Language) -> Result<(), X
         .set_repeat_rows(0, 0)?
         .set_repeat_columns(0, 0)?
         .set_freeze_panes(1, 1)?;
+
     let rows = u32::try_from(sheet.rows.len()).unwrap_or(u32::MAX);
     let columns = u16::try_from(sheet.headings.len()).unwrap_or(u16::MAX);
     if rows > 0 && columns > 0 {
@@ -90,6 +96,7 @@ impl Formats {
             .set_border_color("#D6DBE6");
         // The `@` format keeps a cell as text when it is edited.
         let text = top.clone().set_num_format("@").set_text_wrap();
+
         // In columns that mix text and numbers, a right-aligned number appears to belong to the
         // next column.
         let is_mixed = (0..sheet.headings.len()).any(|column| {
@@ -102,6 +109,7 @@ impl Formats {
         } else {
             top.set_align(FormatAlign::Right).set_indent(1)
         };
+
         let (euros, day) = match language {
             Language::German => ("#,##0.00 \"€\"", "dd.mm.yyyy"),
             Language::English => ("\"€\"#,##0.00", "yyyy-mm-dd"),
@@ -163,13 +171,18 @@ fn width(sheet: &Sheet, column: usize) -> usize {
     });
     let words = sheet.headings[column].split(' ');
     let widest = lengths.chain(words.map(|word| word.chars().count())).max();
-    (widest.unwrap_or_default()).clamp(COLUMN_CHARS.0, COLUMN_CHARS.1) + 3
+    widest
+        .unwrap_or_default()
+        .clamp(COLUMN_CHARS_MIN, COLUMN_CHARS_MAX)
+        + 3
 }
 
 /// Returns the row height in points that fits `texts` when wrapped. LibreOffice does not adjust the
 /// height automatically.
 fn height<'a>(texts: impl Iterator<Item = &'a str>, widths: &[usize]) -> f64 {
-    let lines = (texts.zip(widths)).map(|(text, width)| textwrap::wrap(text, *width).len());
+    let lines = texts
+        .zip(widths)
+        .map(|(text, width)| textwrap::wrap(text, *width).len());
     (lines.max().unwrap_or_default().clamp(1, ROW_LINES_MAX) * 15 + 2) as f64
 }
 
@@ -177,6 +190,8 @@ fn height<'a>(texts: impl Iterator<Item = &'a str>, widths: &[usize]) -> f64 {
 /// represent.
 fn excel_day(day: Day) -> Option<ExcelDateTime> {
     let date = day.date();
-    let year = u16::try_from(date.year()).ok().filter(|it| *it >= 1900)?;
+    let year = u16::try_from(date.year())
+        .ok()
+        .filter(|year| *year >= 1900)?;
     ExcelDateTime::from_ymd(year, date.month().unsigned_abs(), date.day().unsigned_abs()).ok()
 }

@@ -20,19 +20,12 @@ pub fn usage_summary(
     if counts == AdoptionCounts::default() {
         return language.say("use-none");
     }
-    let names = (!names.is_empty()).then(|| {
-        format!(
-            "({})",
-            format_list(language, names.iter().map(line), NAMES_MAX)
-        )
-    });
-    let running = join_nonempty(
-        [
-            count_phrase(language, "use-running", counts.running()),
-            names,
-        ],
-        " ",
-    );
+
+    let mut running = count_phrase(language, "use-running", counts.running()).unwrap_or_default();
+    if !names.is_empty() {
+        let names = format_list(language, names.iter().map(line), NAMES_MAX);
+        running = join_nonempty([running, format!("({names})")], " ");
+    }
     join_nonempty([running, other_counts(language, counts)], ", ")
 }
 
@@ -89,6 +82,7 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
             "; ",
         ),
     ];
+
     lines.extend(
         adopter
             .note

@@ -34,11 +34,13 @@ pub fn rows(language: Language, data: &CompareData) -> Vec<Row<'_>> {
 
 impl<'a> Row<'a> {
     fn new(language: Language, data: &CompareData, row: &'a CompareRow) -> Self {
-        let (key, field) = (row.key.as_str(), data.field(&row.key));
+        let key = row.key.as_str();
+        let field = data.field(&row.key);
         let label = match field {
             Some((kind, field)) => fields::label(language, kind.name(), field),
             None => language.say(&format!("compare-{key}")),
         };
+
         let is_cost = ["once", "year", "five_years"].contains(&key);
         let is_free = |entry: &Entry| {
             let free = data.rows.iter().filter(|row| row.key == "free");
@@ -50,12 +52,12 @@ impl<'a> Row<'a> {
             (None, _) if key == "used_by" => language.say("use-nobody"),
             (None, _) if is_cost && is_free(entry) => language.say("cost-free"),
             (None, _) => language.say("not-stated"),
-
             (Some(FactValue::Json(json)), Some((_, field))) => {
                 fields::phrase(language, key, field, json)
             }
             (Some(cell), _) => value::text(language, cell),
         };
+
         Self {
             key,
             label,
@@ -95,12 +97,16 @@ impl<'a> Row<'a> {
             .map(|(cell, column)| Some((value(cell)?, column)));
         let mut values = values.collect::<Option<Vec<_>>>()?;
         values.sort_unstable();
+
         let (best, next, key) = match (self.key, values.as_slice()) {
             ("in_use", [.., next, best]) => (best, next, "web-compare-most"),
             (_, [best, next, ..]) => (best, next, "web-compare-least"),
             _ => return None,
         };
-        (best.0.abs_diff(next.0) > values.last()?.0 / 10).then_some((best.1, key))
+        let (best_value, best_column) = *best;
+        let (next_value, _) = *next;
+        let (largest, _) = *values.last()?;
+        (best_value.abs_diff(next_value) > largest / 10).then_some((best_column, key))
     }
 }
 

@@ -22,6 +22,7 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
         return Some(language.say("change-files"));
     }
     let (label, values) = labelled(kind, change, language)?;
+
     let described = match values {
         [Some(before), Some(after)] => {
             let [before, after] = elide_common([before, after]);
@@ -48,12 +49,14 @@ pub fn labelled(
 ) -> Option<(String, [Option<String>; 2])> {
     let path = change.field.as_str();
     let (parent, last) = path.rsplit_once('.').unwrap_or(("", path));
-    let is_in_reference = || resolve(language, kind, parent).is_some_and(|it| is_reference(&it.1));
+    let is_in_reference =
+        || resolve(language, kind, parent).is_some_and(|(_, shape)| is_reference(&shape));
     match (parent, last) {
         ("manifest", _) => return None,
         _ if REFERENCE_INTERNALS.contains(&last) && is_in_reference() => return None,
         _ => {}
     }
+
     let (label, shape) = resolve(language, kind, path).unwrap_or_else(|| (path.to_owned(), TEXT));
     let text = |value: &Value| match fields::find(kind, path) {
         // The phrase adds the unit.
@@ -74,8 +77,14 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
     let envelope = schema::envelope(schema);
     let mut steps = path.split(['.', '[']);
     let first = steps.next()?;
-    let field = (schema.body.iter().chain(&envelope)).find(|field| field.name == first)?;
-    let (mut label, mut shape) = (fields::label(language, kind, field), field.shape);
+    let field = schema
+        .body
+        .iter()
+        .chain(&envelope)
+        .find(|field| field.name == first)?;
+
+    let mut label = fields::label(language, kind, field);
+    let mut shape = field.shape;
     for step in steps {
         let (suffix, inner) = match shape {
             Shape::List { element: of, .. } => {
@@ -88,8 +97,11 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
             }
             Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
                 let name = language.text("language-name", &args!["tag" => step]);
-                let suffix = (step != language.tag()).then(|| format!(" ({name})"));
-                (suffix.unwrap_or_default(), TEXT)
+                if step == language.tag() {
+                    (String::new(), TEXT)
+                } else {
+                    (format!(" ({name})"), TEXT)
+                }
             }
             _ if !is_reference(&shape) => return None,
             _ if step == "ref" => (String::new(), TEXT),
@@ -122,6 +134,7 @@ fn elide_common(texts: [String; 2]) -> [String; 2] {
         .zip(after[start..].iter().rev())
         .take_while(|(a, b)| a == b)
         .count();
+
     let [start, end] = [start, end].map(|same| same.saturating_sub(CONTEXT_WORDS));
     [before, after].map(|words| {
         let gap = |omitted: usize| (omitted > 0).then(|| "…".to_owned());

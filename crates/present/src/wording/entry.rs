@@ -8,7 +8,7 @@ use kreisnetz_entries::vocabulary::{ASSET_TYPE, STAGE, STATE};
 use super::text::{format_list, join_nonempty, line, quoted};
 use super::{Fact, adopters, costs, fields, findings, labels, related, solution, sourcing};
 use kreisnetz_api::i18n::{Language, args, size, utc_day};
-use kreisnetz_api::{AdoptionCounts, Freshness, ShowData, terminal};
+use kreisnetz_api::{AdoptionCounts, ContactInfo, Freshness, Publisher, ShowData, terminal};
 
 /// Returns the byline, such as "Lösung (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 pub fn byline(language: Language, data: &ShowData) -> String {
@@ -55,20 +55,21 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
 
 /// Returns the warnings to show for an entry, such as a recall.
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
-    let withdrawn = (data.entry.freshness == Freshness::Withdrawn).then(|| {
-        language.say(if data.entry.recalled {
+    let mut warnings = Vec::new();
+    if data.entry.freshness == Freshness::Withdrawn {
+        let key = if data.entry.recalled {
             "show-recalled"
         } else {
             "show-withdrawn"
-        })
-    });
-    let altered = is_altered(data).then(|| language.say("show-altered"));
-    withdrawn
-        .into_iter()
-        .chain(super::recalls::beside_entry(language, data).map(|(text, _)| text))
-        .chain(age_warnings(language, &data.entry))
-        .chain(altered)
-        .collect()
+        };
+        warnings.push(language.say(key));
+    }
+    warnings.extend(super::recalls::beside_entry(language, data).map(|(text, _)| text));
+    warnings.extend(age_warnings(language, &data.entry));
+    if is_altered(data) {
+        warnings.push(language.say("show-altered"));
+    }
+    warnings
 }
 
 /// Returns warnings if the entry is old or expired, or if its publisher is inactive.
@@ -127,11 +128,13 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
         ));
     }
     facts.extend(fields::fields_of_use(language, &data.body));
+
     facts.extend(usage_and_costs(language, data));
     facts.extend(sourcing::facts(language, data, items));
     facts.extend(results(language, data, Some(items)));
     facts.extend(sourcing::notes(language, data, items, usize::MAX));
     facts.extend(solution::tasks(language, data, items));
+
     facts.extend(relative_size(language, data));
     if !data.similar_list.is_empty() {
         let names = data
@@ -149,42 +152,48 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
 
 /// Appends a count such as "1/3" to the heading of a truncated list.
 fn append_count_to_headings(facts: &mut [Fact], shown: usize, omitted: usize) {
-    for fact in facts.iter_mut().filter(|_| omitted > 0) {
+    if omitted == 0 {
+        return;
+    }
+    for fact in facts {
         fact.name.push_str(&format!(" {shown}/{}", shown + omitted));
     }
 }
 
 /// Returns the people to contact about an entry.
 pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
-    let adopter = data.closest_adopter().and_then(|adopter| {
+    let ask = |key: &str, owner: &Publisher, contact: &ContactInfo| {
+        let args = args!["name" => &owner.name, "office" => labels::format_contact(contact)];
+        language.text(key, &args)
+    };
+
+    let mut texts = Vec::new();
+    if let Some(adopter) = data.closest_adopter()
+        && let Some(contact) = &adopter.contact
+    {
         let key = if adopter.distance.is_some() {
             "ask-closest"
         } else {
             "ask-adopter"
         };
-        Some((key, &adopter.publisher, adopter.contact.as_ref()?))
-    });
-    let key = if adopter.is_some() {
-        "ask-publisher"
-    } else {
-        "ask-office"
-    };
-    let publisher = data
-        .contact
-        .as_ref()
-        .map(|contact| (key, &data.entry.publisher, contact));
-    adopter
+        texts.push(ask(key, &adopter.publisher, contact));
+    }
+    if let Some(contact) = &data.contact {
+        let key = if texts.is_empty() {
+            "ask-office"
+        } else {
+            "ask-publisher"
+        };
+        texts.push(ask(key, &data.entry.publisher, contact));
+    }
+    if let Some(mirror) = &data.entry.mirror
+        && let Some(url) = &mirror.repository
+    {
+        texts.push(language.text("ask-maker", &args!["url" => url]));
+    }
+
+    texts
         .into_iter()
-        .chain(publisher)
-        .map(|(key, owner, contact)| {
-            language.text(
-                key,
-                &args!["name" => &owner.name, "office" => labels::format_contact(contact)],
-            )
-        })
-        .chain(data.entry.mirror.iter().filter_map(|mirror| {
-            Some(language.text("ask-maker", &args!["url" => mirror.repository.as_ref()?]))
-        }))
         .map(|text| Fact::new(language, "heading-contact", text))
         .collect()
 }
@@ -199,11 +208,12 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     facts.extend(sourcing::facts(language, data, usize::MAX));
     facts.extend(results(language, data, None));
     facts.extend(contacts(language, data));
-    facts.extend(
-        data.contact
-            .iter()
-            .filter_map(|contact| Some(fact("heading-contact", line(contact.url.as_ref()?)))),
-    );
+    if let Some(contact) = &data.contact
+        && let Some(url) = &contact.url
+    {
+        facts.push(fact("heading-contact", line(url)));
+    }
+
     facts.extend(solution::tasks(language, data, usize::MAX));
     facts.extend(fields::all(language, &entry.kind, &fields::body(data)));
     if let Some(mirror) = &entry.mirror {
@@ -221,8 +231,10 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
         let label = labels::link(language, link);
         facts.push(fact("show-link", format!("{} ({label})", line(&link.url))));
     }
-    facts
-        .extend((!entry.is_product()).then(|| fact("show-signed", signature_text(language, data))));
+    if !entry.is_product() {
+        facts.push(fact("show-signed", signature_text(language, data)));
+    }
+
     facts.retain(|fact| !fact.text.is_empty());
     facts
 }
@@ -239,14 +251,15 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     if !data.entry.is_adoptable() && data.entry.adopters == AdoptionCounts::default() {
         return Vec::new();
     }
-    let mut running = Vec::from_iter(
-        data.adopters_list
-            .iter()
-            .filter(|it| it.stage == Stage::Operation),
-    );
+
     let mut counties = std::collections::BTreeSet::new();
-    running.retain(|adopter| counties.insert(adopter.publisher.voice()));
-    let names = Vec::from_iter(running.iter().map(|adopter| adopter.publisher.name.clone()));
+    let mut names = Vec::new();
+    for adopter in &data.adopters_list {
+        if adopter.stage == Stage::Operation && counties.insert(adopter.publisher.voice()) {
+            names.push(adopter.publisher.name.clone());
+        }
+    }
+
     let mut lines = costs::summary(language, &data.costs, &data.entry.publisher.name);
     if lines.is_empty() {
         lines.push(language.say(if data.body.contains_key("uses") {
@@ -257,6 +270,7 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     } else if !data.costs.is_free {
         lines.push(language.say("cost-basis"));
     }
+
     let mut facts = vec![Fact::new(
         language,
         "heading-use",
@@ -275,11 +289,17 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
     let in_full = max.is_none();
     let fact = |text| Fact::new(language, "heading-results", text);
     let (notes, further) = data.findings();
-    let mut facts = Vec::new();
+    let mut shown: Vec<_> = notes
+        .iter()
+        .copied()
+        .take(max.unwrap_or(usize::MAX))
+        .collect();
+    if in_full {
+        shown.extend(further);
+    }
 
-    let further = further.into_iter().filter(|_| in_full);
-    let first = notes.iter().copied().take(max.unwrap_or(usize::MAX));
-    for note in first.chain(further) {
+    let mut facts = Vec::new();
+    for note in shown {
         facts.push(Fact {
             see: in_full.then(|| note.reference.clone()),
             ..fact(findings::finding(language, note, usize::MAX))
@@ -289,10 +309,13 @@ fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact>
             facts.extend(findings::omitted(language, note).map(fact));
         }
     }
+
     // A single report must not hide the experience of the adopters.
     if notes.len() < 2 && !in_full {
         let voice = notes.first().map(|note| note.publisher.voice());
-        let mut others = (data.all_adopters()).filter(|it| Some(it.publisher.voice()) != voice);
+        let mut others = data
+            .all_adopters()
+            .filter(|adopter| Some(adopter.publisher.voice()) != voice);
         facts.extend(others.find_map(|adopter| {
             let lessons = quoted(language, adopter.experience.as_ref()?, usize::MAX);
             Some(fact(format!(

@@ -22,7 +22,10 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
     for field in fields_of(kind) {
         let is_elsewhere =
             elsewhere.contains(&field.name) || matches!(field.name, "state" | "files" | "manifest");
-        let texts = match (field.shape, body.get(field.name).filter(|_| !is_elsewhere)) {
+        if is_elsewhere {
+            continue;
+        }
+        let texts = match (field.shape, body.get(field.name)) {
             (_, None) => continue,
             (Shape::List { element: of, .. }, Some(Value::Array(items)))
                 if may_contain_commas(of) =>
@@ -171,7 +174,6 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
                 || terminal::line(key),
                 |county| format!("{} ({key})", county.name()),
             ),
-
         (Shape::Euro, Value::Number(cents)) => cents
             .as_u64()
             .map_or_else(|| cents.to_string(), |cents| labels::euros(language, cents)),
@@ -179,14 +181,11 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             date(Some(raw)).map_or_else(|| text(Some(raw)), |parsed| day(language, parsed))
         }
         (Shape::Bool, Value::Bool(flag)) => language.say(if *flag { "yes" } else { "no" }),
-
         (Shape::Uint { .. }, Value::Number(number)) => number
             .as_u64()
             .map_or_else(|| number.to_string(), |number| integer(language, number)),
         (Shape::Ref(_), Value::Object(_)) => reference(raw),
-
         (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
-
         (_, Value::String(tag)) if name == "languages" => {
             language.text("language-name", &args!["tag" => tag])
         }
@@ -242,6 +241,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
             format!("{main} ({note})")
         }
     };
+
     match name {
         "period" => labels::period(language, date(map.get("from")), date(map.get("until"))),
         "maintenance" if map.contains_key("by") => annotated(

@@ -14,10 +14,17 @@ pub fn finding(language: Language, report: &ReportInfo, max: usize) -> String {
     } else {
         "origin-by"
     };
-    let source = [
-        Some(language.text(key, &args!["kind" => report.report_type.label(language.tag()), "name" => &report.publisher.name])),
-        report.recommendation.as_ref().map(|value| labels::inline(&RECOMMENDATION, language, value)),
-    ];
+    let kind = report.report_type.label(language.tag());
+    let origin = language.text(
+        key,
+        &args!["kind" => kind, "name" => &report.publisher.name],
+    );
+    let recommendation = report
+        .recommendation
+        .as_ref()
+        .map(|value| labels::inline(&RECOMMENDATION, language, value));
+    let source = [Some(origin), recommendation];
+
     let text = quoted(language, report.text.as_ref().unwrap_or(&report.title), max);
     format!("{}: {text}", join_nonempty(source, ", "))
 }

@@ -17,6 +17,7 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
         "issued" => utc_day(language, head.issued),
         "seen" => utc_day(language, head.seen),
     ];
+
     let list = |key, slugs: &[String], count: u64| {
         let more = count.saturating_sub(slugs.len() as u64);
         language.text(key, &args!["slugs" => slugs.join(", "), "more" => more])
@@ -30,6 +31,7 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
             slug.clone()
         }
     };
+
     let changed: Vec<String> = head.changed.iter().map(marked).collect();
     let mut lines = vec![match (head.merged, head.changed_count) {
         (false, 0) => language.say("foreign-unmerged"),
@@ -50,6 +52,7 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
         };
         lines.push(list(key, &head.lost, head.lost_count));
     }
+
     (language.text("foreign-title", &title), lines)
 }
 

@@ -75,6 +75,7 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
         Freshness::Expired => Some(language.say("freshness-expired")),
         Freshness::Withdrawn => Some(language.say("freshness-withdrawn")),
     };
+
     let silence = entry
         .silent_since
         .map(|since| dated("freshness-silent", since));
@@ -83,17 +84,18 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
 
 /// Looks up a publisher in the official list of counties.
 pub fn county_of(publisher: &Publisher) -> Option<&'static County> {
-    let ags = publisher
-        .ags
-        .as_ref()
-        .filter(|_| publisher.kind == PublisherKind::County)?;
-    county::by_ags(ags.parse().ok()?)
+    if publisher.kind != PublisherKind::County {
+        return None;
+    }
+    county::by_ags(publisher.ags.as_ref()?.parse().ok()?)
 }
 
 /// Returns the full name, such as "Landkreis Uelzen".
 pub fn full_name(publisher: &Publisher) -> String {
-    let county = county_of(publisher).filter(|_| !publisher.disputed);
-    county.map_or_else(|| line(&publisher.name), County::full_name)
+    match county_of(publisher) {
+        Some(county) if !publisher.disputed => county.full_name(),
+        _ => line(&publisher.name),
+    }
 }
 
 /// Returns the publisher's name and its AGS.
@@ -139,7 +141,9 @@ pub fn tasks(language: Language, entry: &Entry) -> String {
 
 /// Returns the label of a link, falling back to its relation type.
 pub fn link(language: Language, link: &Link) -> String {
-    (link.label.as_ref()).map_or_else(|| term(&REL, language, &link.rel), line)
+    link.label
+        .as_ref()
+        .map_or_else(|| term(&REL, language, &link.rel), line)
 }
 
 /// Returns a label that names the source of a mirrored entry, or an empty string for other entries.

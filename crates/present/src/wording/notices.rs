@@ -22,11 +22,15 @@ const QUOTE_CHARS_MAX: usize = 1_200;
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
     notice.unwrap_or_else(|| {
+        let name = item
+            .publisher
+            .as_ref()
+            .map(|publisher| line(&publisher.name));
         let values = args![
             "about" => about,
-            "name" => item.publisher.as_ref().map(|it| line(&it.name)).unwrap_or_default(),
+            "name" => name.unwrap_or_default(),
             "stage" => item.stage.map_or("", Stage::value),
-        "title" => entry_name(language, item.title.as_ref(), &item.reference),
+            "title" => entry_name(language, item.title.as_ref(), &item.reference),
         ];
         language.text(&format!("web-news-text-{}", item.what.name()), &values)
     })
@@ -41,6 +45,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if item.what == InboxKind::ContractEnding {
         return Some(contract(language, item));
     }
+
     if let (Some(successor), Some(publisher)) = (&item.successor, &item.publisher) {
         let values = args![
             "name" => &publisher.name,
@@ -59,6 +64,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
             args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
         return Some(language.text("notice-erased", &values));
     }
+
     let is_one_sentence = matches!(
         item.what,
         InboxKind::PublisherReturned | InboxKind::Continued | InboxKind::NewIdentity
@@ -66,6 +72,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if !is_one_sentence && !item.what.is_loss_of_support() {
         return None;
     }
+
     let name = item
         .publisher
         .as_ref()
@@ -81,9 +88,12 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if is_one_sentence {
         return Some(sentence);
     }
+
     let listed = item.other_users.iter().take(ADDRESSES_MAX);
     let mut mailboxes: Vec<String> = listed.map(line).collect();
-    mailboxes.extend((item.other_users.len() > ADDRESSES_MAX).then(|| "…".to_owned()));
+    if item.other_users.len() > ADDRESSES_MAX {
+        mailboxes.push("…".to_owned());
+    }
     let users = if mailboxes.is_empty() {
         language.say("other-users-none")
     } else {
@@ -94,63 +104,68 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
 
 /// Says when a contract ends, and what other counties state about its subject.
 fn contract(language: Language, item: &InboxItem) -> String {
-    let until = item.reason.as_deref().and_then(|it| it.parse::<Day>().ok());
-    let values = args!["entry" => entry_name(language, item.title.as_ref(), &item.reference), "day" => until.map(|it| day(language, it)).unwrap_or_default()];
+    let until = item
+        .reason
+        .as_deref()
+        .and_then(|text| text.parse::<Day>().ok());
+    let values = args![
+        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
+        "day" => until.map(|until| day(language, until)).unwrap_or_default(),
+    ];
     let mut sentences = vec![language.text("notice-contract_ending", &values)];
+
     if let Some(notice) = &item.contract {
-        let lists = [
-            (
-                "notice-contract-price",
-                Vec::from_iter(
-                    notice
-                        .year
-                        .iter()
-                        .map(|it| costs::price(language, "cost-year", it)),
-                ),
-            ),
-            (
-                "notice-contract-alternatives",
-                notice
-                    .alternatives
-                    .iter()
-                    .map(|it| solution::known(language, it))
-                    .collect(),
-            ),
-            (
-                "notice-contract-others",
-                notice
-                    .also_ending
-                    .iter()
-                    .map(|(name, until)| format!("{} ({})", line(name), day(language, *until)))
-                    .collect(),
-            ),
-        ];
-        let stated = lists.into_iter().filter(|(_, list)| !list.is_empty());
-        sentences.extend(
-            stated.map(|(key, list)| language.text(key, &args!["list" => list.join("; ")])),
-        );
+        let mut add = |key: &str, list: Vec<String>| {
+            if !list.is_empty() {
+                sentences.push(language.text(key, &args!["list" => list.join("; ")]));
+            }
+        };
+
+        let price = notice
+            .year
+            .iter()
+            .map(|price| costs::price(language, "cost-year", price));
+        add("notice-contract-price", price.collect());
+
+        let alternatives = notice
+            .alternatives
+            .iter()
+            .map(|alternative| solution::known(language, alternative));
+        add("notice-contract-alternatives", alternatives.collect());
+
+        let others = notice
+            .also_ending
+            .iter()
+            .map(|(name, until)| format!("{} ({})", line(name), day(language, *until)));
+        add("notice-contract-others", others.collect());
     }
     sentences.join(" ")
 }
 
 /// Says how many further messages from the same county are hidden, if any.
 pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
-    let publisher = item.publisher.as_ref().filter(|_| item.more > 0)?;
+    if item.more == 0 {
+        return None;
+    }
+    let publisher = item.publisher.as_ref()?;
     let args = args!["count" => item.more, "name" => &publisher.name];
     Some(language.text("inbox-held-back", &args))
 }
 
 pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
     let entry = &hit.entry;
-    let is_adopted = entry.adopters != AdoptionCounts::default();
-    let badges = [
-        (entry.freshness != Freshness::Current || entry.recalled)
-            .then(|| labels::freshness(language, entry)),
-        unsupported_badge(language, hit),
-        (entry.state == Some(State::Planned)).then(|| language.say("badge-unfinished")),
-        is_adopted.then(|| adopters::usage_summary(language, entry.adopters, &[])),
-    ];
-    badges.into_iter().flatten()
+    let mut badges = Vec::new();
+    if entry.freshness != Freshness::Current || entry.recalled {
+        badges.push(labels::freshness(language, entry));
+    }
+    badges.extend(unsupported_badge(language, hit));
+    if entry.state == Some(State::Planned) {
+        badges.push(language.say("badge-unfinished"));
+    }
+    if entry.adopters != AdoptionCounts::default() {
+        badges.push(adopters::usage_summary(language, entry.adopters, &[]));
+    }
+    badges.into_iter()
 }
 
 /// Returns the badge for an entry that is recalled, discontinued or out of date.
@@ -166,7 +181,9 @@ pub fn unsupported_badge(language: Language, hit: &SearchHit) -> Option<String> 
     if hit.entry.state == Some(State::Discontinued) {
         return Some(language.say("inbox-what-discontinued"));
     }
-    (hit.usage.maintenance_ended).then(|| language.say("inbox-what-maintenance_ended"))
+    hit.usage
+        .maintenance_ended
+        .then(|| language.say("inbox-what-maintenance_ended"))
 }
 
 /// Returns why an adopted entry is no longer offered.

@@ -30,15 +30,20 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
 /// Omits a notice that would only repeat that the entry is withdrawn.
 pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
     let is_repeated = data.entry.freshness == Freshness::Withdrawn
-        && data.recalls.first().is_some_and(|it| it.reason.is_none());
-    of_entry(language, data).skip(usize::from(is_repeated))
+        && data
+            .recalls
+            .first()
+            .is_some_and(|recall| recall.reason.is_none());
+    let skipped = if is_repeated { 1 } else { 0 };
+    of_entry(language, data).skip(skipped)
 }
 
 /// Appends "(recalled)" to the name of a solution if it is recalled.
 pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
-    match is_recalled {
-        true => language.text("office-recalled", &args!["name" => name]),
-        false => name,
+    if is_recalled {
+        language.text("office-recalled", &args!["name" => name])
+    } else {
+        name
     }
 }
 
@@ -59,6 +64,7 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     if item.what == InboxKind::FilesChanged {
         return Some(language.text("notice-files_changed", &values));
     }
+
     let recall = item.recall.as_ref()?;
     let key = match item.what {
         InboxKind::RecallOther => Some("recall-other"),
@@ -73,9 +79,13 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
 
 /// Formats the release notes of a message about a new version.
 pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
+    let name = item
+        .publisher
+        .as_ref()
+        .map(|publisher| line(&publisher.name));
     let values = args![
         "entry" => entry_name(language, item.title.as_ref(), &item.reference),
-        "name" => item.publisher.as_ref().map(|it| line(&it.name)).unwrap_or_default(),
+        "name" => name.unwrap_or_default(),
         "version" => item.version_after.as_ref().map(line).unwrap_or_default(),
         "notes" => quoted(language, item.release_notes.as_ref()?, NOTES_CHARS_MAX),
     ];
@@ -101,11 +111,11 @@ fn describe(language: Language, recall: &RecallInfo, entry: &str) -> String {
         |reason| quoted(language, reason, REASON_CHARS_MAX),
     );
     let values = args![
-            "entry" => entry,
-            "name" => &recall.by,
-            "versions" => versions(language, recall),
-            "day" => day(language, recall.day),
-            "reason" => reason,
+        "entry" => entry,
+        "name" => &recall.by,
+        "versions" => versions(language, recall),
+        "day" => day(language, recall.day),
+        "reason" => reason,
     ];
     language.text("recall-text", &values)
 }

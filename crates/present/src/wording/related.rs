@@ -10,15 +10,14 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
     data.similar_list
         .iter()
         .map(|county| {
-            let parts = [
-                Some(line(&county.publisher.name)),
-                county
-                    .size
-                    .map(|relative| format!("({})", size(language, relative))),
-                (!county.adopted.is_empty()).then(|| {
-                    language.text("similar-uses", &args!["refs" => county.adopted.join(", ")])
-                }),
-            ];
+            let mut parts = vec![line(&county.publisher.name)];
+            if let Some(relative) = county.size {
+                parts.push(format!("({})", size(language, relative)));
+            }
+            if !county.adopted.is_empty() {
+                let args = args!["refs" => county.adopted.join(", ")];
+                parts.push(language.text("similar-uses", &args));
+            }
             Fact::new(language, "heading-similar", join_nonempty(parts, " "))
         })
         .collect()

@@ -125,6 +125,7 @@ pub(super) fn attributed<'a>(
             None => groups.push((text, vec![line(name)])),
         }
     }
+
     groups.sort_by_key(|(_, names)| std::cmp::Reverse(names.len()));
     let facts = groups.into_iter().map(|(text, mut names)| {
         names.dedup();
@@ -138,11 +139,12 @@ pub(super) fn attributed<'a>(
 /// other products.
 pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let listed = |heading: &'static str| {
-        move |it: &KnownSolution| {
-            Fact::new(language, heading, known(language, it)).see(&it.reference)
+        move |solution: &KnownSolution| {
+            Fact::new(language, heading, known(language, solution)).see(&solution.reference)
         }
     };
     let names = |names: &[UntrustedText]| format_list(language, names.iter().map(line), NAMES_MAX);
+
     let mut facts = Vec::new();
     for task in &data.tasks_list {
         let mut label = labels::task(language, &task.id);
@@ -156,6 +158,7 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
             see: kreisnetz_entries::task::by_id(&task.id).map(|_| task.id.clone()),
             ..Fact::new(language, "heading-task", label)
         });
+
         facts.extend(
             task.solutions
                 .iter()
@@ -170,6 +173,7 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
             ));
         }
     }
+
     facts.extend(
         data.same_vendor
             .iter()

@@ -15,20 +15,23 @@ const ANSWER_CHARS_MAX: usize = 1_200;
 
 /// Describes how to obtain a solution. Lists up to `max` related entries under each heading.
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
-    let contracts = || {
-        (data.adopters_list.iter())
-            .filter(|adopter| adopter.stage.is_in_use())
-            .map(|adopter| (&adopter.contract, &adopter.publisher.name))
-    };
     let fact = |key, text| Fact::new(language, key, text);
-    let procedures =
-        contracts().filter_map(|(contract, name)| Some((procurement(language, contract)?, name)));
+    let mut facts = Vec::new();
+
+    let procedures = data
+        .adopters_list
+        .iter()
+        .filter(|adopter| adopter.stage.is_in_use())
+        .filter_map(|adopter| {
+            let procedure = procurement(language, &adopter.contract)?;
+            Some((procedure, &adopter.publisher.name))
+        });
     let procedures = super::solution::attributed(language, "heading-procurement", procedures);
-    let mut facts = vec![fact(
-        "heading-procurement",
-        join_nonempty(procedures.into_iter().map(|it| it.text), "; "),
-    )];
-    facts.retain(|fact| !fact.text.is_empty());
+    let procedures = join_nonempty(procedures.into_iter().map(|fact| fact.text), "; ");
+    if !procedures.is_empty() {
+        facts.push(fact("heading-procurement", procedures));
+    }
+
     let heading = |item: &Related| match (data.entry.kind.parse(), item.kind.parse()) {
         (Ok(Kind::Programme), _) => "heading-funded",
         (Ok(Kind::Request), _) => "heading-answers",
@@ -53,10 +56,10 @@ pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
 
 /// Returns up to `max` notes from current adopters, each cut to `chars_max` characters.
 pub fn notes(language: Language, data: &ShowData, max: usize, chars_max: usize) -> Vec<Fact> {
-    let notes = data.adopters_list.iter().filter_map(|it| {
+    let notes = data.adopters_list.iter().filter_map(|adopter| {
         Some((
-            quoted(language, it.note.as_ref()?, chars_max),
-            &it.publisher.name,
+            quoted(language, adopter.note.as_ref()?, chars_max),
+            &adopter.publisher.name,
         ))
     });
     limited(
@@ -75,6 +78,7 @@ fn related(language: Language, item: &Related) -> String {
             quoted(language, text, ANSWER_CHARS_MAX)
         );
     }
+
     let roles = item
         .roles
         .iter()
@@ -93,8 +97,9 @@ fn related(language: Language, item: &Related) -> String {
         }),
         item.licence
             .as_ref()
-            .map(|it| labels::licence(language, it.as_untrusted())),
+            .map(|licence| labels::licence(language, licence.as_untrusted())),
     ];
+
     format!(
         "{} ({})",
         line(&item.title),
@@ -111,10 +116,13 @@ pub fn procurement(language: Language, contract: &Contract) -> Option<String> {
 /// Describes one contract, for example "Dienstleister: Dataport, Rahmenvertrag, Vertrag bis …".
 pub fn contract(language: Language, contract: &Contract) -> String {
     let parts = [
-        (contract.provider.as_ref())
+        contract
+            .provider
+            .as_ref()
             .map(|name| language.text("sourcing-provider", &args!["name" => name])),
         procurement(language, contract),
-        (contract.contract_until)
+        contract
+            .contract_until
             .map(|last| language.text("sourcing-until", &args!["day" => day(language, last)])),
     ];
     join_nonempty(parts, ", ")

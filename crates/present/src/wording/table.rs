@@ -8,7 +8,7 @@ pub fn field(language: Language, name: &str) -> String {
     if !["yearly", "once", "monthly"].contains(&period) {
         return language.text("table-field", &args!["field" => name]);
     }
-    let has = |word| name.split('-').any(|it| it == word).to_string();
+    let has = |word| name.split('-').any(|part| part == word).to_string();
     language.text(
         "table-cost-field",
         &args!["period" => period, "thousands" => has("thousands"), "net" => has("net")],

@@ -49,8 +49,8 @@ pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String
 }
 
 /// Formats the vendor of a product or the publisher of an entry, and any warning about it.
-pub fn origin(language: Language, it: &TaskSolution) -> String {
-    let entry = &it.entry;
+pub fn origin(language: Language, solution: &TaskSolution) -> String {
+    let entry = &solution.entry;
     let maker = match entry.product {
         Some(_) => solution::vendor(language, entry),
         None => language.text("task-made-by", &args!["name" => &entry.publisher.name]),
@@ -62,19 +62,22 @@ pub fn origin(language: Language, it: &TaskSolution) -> String {
 }
 
 /// Formats the price of a solution, or returns an empty string.
-pub fn price(language: Language, it: &TaskSolution) -> String {
-    costs::summary(language, &it.costs, &it.entry.publisher.name).join("; ")
+pub fn price(language: Language, solution: &TaskSolution) -> String {
+    costs::summary(language, &solution.costs, &solution.entry.publisher.name).join("; ")
 }
 
 /// Formats the median, if there is one. Single figures stand beside their counties.
-pub fn median(language: Language, it: &TaskSolution) -> String {
-    let prices = [("cost-year", &it.costs.year), ("cost-once", &it.costs.once)];
+pub fn median(language: Language, solution: &TaskSolution) -> String {
+    let prices = [
+        ("cost-year", &solution.costs.year),
+        ("cost-once", &solution.costs.once),
+    ];
     join_nonempty(
         prices.map(|(key, price)| {
             Some(costs::price(
                 language,
                 key,
-                price.as_ref().filter(|it| it.median().is_some())?,
+                price.as_ref().filter(|price| price.median().is_some())?,
             ))
         }),
         "; ",
@@ -82,14 +85,10 @@ pub fn median(language: Language, it: &TaskSolution) -> String {
 }
 
 /// Names the first users, as in "genutzt von Uelzen und Coesfeld".
-pub fn used_by(language: Language, it: &TaskSolution) -> String {
-    let names = Vec::from_iter(
-        it.users
-            .iter()
-            .take(NAMES_MAX)
-            .map(|user| line(&user.publisher.name)),
-    );
-    let more = (it.users.len() - names.len()) as u64 + it.more_users;
+pub fn used_by(language: Language, solution: &TaskSolution) -> String {
+    let users = solution.users.iter().take(NAMES_MAX);
+    let names: Vec<String> = users.map(|user| line(&user.publisher.name)).collect();
+    let more = (solution.users.len() - names.len()) as u64 + solution.more_users;
     match more {
         0 => language.text(
             "solution-used-by",
@@ -120,24 +119,22 @@ pub fn user_note(language: Language, user: &Adopter) -> String {
 
 /// Describes a user in one line, with its price, provider and contact.
 pub fn user(language: Language, user: &Adopter) -> String {
-    let note = Some(user_note(language, user)).filter(|it| !it.is_empty());
-    let name = join_nonempty(
-        [
-            Some(line(&user.publisher.name)),
-            note.map(|it| format!("({it})")),
-        ],
-        " ",
-    );
+    let mut name = line(&user.publisher.name);
+    let note = user_note(language, user);
+    if !note.is_empty() {
+        name = join_nonempty([name, format!("({note})")], " ");
+    }
+
     let parts = [
         Some(costs::stated(language, &user.costs)),
         user.contract
             .provider
             .as_ref()
             .map(|name| language.text("sourcing-provider", &args!["name" => name])),
-        user.contact.as_ref().map(|it| {
+        user.contact.as_ref().map(|contact| {
             language.text(
                 "task-contact",
-                &args!["contact" => labels::format_contact(it)],
+                &args!["contact" => labels::format_contact(contact)],
             )
         }),
     ];
@@ -146,10 +143,12 @@ pub fn user(language: Language, user: &Adopter) -> String {
 
 /// Says which counties are compared, or why there is nothing to compare.
 pub fn comparison(language: Language, data: &TasksData) -> Option<String> {
-    let key = match data.is_similar {
-        _ if data.peers.is_empty() => "like-nobody",
-        true => "like-similar",
-        false => "like-closest",
+    let key = if data.peers.is_empty() {
+        "like-nobody"
+    } else if data.is_similar {
+        "like-similar"
+    } else {
+        "like-closest"
     };
     let names = format_list(language, data.peers.iter().map(line), usize::MAX);
     Some(language.text(

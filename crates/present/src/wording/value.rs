@@ -17,7 +17,6 @@ pub(super) fn text(language: Language, value: &FactValue) -> String {
         FactValue::Counties(count) => language.text("compared-counties", &args!["count" => *count]),
         FactValue::Day(date) => day(language, *date),
         FactValue::Time(at) => utc_day(language, *at),
-
         FactValue::Term(VocabularyTerm {
             vocabulary: name,
             term,
@@ -33,7 +32,6 @@ pub(super) fn text(language: Language, value: &FactValue) -> String {
         FactValue::Price(price) => costs::price(language, "cost-plain", price),
         FactValue::Costs(stated) => costs::stated(language, stated),
         FactValue::Adoptions(counts) => adopters::usage_summary(language, *counts, &[]),
-
         FactValue::List(items) => {
             join_nonempty(items.iter().map(|item| text(language, item)), ", ")
         }

@@ -28,7 +28,10 @@ impl<'a> NameResolver<'a> {
             membership,
         };
         let chains = files.iter().copied().chain([&*membership.charter]);
-        for trustee in chains.flat_map(Chain::versions).flat_map(|it| &it.trustees) {
+        for trustee in chains
+            .flat_map(Chain::versions)
+            .flat_map(|charter| &charter.trustees)
+        {
             names.add(&trustee.identity);
         }
         names
@@ -85,6 +88,7 @@ impl<'a> NameResolver<'a> {
         let parties = |ids: &BTreeSet<PublisherId>| ids.iter().map(|id| self.party(*id)).collect();
         let mut trustees: Vec<&Trustee> = chain.trustees.iter().collect();
         trustees.sort_by_key(|trustee| trustee.ags());
+
         CharterData {
             dry_run: false,
             file: None,
@@ -92,7 +96,8 @@ impl<'a> NameResolver<'a> {
             name: chain.name.clone(),
             version: chain.number(),
             check_digits: chain.check_digits().to_string(),
-            trustees: (trustees.into_iter())
+            trustees: trustees
+                .into_iter()
                 .map(|trustee| CharterTrustee {
                     party: self.party(trustee.publisher()),
                     addresses: trustee.addresses.clone(),
@@ -100,13 +105,17 @@ impl<'a> NameResolver<'a> {
                 .collect(),
             further_members: parties(&(&chain.further_members - &chain.blocked)),
             blocked: parties(&chain.blocked),
-            blocked_entries: (chain.blocked_entries.iter())
+            blocked_entries: chain
+                .blocked_entries
+                .iter()
                 .map(|(id, slug)| CharterEntry {
                     party: self.party(*id),
                     slug: slug.to_string(),
                 })
                 .collect(),
-            predecessors: (chain.approvals().iter())
+            predecessors: chain
+                .approvals()
+                .iter()
                 .map(|approval| self.predecessor(approval, chain))
                 .collect(),
             rival: chain.rival().map(version),
@@ -153,21 +162,27 @@ impl<'a> NameResolver<'a> {
                 value: Some(after.name.clone()),
             });
         }
+
         for ([added, removed], items) in LISTS {
-            let (old, new) = (items(before), items(after));
+            let old = items(before);
+            let new = items(after);
             let removed = old.difference(&new).map(|item| (removed, item));
-            for (kind, (id, value)) in removed.chain(new.difference(&old).map(|it| (added, it))) {
+            let added = new.difference(&old).map(|item| (added, item));
+            for (kind, (id, value)) in removed.chain(added) {
                 // Omit changes that follow automatically from adding or removing the trustee.
                 let is_implied = match kind {
                     "start_added" => after.trustee(id).is_some(),
                     "address_removed" => after.trustee(id).is_none(),
                     _ => false,
                 };
-                changes.extend((!is_implied).then(|| CharterChange {
+                if is_implied {
+                    continue;
+                }
+                changes.push(CharterChange {
                     kind: kind.to_owned(),
                     party: Some(self.party(*id)),
                     value: value.clone(),
-                }));
+                });
             }
         }
         changes
@@ -191,7 +206,7 @@ const LISTS: [([&str; 2], ListItemsFn); 5] = [
         terms
             .trustees
             .iter()
-            .map(|it| (it.publisher(), None))
+            .map(|trustee| (trustee.publisher(), None))
             .collect()
     }),
     (["start_added", "start_dropped"], |terms| {
@@ -200,10 +215,11 @@ const LISTS: [([&str; 2], ListItemsFn); 5] = [
     (["address_added", "address_removed"], |terms| {
         let trustees = terms.trustees.iter();
         trustees
-            .flat_map(|it| {
-                it.addresses
+            .flat_map(|trustee| {
+                trustee
+                    .addresses
                     .iter()
-                    .map(|at| (it.publisher(), Some(at.clone())))
+                    .map(|at| (trustee.publisher(), Some(at.clone())))
             })
             .collect()
     }),

@@ -34,12 +34,12 @@ pub(crate) fn scopes(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'
                     let Some(raw) = reader.raw(&item) else {
                         continue;
                     };
-                    let known = publiccode::scope(raw).map(|known| known.term.value.to_owned());
-                    if known.is_none() {
+                    if let Some(known) = publiccode::scope(raw) {
+                        draft.software.scopes.push(known.term.value.to_owned());
+                    } else {
                         let value = reader.display(raw);
                         reader.note(&item, slug::SCOPE_UNKNOWN, &[("value", value)]);
                     }
-                    draft.software.scopes.extend(known);
                 }
                 dedup(&mut draft.software.scopes);
             }
@@ -69,6 +69,7 @@ pub(crate) fn organisation(
             reader.report_unknown(key, &["uri", "name"]);
         }
     }
+
     let Some((entry, raw)) = uri
         .or(legacy)
         .and_then(|entry| reader.raw(entry).map(|raw| (entry, raw)))
@@ -81,6 +82,7 @@ pub(crate) fn organisation(
         );
         return OrganisationMatch::Unknown;
     };
+
     let Some(ags) = &context.ags else {
         return OrganisationMatch::Unknown;
     };
@@ -88,6 +90,7 @@ pub(crate) fn organisation(
         reader.note(entry, slug::ORGANISATION_AGREES, &[]);
         return OrganisationMatch::Match;
     }
+
     let value = reader.display(raw);
     reader.warn(
         entry,

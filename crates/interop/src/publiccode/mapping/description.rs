@@ -34,23 +34,28 @@ const KEYS: &[&str] = &[
 /// Imports the descriptions in all supported languages.
 pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>, origin: &Origin) {
     let sections = reader.section(entry);
-    let mut features = BTreeMap::new();
     let mut languages = select_sections(reader, &sections);
     if origin.is_mirrored() && !languages.values().any(has_description) {
-        let mut described = sections.iter().filter(|section| has_description(section));
-        languages.extend(
-            described
-                .find_map(|section| Some((Language::mirrored(section.name)?, section.clone()))),
-        );
+        let fallback = sections
+            .iter()
+            .filter(|section| has_description(section))
+            .find_map(|section| Some((Language::mirrored(section.name)?, section)));
+        if let Some((language, section)) = fallback {
+            languages.insert(language, section.clone());
+        }
     }
+
+    let mut features = BTreeMap::new();
     for (language, section) in languages {
         let list = read_language(reader, draft, &section, language, origin);
         if !list.is_empty() {
             features.insert(language, list);
         }
     }
+
     draft.features = pair_features(reader, entry, features);
     reader.limit(entry, &mut draft.features, FEATURES_MAX);
+
     let has_features = sections.iter().any(|section| {
         section
             .node
@@ -86,7 +91,7 @@ fn select_sections<'n>(
             Tag::Known(language, exact) => {
                 let better = chosen
                     .get(&language)
-                    .is_none_or(|(existing, _)| exact && !existing);
+                    .is_none_or(|(was_exact, _)| exact && !was_exact);
                 let dropped = if better {
                     chosen
                         .insert(language, (exact, section.clone()))
@@ -127,6 +132,7 @@ fn select_sections<'n>(
             }
         }
     }
+
     chosen
         .into_iter()
         .map(|(language, (_, section))| (language, section))
@@ -147,6 +153,7 @@ fn read_language(
         reader.warn_value(section, slug::PLACEHOLDER, text);
         return features;
     }
+
     for key in reader.section(section) {
         match key.name {
             "localisedName" => {
@@ -163,14 +170,16 @@ fn read_language(
             "genericName" => add_keyword(reader, draft, &key),
             "documentation" => links::link(reader, draft, &key, "documentation"),
             "apiDocumentation" => links::link(reader, draft, &key, "api"),
-            "videos" => reader
-                .items(&key)
-                .iter()
-                .for_each(|video| links::link(reader, draft, video, "video")),
-            "screenshots" => reader
-                .items(&key)
-                .iter()
-                .for_each(|file| files::file(reader, draft, file, "screenshot", origin)),
+            "videos" => {
+                for video in reader.items(&key) {
+                    links::link(reader, draft, &video, "video");
+                }
+            }
+            "screenshots" => {
+                for file in reader.items(&key) {
+                    files::file(reader, draft, &file, "screenshot", origin);
+                }
+            }
             "features" if repeats_summary(&key, section) => {}
             "features" => {
                 let items = reader.items(&key);
@@ -220,6 +229,7 @@ fn pair_features(
         );
         lists.retain(|language, _| *language == first);
     }
+
     let mut features = vec![Translations::new(); lengths.first().copied().unwrap_or_default()];
     for (language, list) in lists {
         for (feature, text) in features.iter_mut().zip(list) {

@@ -22,12 +22,14 @@ pub(crate) fn file(
     if raw.contains("://") {
         return reader.warn_value(entry, slug::FILE_NOT_FETCHED, raw);
     }
+
     let safe_path = SafePath::parse_lenient(raw)
         .ok()
         .filter(|path| reader.personal_data.scrub(path.as_str(), "").removed == 0);
     let Some(safe_path) = safe_path else {
         return reader.warn_value(entry, slug::FILE_PATH_INVALID, raw);
     };
+
     let is_taken = |other: &str| {
         other
             .parse::<SafePath>()
@@ -37,12 +39,14 @@ pub(crate) fn file(
     if draft.files.iter().any(|file| is_taken(&file.path)) {
         return;
     }
+
     let available = origin.has_local_file(&path) && !origin.excludes(&path);
     if origin.excludes(&path) {
         reader.warn_value(entry, slug::FILE_NOT_TAKEN, &path);
     } else if !available {
         reader.warn_value(entry, slug::FILE_NOT_BESIDE, &path);
     }
+
     if draft.files.len() < FILES_MAX {
         draft.files.push(File {
             path,

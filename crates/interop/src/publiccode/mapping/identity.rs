@@ -57,13 +57,12 @@ pub(crate) fn read_urls(
     if let Some(entry) = based_on {
         read_based_on(reader, draft, entry);
     }
+
     let lineage = classify(draft, origin);
     match (lineage, url, based_on) {
         (Lineage::Fork, Some(entry), _) => {
-            let (declared, source) = (
-                draft.repository.clone().unwrap_or_default(),
-                origin.repository().unwrap_or_default(),
-            );
+            let declared = draft.repository.clone().unwrap_or_default();
+            let source = origin.repository().unwrap_or_default();
             let args = [
                 ("url", reader.display(&declared)),
                 ("place", reader.display(source)),
@@ -81,8 +80,10 @@ pub(crate) fn read_urls(
 }
 
 fn classify(draft: &Draft, origin: &Origin) -> Lineage {
+    if !draft.software.based_on.is_empty() {
+        return Lineage::Variant;
+    }
     match (&draft.repository, origin.repository()) {
-        _ if !draft.software.based_on.is_empty() => Lineage::Variant,
         (Some(declared), Some(source)) if web::same_location(declared, source) => Lineage::Original,
         (Some(_), Some(_)) => Lineage::Fork,
         _ => Lineage::Unknown,
@@ -99,15 +100,15 @@ fn read_based_on(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) 
         reader.note(entry, slug::EMPTY_VALUE, &[]);
         return;
     }
+
     let mut known: BTreeSet<String> = draft
         .repository
         .iter()
         .map(|own| web::normalise_url(own))
         .collect();
     for item in reader.one_or_more(entry) {
-        if let Some(url) = reader
-            .url(&item)
-            .filter(|url| known.insert(web::normalise_url(url)))
+        if let Some(url) = reader.url(&item)
+            && known.insert(web::normalise_url(&url))
         {
             draft.software.based_on.push(url);
         }

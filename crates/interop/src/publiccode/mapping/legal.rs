@@ -38,6 +38,7 @@ fn licence(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>) {
         Licence::Custom(_) => reader.warn_value(entry, slug::LICENCE_FILE_NEEDED, raw),
         Licence::Unknown => reader.warn_value(entry, slug::LICENCE_UNKNOWN, raw),
     }
+
     draft.confirm_licence = matches!(parsed, Licence::Guessed(_) | Licence::Deprecated(_));
     draft.licence = match parsed {
         Licence::Spdx(text)

@@ -10,9 +10,19 @@ const ORGANISATION: LengthLimits = LengthLimits::max(100);
 const KEYS: &[&str] = &["type", "contractors", "contacts"];
 const CONTRACTOR_KEYS: &[&str] = &["name", "email", "website", "until"];
 
+#[derive(Default)]
+struct Contract {
+    /// The end date, in ISO 8601 format.
+    until: Option<String>,
+    /// The contractor's organisation.
+    by: Option<String>,
+}
+
 /// Reads the `maintenance` section. Returns `None` if the section has no `type`.
 pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Maintenance> {
-    let (mut kind, mut contracts, mut has_contractors) = (None, Vec::new(), false);
+    let mut kind = None;
+    let mut contracts = Vec::new();
+    let mut has_contractors = false;
     for key in reader.section(entry) {
         match key.name {
             "type" => kind = maintenance_type(reader, &key),
@@ -25,6 +35,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Mainten
             _ => reader.report_unknown(&key, KEYS),
         }
     }
+
     let kind = kind?;
     if kind != "contract" {
         return Some(Maintenance {
@@ -33,13 +44,15 @@ pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Mainten
             by: None,
         });
     }
+
     if !has_contractors || contracts.is_empty() {
         reader.warn(entry, slug::CONTRACTORS_MISSING, &[]);
     }
+
     // Keep the contract that ends last, since users rely on that one.
-    let (until, by) = contracts
+    let Contract { until, by } = contracts
         .into_iter()
-        .max_by(|a, b| a.0.cmp(&b.0))
+        .max_by(|a, b| a.until.cmp(&b.until))
         .unwrap_or_default();
     Some(Maintenance { kind, until, by })
 }
@@ -74,9 +87,10 @@ fn contacts(reader: &mut Reader<'_>, entry: &Entry<'_>) {
     }
 }
 
-/// Returns the contract's end date and the contractor's organisation.
-fn contractor(reader: &mut Reader<'_>, entry: &Entry<'_>) -> (Option<String>, Option<String>) {
-    let (mut until, mut by, mut has_until) = (None, None, false);
+fn contractor(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Contract {
+    let mut until = None;
+    let mut by = None;
+    let mut has_until = false;
     for key in reader.section(entry) {
         match key.name {
             "name" => by = organisation(reader, &key),
@@ -88,10 +102,11 @@ fn contractor(reader: &mut Reader<'_>, entry: &Entry<'_>) -> (Option<String>, Op
             _ => reader.report_unknown(&key, CONTRACTOR_KEYS),
         }
     }
+
     if !has_until {
         reader.warn(entry, slug::CONTRACTOR_UNTIL_MISSING, &[]);
     }
-    (until, by)
+    Contract { until, by }
 }
 
 fn organisation(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {

@@ -22,11 +22,14 @@ pub(crate) fn check_standard_version(reader: &mut Reader<'_>, entry: Option<&Ent
         );
     };
     let Some(raw) = reader.raw(entry) else { return };
+
     let mut numbers = raw
         .trim_start_matches(['v', 'V'])
         .splitn(3, '.')
         .map(|part| part.parse::<u32>().ok());
-    let (major, minor) = (numbers.next().flatten(), numbers.next().unwrap_or(Some(0)));
+    let major = numbers.next().flatten();
+    let minor = numbers.next().unwrap_or(Some(0));
+
     match (major, minor) {
         (Some(0), Some(minor)) if MINORS.contains(&minor) => {}
         (Some(major), Some(minor)) if major > 0 || minor > MINORS[MINORS.len() - 1] => {

@@ -48,6 +48,7 @@ pub(crate) fn categories(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Ent
             add_keyword(reader, draft, &item);
         }
     }
+
     dedup(&mut draft.software.categories);
     reader.limit(entry, &mut draft.software.categories, CATEGORIES_MAX);
 }
@@ -104,13 +105,17 @@ pub(crate) fn depends_on(reader: &mut Reader<'_>, software: &mut Software, entry
             software.depends_on.extend(dependency_name);
         }
     }
+
     dedup(&mut software.depends_on);
     reader.limit(entry, &mut software.depends_on, DEPENDENCIES_MAX);
 }
 
 /// Formats a dependency, e.g. `PostgreSQL 14`, `PHP ≥ 7.4` or `MySQL ≥ 1.1 ≤ 1.3`.
 fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
-    let (mut name, mut exact, mut min, mut max) = (None, None, None, None);
+    let mut name = None;
+    let mut exact = None;
+    let mut min = None;
+    let mut max = None;
     for key in reader.section(entry) {
         let part = match key.name {
             "name" => &mut name,
@@ -133,6 +138,7 @@ fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
             reader.line(&key, DEPENDENCY)
         };
     }
+
     let mut text = name?;
     // Skip wildcards and versions that are already part of the name.
     exact = exact.filter(|version| version != "*" && !text.ends_with(version.as_str()));
@@ -141,9 +147,11 @@ fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
             text = format!("{text}{operator} {version}");
         }
     }
+
     if text::fits(&text, DEPENDENCY.max) {
         return Some(text);
     }
+
     let length = text::grapheme_count(&text);
     reader.warn(
         entry,

@@ -33,9 +33,11 @@ pub(crate) fn supports(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry
         } else {
             field(reader, &item, "id")
         };
-        draft
-            .standards
-            .extend(id.and_then(|id| standard_id(reader, &id)));
+        if let Some(id) = id
+            && let Some(standard) = standard_id(reader, &id)
+        {
+            draft.standards.push(standard);
+        }
     }
     dedup(&mut draft.standards);
     reader.limit(entry, &mut draft.standards, STANDARDS_MAX);
@@ -51,6 +53,7 @@ fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
     {
         return Some((*alias).to_owned());
     }
+
     if !text::fits(raw, STANDARD.max) {
         let args = [
             ("value", reader.display(raw)),
@@ -59,9 +62,10 @@ fn standard_id(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
         reader.warn(entry, slug::STANDARD_TOO_LONG, &args);
         return None;
     }
+
     let line = reader.line(entry, STANDARD)?;
-    Some(line.strip_prefix("alias:").unwrap_or(&line).to_owned())
-        .filter(|standard| !standard.is_empty())
+    let standard = line.strip_prefix("alias:").unwrap_or(&line);
+    (!standard.is_empty()).then(|| standard.to_owned())
 }
 
 fn field<'n>(reader: &mut Reader<'_>, entry: &Entry<'n>, name: &str) -> Option<Entry<'n>> {

@@ -9,6 +9,7 @@ use kreisnetz_entries::schema::mirror::USED_BY_MAX;
 /// Returns the names in `usedBy` that are not those of persons, and records the count as a finding.
 pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String> {
     count_items(reader, entry, slug::USED_BY);
+
     let items = reader.items(entry);
     let names = items
         .iter()
@@ -20,7 +21,7 @@ pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String>
             && persons::strip_persons(name).as_deref() == Some(name)
             && reader.personal_data.scrub_for_entry(name, "").text == *name
     });
-    let mut names = Vec::from_iter(names.take(USED_BY_MAX).map(str::to_owned));
+    let mut names: Vec<_> = names.take(USED_BY_MAX).map(str::to_owned).collect();
     dedup(&mut names);
     names
 }
@@ -32,25 +33,21 @@ pub(crate) fn funded_by(reader: &mut Reader<'_>, entry: &Entry<'_>) {
 
 fn count_items(reader: &mut Reader<'_>, entry: &Entry<'_>, finding: &'static str) {
     let items = reader.items(entry);
-    let is_blank = |item: &&Entry<'_>| {
-        item.node
-            .text()
-            .map_or(item.node.pairs().is_empty(), |text| {
-                text.trim().is_empty() || is_placeholder(text)
-            })
-    };
-    if let Some(placeholder) = items
-        .iter()
-        .filter(is_blank)
-        .find(|item| item.node.text().is_some_and(is_placeholder))
-    {
-        reader.warn_value(
-            placeholder,
-            slug::PLACEHOLDER,
-            placeholder.node.text().unwrap_or_default(),
-        );
+
+    for item in &items {
+        if let Some(text) = item.node.text()
+            && is_placeholder(text)
+        {
+            reader.warn_value(item, slug::PLACEHOLDER, text);
+            break;
+        }
     }
-    let count = items.len() - items.iter().filter(is_blank).count();
+
+    let is_blank = |item: &Entry<'_>| match item.node.text() {
+        Some(text) => text.trim().is_empty() || is_placeholder(text),
+        None => item.node.pairs().is_empty(),
+    };
+    let count = items.iter().filter(|item| !is_blank(item)).count();
     if count > 0 {
         reader.note(entry, finding, &[("count", count.to_string())]);
     }
