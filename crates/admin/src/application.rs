@@ -43,10 +43,12 @@ pub fn prepare(
     let Some(vouchers) = StoppedNode::open(&home, &loaded.config, now)?.vouchers_to_ask()? else {
         return Ok(None);
     };
+
     let identity = identity_file::read(&home.identity())?;
     let mail = mail(&identity, data, &loaded.config.node.contact, &vouchers);
     let path = home.resolve(MAIL_FILE);
     replace(&path, PLAIN_MODE, mail.as_bytes())?;
+
     Ok(Some(Application {
         members: submit(loaded, &identity, vouchers)?,
         mail,
@@ -71,8 +73,10 @@ pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
 }
 
 fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[Voucher]) -> String {
-    let mailboxes = vouchers.iter().filter_map(|it| it.member.email.as_ref());
-    let mailboxes: Vec<_> = mailboxes.map(|it| it.as_untrusted()).collect();
+    let mailboxes = vouchers
+        .iter()
+        .filter_map(|voucher| voucher.member.email.as_ref());
+    let mailboxes: Vec<_> = mailboxes.map(|mailbox| mailbox.as_untrusted()).collect();
     let args = args![
         "addresses" => mailboxes.join(", "),
         "network" => &data.network.name,
@@ -81,8 +85,13 @@ fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[Voucher
         "digits" => &data.check_digits,
         "contact" => contact,
     ];
+
     let text = |key| Language::German.text(key, &args);
-    let lines: Vec<_> = (identity.bytes().chunks(LINE_BYTES).map(hex::encode)).collect();
+    let lines: Vec<_> = identity
+        .bytes()
+        .chunks(LINE_BYTES)
+        .map(hex::encode)
+        .collect();
     format!(
         "{}\n{}\n\nkreisnetz vouch '{PREFIX}\n{}'\n\n{}\n",
         text("join-mail-to"),
@@ -109,6 +118,7 @@ fn submit(
             ..member
         }
     };
+
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()

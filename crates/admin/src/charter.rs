@@ -41,7 +41,8 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
     if !chain.is_well_formed_proposal() {
         return refuse(ErrorCode::ImportInvalid, "charter_irregular");
     }
-    if (description.effect.as_ref()).is_some_and(|effect| effect.relation == CharterRelation::Fork)
+    if let Some(effect) = &description.effect
+        && effect.relation == CharterRelation::Fork
     {
         return refuse(ErrorCode::ExpectationFailed, "charter_outdated");
     }
@@ -65,10 +66,13 @@ pub fn sign(
             .root_keys()
             .contains(&sheet.key.root_key().public())
     };
+
     let mut trustees: Vec<Arc<Identity>> = Vec::new();
     for sheet in sheets {
         let approvals = chain.approvals();
-        let trustee = (approvals.iter().flat_map(|it| &it.predecessor.trustees))
+        let trustee = approvals
+            .iter()
+            .flat_map(|approval| &approval.predecessor.trustees)
             .find(|trustee| owns(&trustee.identity, sheet))
             .ok_or_else(|| {
                 let failure = Failure::new(ErrorCode::SignatureInvalid);
@@ -78,6 +82,7 @@ pub fn sign(
             trustees.push(Arc::clone(&trustee.identity));
         }
     }
+
     for identity in trustees {
         let own = sheets.iter().filter(|sheet| owns(&identity, sheet));
         let keys = root_keys(&identity, own, &mut prompt)?;

@@ -57,7 +57,7 @@ pub fn base_url(url: &str) -> &str {
 /// Builds an invitation from the node addresses in `charter`. Returns `None` if there are none.
 pub fn invitation_of(charter: &Chain) -> Option<String> {
     let nodes = AddressBook::charter_contacts(charter).into_iter();
-    Invitation::new(charter, nodes.map(|node| vec![node])).map(|it| it.to_string())
+    Invitation::new(charter, nodes.map(|node| vec![node])).map(|invitation| invitation.to_string())
 }
 
 impl Network {
@@ -77,6 +77,7 @@ impl Network {
         let mut invitation = Invitation::parse(text).ok_or_else(damaged)?;
         let mut shown: Vec<String> = invitation.addresses().iter().map(display_address).collect();
         shown.dedup();
+
         let mut ranges = outbound::private_ranges(loaded);
         let configured = DialRules::new(&ranges, &[]);
         match origin {
@@ -84,6 +85,7 @@ impl Network {
             Origin::Page => invitation.drop_local_names(),
         }
         let rules = DialRules::new(&ranges, &[]).with_proxy(outbound::proxy(loaded)?);
+
         let fetched = invitation
             .fetch(&rules)
             .await
@@ -96,6 +98,7 @@ impl Network {
                     .with("reason", reason.as_str())
                     .with("addresses", shown.join(", ")),
             })?;
+
         let reached = fetched.contacts.iter().flat_map(Contact::addresses);
         let private_ranges = refused_ranges(&configured, reached);
         Ok(Self {
@@ -119,6 +122,7 @@ impl Network {
         {
             return Err(failure.detail("invitation_download").with("why", error));
         }
+
         let text = String::from_utf8_lossy(&body);
         if Invitation::parse(&text).is_none() {
             return Err(failure.detail("invitation_page"));
@@ -184,6 +188,7 @@ impl Network {
         if !self.private_ranges.is_empty() {
             set("network.private_ranges", &settings.private_ranges)?;
         }
+
         let mut bootstrap = settings.bootstrap.clone();
         for contact in &self.contacts {
             for address in contact.addresses() {

@@ -33,31 +33,35 @@ impl Founder {
     /// Resolves `hosts` to the addresses of the founding node.
     pub fn new(hosts: &[String], config: &Config) -> Result<Self, Failure> {
         let ports: Vec<u16> = sockets(&config.network.listen)
-            .map(|it| it.port())
+            .map(|socket| socket.port())
             .collect();
         let port = ports.iter().copied().find(|port| *port != 0);
-        let (mut founder, mut wanted) = (Self::default(), BTreeSet::new());
+
+        let mut founder = Self::default();
+        let mut wanted = BTreeSet::new();
         for host in hosts {
             let (addresses, sockets) = lookup(host, port.unwrap_or(DEFAULT_PORT))?;
-            founder
-                .external
-                .extend(addresses.iter().filter(|it| !is_own(it)).cloned());
+            let external = addresses.iter().filter(|address| !is_own(address));
+            founder.external.extend(external.cloned());
             founder.addresses.extend(addresses);
-            founder.private_ips.extend(private_ips(&Vec::from_iter(
-                sockets.iter().copied().map(multiaddress),
-            )));
+
+            let resolved: Vec<_> = sockets.iter().copied().map(multiaddress).collect();
+            founder.private_ips.extend(private_ips(&resolved));
+
             // The node cannot bind 443, so a firewall forwards that port.
-            wanted.extend(
-                sockets
-                    .into_iter()
-                    .filter(|it| it.port() != HTTPS_PORT)
-                    .map(listen_socket),
-            );
+            let bindable = sockets
+                .into_iter()
+                .filter(|socket| socket.port() != HTTPS_PORT);
+            wanted.extend(bindable.map(listen_socket));
         }
-        if wanted.iter().any(|it| !ports.contains(&it.port())) {
+
+        if wanted.iter().any(|socket| !ports.contains(&socket.port())) {
             founder.listen = wanted.into_iter().map(multiaddress).collect();
         }
-        let is_web = founder.addresses.iter().any(|it| it.ends_with("/https"));
+        let is_web = founder
+            .addresses
+            .iter()
+            .any(|address| address.ends_with("/https"));
         if is_web && config.network.https_listen.is_empty() {
             founder.https_listen = Some(HTTPS_LISTEN);
         }
@@ -74,7 +78,11 @@ impl Founder {
         let mut terms = unfounded.terms().clone();
         terms.add_trustee(Trustee {
             identity: Arc::clone(identity),
-            addresses: Vec::from_iter(self.addresses.iter().map(|it| format!("{it}/p2p/{peer}"))),
+            addresses: self
+                .addresses
+                .iter()
+                .map(|address| format!("{address}/p2p/{peer}"))
+                .collect(),
         });
         Chain::found(unfounded.network(), terms).map_err(|error| {
             Failure::new(ErrorCode::Usage)
@@ -94,7 +102,8 @@ impl Founder {
 ///
 /// `usage` if the address is unusable, `not_found` if the name does not resolve.
 pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
-    Ok(lookup(host, default_port)?.0)
+    let (addresses, _) = lookup(host, default_port)?;
+    Ok(addresses)
 }
 
 /// Like [`resolve`], and also returns the sockets at which a direct connection arrives today.
@@ -103,14 +112,16 @@ fn lookup(host: &str, default_port: u16) -> Result<(Vec<String>, Vec<SocketAddr>
         let failure = Failure::new(code).with("value", host);
         failure.detail(detail).hint(detail)
     };
+
     let (addresses, sockets) = if let Some(url) = host.strip_prefix("https://") {
         let (authority, path) = url.split_once('/').unwrap_or((url, ""));
         if !matches!(path.trim_end_matches('/'), "" | "kreisnetz" | "kreisnetz/1") {
             return Err(failure(ErrorCode::Usage, "host"));
         }
+
         let (name, port) = authority.split_once(':').unwrap_or((authority, "443"));
         let address = format!("/dns/{}/tcp/{port}/https", name.to_lowercase());
-        if address.parse().is_ok_and(|it| is_local(&it)) {
+        if address.parse().is_ok_and(|parsed| is_local(&parsed)) {
             return Err(failure(ErrorCode::Usage, "host"));
         }
         (vec![address], Vec::new())
@@ -125,32 +136,34 @@ fn lookup(host: &str, default_port: u16) -> Result<(Vec<String>, Vec<SocketAddr>
         };
         let found =
             found.map_err(|error| failure(ErrorCode::NotFound, "unresolved").with("why", error))?;
+
         // One address of each family.
         let found: BTreeMap<_, _> = found.map(|socket| (socket.is_ipv6(), socket)).collect();
-        let is_usable = |it: &SocketAddr| it.port() == HTTPS_PORT || it.port() >= PORT_MIN;
-        if !found
-            .values()
-            .all(|it| is_usable(it) && !it.ip().is_unspecified())
-        {
+        let is_usable = |socket: &SocketAddr| {
+            let is_port_allowed = socket.port() == HTTPS_PORT || socket.port() >= PORT_MIN;
+            is_port_allowed && !socket.ip().is_unspecified()
+        };
+        if !found.values().all(is_usable) {
             return Err(failure(ErrorCode::Usage, "host"));
         }
-        let sockets = Vec::from_iter(found.into_values());
+
+        let sockets: Vec<_> = found.into_values().collect();
         let name = host.split(':').next().unwrap_or(host).to_lowercase();
         let named = sockets
             .first()
-            .and_then(|it| named_address(&name, it.port()));
-        (
-            named.map_or_else(
-                || sockets.iter().copied().map(multiaddress).collect(),
-                |it| vec![it],
-            ),
-            sockets,
-        )
+            .and_then(|socket| named_address(&name, socket.port()));
+        let addresses = match named {
+            Some(address) => vec![address],
+            None => sockets.iter().copied().map(multiaddress).collect(),
+        };
+        (addresses, sockets)
     };
+
     let rules = DialRules::new(&[], &[]);
     let is_valid = |text: &String| {
-        text.parse()
-            .is_ok_and(|it| matches!(rules.check(&it), Ok(()) | Err(Refusal::NotPublic(_))))
+        text.parse().is_ok_and(|address| {
+            matches!(rules.check(&address), Ok(()) | Err(Refusal::NotPublic(_)))
+        })
     };
     if addresses.is_empty() || !addresses.iter().all(is_valid) {
         return Err(failure(ErrorCode::Usage, "host"));
@@ -167,13 +180,15 @@ fn named_address(name: &str, port: u16) -> Option<String> {
 
 /// Whether the node finds `address` by itself, as a public IP of this machine on which it listens.
 fn is_own(address: &str) -> bool {
-    let public = address
-        .parse()
-        .ok()
-        .filter(|it| DialRules::default().check(it).is_ok());
-    public
-        .and_then(|it| socket_of(&it).ok())
-        .is_some_and(|it| it.port() != HTTPS_PORT && UdpSocket::bind((it.ip(), 0)).is_ok())
+    let Ok(address) = address.parse() else {
+        return false;
+    };
+    if DialRules::default().check(&address).is_err() {
+        return false;
+    }
+    socket_of(&address).is_ok_and(|socket| {
+        socket.port() != HTTPS_PORT && UdpSocket::bind((socket.ip(), 0)).is_ok()
+    })
 }
 
 /// Returns the private IPs in `addresses`.
@@ -187,7 +202,9 @@ pub fn private_ips(addresses: &[String]) -> BTreeSet<IpAddr> {
 }
 
 fn sockets(addresses: &[String]) -> impl Iterator<Item = SocketAddr> {
-    (addresses.iter()).filter_map(|text| socket_of(&text.parse().ok()?).ok())
+    addresses
+        .iter()
+        .filter_map(|text| socket_of(&text.parse().ok()?).ok())
 }
 
 /// Returns the local address to bind for the public address `public`.

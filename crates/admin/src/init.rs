@@ -97,6 +97,7 @@ pub fn init_with(
         let _lock = HomeLock::acquire(&home)?;
         Journal::roll_back(&home)?;
     }
+
     let mut plan = Plan::from_request(request)?;
     if home.is_initialised() && !home.is_reader() {
         return check_existing(&plan, &home, request);
@@ -104,6 +105,7 @@ pub fn init_with(
     if let Some(sheet) = &request.sheet {
         require_outside(&home, sheet)?;
     }
+
     let data = if request.dry_run {
         dry_run_data(&plan, &home, request)
     } else {
@@ -128,11 +130,13 @@ fn create(
         .map(|_| RecoveryKey::generate(&mut entropy))
         .collect();
     let signer = first_signer(plan, &keys, request.root_keys, entropy.secret_key())?;
-    let (identity, transport) = (signer.identity(), entropy.secret_key());
+    let identity = signer.identity();
+    let transport = entropy.secret_key();
     let peer = peer_id(&transport);
     if let Some(founder) = &request.found {
         plan.charter = founder.charter(&plan.charter, identity, &peer)?;
     }
+
     let plan = &*plan;
     let sheets = (1..).zip(&keys).map(|(number, key)| NewSheet {
         key,
@@ -145,10 +149,15 @@ fn create(
 
     create_folder(home.root(), FOLDER_MODE)?;
     let _lock = HomeLock::acquire(home)?;
-    let (files, sheet_files) = (files(plan, home), sheet_files(request));
-    let paths = files.iter().map(|(path, _)| path).chain(&sheet_files);
-    let new_store = (!home.is_reader()).then(|| home.store());
-    Journal::begin(home, &paths.cloned().chain(new_store).collect::<Vec<_>>())?;
+    let files = files(plan, home);
+    let sheet_files = sheet_files(request);
+    let mut new_paths: Vec<_> = files.iter().map(|(path, _)| path.clone()).collect();
+    new_paths.extend_from_slice(&sheet_files);
+    if !home.is_reader() {
+        new_paths.push(home.store());
+    }
+    Journal::begin(home, &new_paths)?;
+
     let write = || {
         for (index, sheet) in sheets.enumerate() {
             match sheet_files.get(index) {
@@ -167,11 +176,13 @@ fn create(
         let _ = Journal::roll_back(home);
         return Err(failure);
     }
+
     if home.is_reader() {
         Journal::promote(home)?;
     } else {
         Journal::commit(home)?;
     }
+
     Ok(InitData {
         files: describe_files(home, files),
         sheets: display_paths(&sheet_files),
@@ -184,12 +195,15 @@ fn store_identity(home: &Home, identity: &Identity) -> Result<(), Failure> {
     if !home.is_reader() {
         return store::create(home, identity).map(drop);
     }
+
     let failed = |fault| store::storage_failure(&fault);
     let mut opened = store::open(home)?;
     let abandoned = opened.reader().own_publisher();
     let abandoned = abandoned.map_err(store::read_failure)?;
     opened.put_identity(identity).map_err(failed)?;
-    (opened.set_own_publisher(&identity.publisher())).map_err(failed)?;
+    opened
+        .set_own_publisher(&identity.publisher())
+        .map_err(failed)?;
     // The identity of an interrupted run would look like a rival for the same AGS.
     if let Some(abandoned) = abandoned.filter(|id| *id != identity.publisher()) {
         opened.remove_identity(&abandoned).map_err(failed)?;
@@ -232,14 +246,19 @@ fn write_plain_files(plan: &Plan, home: &Home, identity: &Identity) -> Result<()
 
 /// Returns the path and role of each file that `init` writes, except the store.
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
-    let mut files = Vec::from_iter((!home.is_reader()).then(|| (home.config(), "config")));
+    let mut files = Vec::new();
+    if !home.is_reader() {
+        files.push((home.config(), "config"));
+    }
     files.extend([
         (home.identity(), "identity"),
         (home.transport_key(), "transport"),
         (home.signing_key(), "signing"),
         (home.delegation(), "delegation"),
     ]);
-    files.extend((!plan.has_charter).then(|| (home.charter(), "charter")));
+    if !plan.has_charter {
+        files.push((home.charter(), "charter"));
+    }
     files
 }
 
@@ -288,6 +307,7 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
             .with("publisher", identity.publisher())
             .with("differs", field)
     };
+
     if !plan.holder.owns(&identity) {
         return Err(differs("county"));
     }
@@ -297,6 +317,7 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     if settings::read_contact(home)?.is_some_and(|contact| contact != request.contact) {
         return Err(differs("contact"));
     }
+
     let trustee = plan.charter.trustee(&identity.publisher());
     let mut addresses = request.found.iter().flat_map(|founder| &founder.addresses);
     let is_in_charter = |address: &String| {
@@ -306,6 +327,7 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     if !addresses.all(is_in_charter) {
         return Err(differs("address").hint("address"));
     }
+
     let transport = read_key(&home.transport_key(), KeyRole::Transport)?;
     Ok(InitOutcome {
         data: init_data(plan, home, &identity.publisher(), peer_id(&transport)),
@@ -315,13 +337,16 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
 
 fn dry_run_data(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
     let data = init_data(plan, home, &PublisherId::from_bytes([0; 32]), String::new());
+    // The charter of a new network depends on the keys.
+    let network_digits = if request.found.is_some() {
+        String::new()
+    } else {
+        data.network.check_digits
+    };
+
     InitData {
-        // The charter of a new network depends on the keys.
         network: InitNetwork {
-            check_digits: request
-                .found
-                .as_ref()
-                .map_or(data.network.check_digits, |_| String::new()),
+            check_digits: network_digits,
             ..data.network
         },
         publisher: Publisher {

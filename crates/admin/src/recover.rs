@@ -122,11 +122,11 @@ pub fn run(
     clock: Clock,
 ) -> Result<ApiResponse<RecoverData>, Failure> {
     let home = Home::new(loaded.home());
-    let lock = home
-        .root()
-        .exists()
-        .then(|| HomeLock::acquire(&home))
-        .transpose()?;
+    let lock = if home.root().exists() {
+        Some(HomeLock::acquire(&home)?)
+    } else {
+        None
+    };
     let local_state = LocalState::read(&home, loaded)?;
     let file = request.from.as_deref().map(SourceFile::open).transpose()?;
     if request.sheets.is_empty() {
@@ -134,6 +134,7 @@ pub fn run(
         local::charter(loaded, &request, file.as_ref(), None)?;
         request.sheets.push(operator.prompt_key(1)?.into());
     }
+
     let known = known_identity(&home, &request.sheets, &local_state, file.as_ref())?;
     let charter = local::charter(loaded, &request, file.as_ref(), known.as_ref())?;
     let peers = Peers::new(
@@ -163,10 +164,11 @@ pub fn run(
         .transpose()?;
     let fetched = peers.fetch(&identity);
     let ours = from_file.as_ref().or(local_state.catalog.as_ref());
-    let is_behind = (ours.zip(fetched.catalog.as_ref()))
+    let is_behind = ours
+        .zip(fetched.catalog.as_ref())
         .is_some_and(|(ours, theirs)| theirs.head.rank() > ours.head.rank());
-    let is_stolen = request.stolen
-        || (is_behind || local_state.trusted.is_some()) && operator.was_key_stolen()?;
+    let is_suspicious = is_behind || local_state.trusted.is_some();
+    let is_stolen = request.stolen || (is_suspicious && operator.was_key_stolen()?);
     let (source, base) = choose_base(
         &local_state,
         from_file.as_ref(),
@@ -174,6 +176,7 @@ pub fn run(
         request.offline,
         is_stolen,
     )?;
+
     let catalogs = [
         local_state.catalog.as_ref(),
         from_file.as_ref(),
@@ -190,12 +193,19 @@ pub fn run(
         is_blocked,
         limits,
     )?;
+
     // Stewards fetch the last files from the node that the catalog names.
-    let kept_transport = read_key(&home.transport_key(), KeyRole::Transport)
-        .ok()
-        .filter(|_| request.leave);
-    let mut added = Vec::from_iter(selection.profile(request.leave.then(|| clock.today())));
-    added.extend(kept_transport.as_ref().and_then(|_| selection.node_entry()));
+    let kept_transport = if request.leave {
+        read_key(&home.transport_key(), KeyRole::Transport).ok()
+    } else {
+        None
+    };
+    let left = request.leave.then(|| clock.today());
+    let mut added = Vec::new();
+    added.extend(selection.profile(left));
+    if kept_transport.is_some() {
+        added.extend(selection.node_entry());
+    }
     let recalls = if is_stolen {
         selection.recalls(&identity, clock.today(), limits)
     } else {
@@ -203,17 +213,21 @@ pub fn run(
     };
     let has_recalls = !recalls.is_empty();
     added.extend(recalls);
-    let added = Vec::from_iter(added.into_iter().filter_map(selection::with_leaf));
+    let added: Vec<_> = added.into_iter().filter_map(selection::with_leaf).collect();
     selection.add(&added, limits)?;
+
     let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
     let missed_epoch = fetched.missed.map(|rank| rank.epoch);
-    let epoch = next_epoch(
-        clock.now(),
-        epochs.chain(missed_epoch).chain(local_state.epoch).max(),
-    );
+    let last_epoch = epochs.chain(missed_epoch).chain(local_state.epoch).max();
+    let epoch = next_epoch(clock.now(), last_epoch);
 
-    let (own, derived) = (identity.publisher(), local_state.derived.as_ref());
+    let own = identity.publisher();
+    let derived = local_state.derived.as_ref();
     let (ended_vouches, lapsing) = vouches::ended(&selection, own, &charter, derived);
+    let source_issued = match base {
+        Some(base) if source != CatalogSource::Trusted => Some(moment_of(base.head.issued)),
+        _ => None,
+    };
     let data = RecoverData {
         dry_run: request.dry_run,
         leave: request.leave,
@@ -223,9 +237,7 @@ pub fn run(
         network_check_digits: charter.check_digits().to_string(),
         epoch,
         source,
-        source_issued: base
-            .filter(|_| source != CatalogSource::Trusted)
-            .map(|base| moment_of(base.head.issued)),
+        source_issued,
         peers_asked: fetched.queried as u64,
         peers_answered: fetched.responded as u64,
         entries: selection.entries(request.language),
@@ -236,6 +248,7 @@ pub fn run(
         peer_id: None,
         next: Vec::new(),
     };
+
     let mut response = ApiResponse::new(data, moment_of(clock.now()), Source::Files);
     if has_recalls {
         response = response.warn("recover_recalls", None);
@@ -252,19 +265,22 @@ pub fn run(
     if !charter_file::is_founded(&charter) {
         response = response.warn("recover_no_charter", None);
     }
+
     if request.dry_run {
         return Ok(response);
     }
     operator.confirm(&response)?;
 
-    let _lock = lock.map_or_else(|| HomeLock::acquire(&home), Ok)?;
+    let _lock = match lock {
+        Some(lock) => lock,
+        None => HomeLock::acquire(&home)?,
+    };
     let mut entropy = Entropy::system()?;
     let roots: Vec<&SecretKey> = roots.values().collect();
-    let signer = Signer::delegate(Arc::new(identity), &roots, entropy.secret_key(), epoch);
-    let (signer, transport) = (
-        signer.map_err(Failure::internal)?,
-        kept_transport.unwrap_or_else(|| entropy.secret_key()),
-    );
+    let signer = Signer::delegate(Arc::new(identity), &roots, entropy.secret_key(), epoch)
+        .map_err(Failure::internal)?;
+    let transport = kept_transport.unwrap_or_else(|| entropy.secret_key());
+
     let installation = Installation {
         loaded,
         charter: &charter,
@@ -300,6 +316,7 @@ fn known_identity(
             .detail("other_sheet")
             .hint("other_sheet"));
     }
+
     let from_backup = file
         .and_then(SourceFile::backup)
         .map(|backup| &backup.identity);
@@ -346,6 +363,7 @@ pub(crate) fn root_keys<'a>(
             .with("name", identity.name())
             .with("digits", identity.publisher().check_digits()))
     };
+
     let roots = sheets.into_iter().map(|sheet| root_of(&sheet.key));
     let mut roots: BTreeMap<_, _> = roots.collect::<Result<_, _>>()?;
     while roots.len() < identity.threshold() {
@@ -376,6 +394,7 @@ fn choose_base<'a>(
     if from_file.is_some() {
         return Ok((CatalogSource::File, from_file));
     }
+
     let newer = fetched.catalog.as_ref().filter(|theirs| {
         local_state
             .catalog
@@ -390,6 +409,7 @@ fn choose_base<'a>(
             .as_ref()
             .is_none_or(|ours| newer.head.epoch > ours.head.epoch)
     });
+
     if local_state.trusted.is_some() && !has_new_epoch {
         return Ok((CatalogSource::Trusted, local_state.trusted.as_ref()));
     }
@@ -400,6 +420,7 @@ fn choose_base<'a>(
             local_state.catalog.is_some(),
         ));
     }
+
     match (&local_state.catalog, newer) {
         // The newer head comes from another machine or from a thief. Distrust it, as during an alarm.
         (Some(ours), Some(_)) if (local_state.has_key || is_stolen) && !has_new_epoch => {

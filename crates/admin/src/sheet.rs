@@ -55,29 +55,13 @@ impl NewSheet<'_> {
 
     /// Returns the complete sheet: HTML if the path ends in `.html`, else plain text.
     pub(crate) fn for_file(&self, path: &Path) -> Zeroizing<String> {
-        let (title, facts, key) = (
-            self.translate("sheet-title"),
-            self.facts(),
-            self.key_lines(),
-        );
-        let is_shared = self.identity.root_keys().len() > 1;
-        let notes = [
-            if is_shared {
-                "sheet-purpose-shared"
-            } else {
-                "sheet-purpose"
-            },
-            "sheet-use",
-            if is_founded(self.charter) {
-                "sheet-data"
-            } else {
-                "sheet-no-charter"
-            },
-        ];
-        let notes = notes.map(|note| self.translate(note));
-        let notes = notes.join("\n\n");
+        let title = self.translate("sheet-title");
+        let facts = self.facts();
+        let key = self.key_lines();
+        let notes = self.notes();
         let identity = armor(IDENTITY, self.identity.bytes());
         let charter = armor(CHARTER, &self.charter.encode());
+
         let is_html = path
             .extension()
             .is_some_and(|extension| extension.eq_ignore_ascii_case("html"));
@@ -88,7 +72,9 @@ impl NewSheet<'_> {
                     .join("\n\n"),
             );
         }
-        let (language, title) = (self.language.tag(), escape(&title));
+
+        let language = self.language.tag();
+        let title = escape(&title);
         let before = format!(
             "<!DOCTYPE html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n\
              <title>{title}</title>\n<style>{STYLE}</style>\n<h1>{title}</h1>\n<p>{}</p>\n\
@@ -102,6 +88,24 @@ impl NewSheet<'_> {
              <pre class=\"charter\">\n{charter}</pre>\n</html>\n"
         );
         Zeroizing::new([&before, &*key, &after].map(String::as_str).concat())
+    }
+
+    /// Returns the paragraphs that explain the sheet.
+    fn notes(&self) -> String {
+        let is_shared = self.identity.root_keys().len() > 1;
+        let purpose = if is_shared {
+            "sheet-purpose-shared"
+        } else {
+            "sheet-purpose"
+        };
+        let data = if is_founded(self.charter) {
+            "sheet-data"
+        } else {
+            "sheet-no-charter"
+        };
+        [purpose, "sheet-use", data]
+            .map(|key| self.translate(key))
+            .join("\n\n")
     }
 
     fn translate(&self, key: &str) -> String {
@@ -161,6 +165,7 @@ impl Sheet {
             .map(str::trim)
             .filter(|line| !line.is_empty())
             .collect();
+
         let is_numbers = |line: &&str| line.split_whitespace().eq(GROUP_NUMBERS.split_whitespace());
         let key = match lines.as_slice() {
             [only] => Some(only),
@@ -170,6 +175,7 @@ impl Sheet {
         let key = key
             .parse()
             .map_err(|error| key_failure(error).with("file", file))?;
+
         let damaged = |reason: &dyn std::fmt::Display| invalid("sheet_data").with("why", reason);
         let identity = armored_lines(&lines, IDENTITY).map(|lines| {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
@@ -179,6 +185,7 @@ impl Sheet {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
             Chain::parse(&bytes).map_err(|error| damaged(&error))
         });
+
         Ok(Self {
             key,
             identity: identity.transpose()?,

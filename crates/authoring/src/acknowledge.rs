@@ -72,7 +72,8 @@ fn plan(reader: &Reader, request: AcknowledgeRequest) -> Result<AcknowledgeData,
 }
 
 fn count_to_acknowledge(data: &AcknowledgeData) -> Option<u64> {
-    Some(data.foreign_heads.count).filter(|count| *count > 0 && !data.dry_run)
+    let count = data.foreign_heads.count;
+    (count > 0 && !data.dry_run).then_some(count)
 }
 
 fn alarm_changed_error() -> Failure {

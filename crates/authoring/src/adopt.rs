@@ -78,7 +78,8 @@ impl<N: Announce> Authoring<N> {
     /// - `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
     ///   [`publish`](Self::publish)
     pub async fn adopt(&self, request: AdoptRequest) -> Result<ApiResponse<AdoptData>, Failure> {
-        let (dry_run, shown) = (request.dry_run, request.shown.clone());
+        let dry_run = request.dry_run;
+        let shown = request.shown.clone();
         let make_plan = move |sources: &PlanSources, next| {
             plan(sources, &request, &values(&request), None, next).map_err(|failure| {
                 sources
@@ -90,30 +91,34 @@ impl<N: Announce> Authoring<N> {
         let (plan, planned, signed) = self.apply(dry_run, shown, make_plan).await?;
         let adoption_ref = format!("{}/{}", plan.view.own_publisher()?.slug, planned.slug);
         let published = self.report(plan, signed, dry_run, None).await?;
+
         let (reference, target) = planned.entry.unzip();
         let text = |field: fn(&AdoptionTarget) -> &Option<String>| {
             Some(field(target.as_ref()?).as_deref()?.into())
         };
-        let (version, stage) = (
-            text(|it| &it.version),
-            stage_of(&planned.adoption).unwrap_or(Stage::Interest),
-        );
+        let version = text(|target| &target.version);
+        let stage = stage_of(&planned.adoption).unwrap_or(Stage::Interest);
         // An ended adoption needs no files.
-        let files = target
-            .as_ref()
-            .and_then(|it| it.files.as_ref())
-            .filter(|_| stage != Stage::Ended);
-        let pin = target.as_ref().and_then(|it| it.about.pin());
+        let files = if stage == Stage::Ended {
+            None
+        } else {
+            target.as_ref().and_then(|target| target.files.as_ref())
+        };
+        let pin = target.as_ref().and_then(|target| target.about.pin());
+
         let mut response = self.sources.respond(AdoptData {
             reference: reference.unwrap_or_else(|| adoption_ref.clone()),
-            product: planned.adoption.product().map(|it| it.name.into()),
-            offered: text(|it| &it.offered)
-                .filter(|it| version.is_some() && version.as_ref() != Some(it)),
-            version_public: target.as_ref().is_some_and(|it| it.is_public),
+            product: planned
+                .adoption
+                .product()
+                .map(|product| product.name.into()),
+            offered: text(|target| &target.offered)
+                .filter(|offered| version.is_some() && version.as_ref() != Some(offered)),
+            version_public: target.as_ref().is_some_and(|target| target.is_public),
             digest: pin.map_or_else(String::new, |(_, digest)| digest.to_string()),
             total_bytes: files.map_or(0, ManifestSummary::bytes),
-            licence: text(|it| &it.licence),
-            needs: text(|it| &it.needs),
+            licence: text(|target| &target.licence),
+            needs: text(|target| &target.needs),
             publication: published.data,
             files: Vec::new(),
             fetched_bytes: 0,
@@ -156,6 +161,7 @@ fn values(request: &AdoptRequest) -> Values {
             &request.effort_days.map(|days| days.to_string()),
         ),
     ];
+
     let flags = flags
         .into_iter()
         .filter_map(|(name, value)| Some((name.to_owned(), value.clone()?)));
@@ -182,13 +188,13 @@ pub(crate) fn plan(
         defaults,
         entry,
     } = select(&planner, request, values)?;
+
     let mut values = values.clone();
     for (name, value) in defaults {
         values.entry(name).or_insert(value);
     }
-    if let Some((name, _)) = entry
-        .as_ref()
-        .filter(|_| form_values::parts(&values, "product").next().is_some())
+    if let Some((name, _)) = &entry
+        && form_values::parts(&values, "product").next().is_some()
     {
         planner
             .set
@@ -196,27 +202,24 @@ pub(crate) fn plan(
             .push(Warning::new("product_ignored", Some(name.clone())));
         values.retain(|name, _| !form_values::is_within(name, "product"));
     }
+
     let mut fields = planner.fields(before.as_ref());
     form_values::patch(Kind::Adoption, &mut fields, &values);
     if let Some((_, target)) = &entry {
-        let pin = target
-            .about
-            .pin()
-            .filter(|_| target.is_public && target.is_exact);
-        let about = draft_text::about(
-            &sources.store_view.reader,
-            &target.about.clone().with_pin(pin),
-        );
+        let mut about = target.about.clone();
+        if !target.is_public || !target.is_exact {
+            about = about.with_pin(None);
+        }
+        let about = draft_text::about(&sources.store_view.reader, &about);
         fields.insert("about".into(), about.into());
         fields.remove("version");
-        fields.extend(
-            target
-                .version
-                .clone()
-                .filter(|_| target.is_public)
-                .map(|it| ("version".into(), it.into())),
-        );
+        if target.is_public
+            && let Some(version) = &target.version
+        {
+            fields.insert("version".into(), version.clone().into());
+        }
     }
+
     // An adoption that is signed again right after a release would show who has updated.
     if !request.update && !request.reference.contains('@') {
         fields.insert(
@@ -224,6 +227,7 @@ pub(crate) fn plan(
             sources.clock.today().to_string().into(),
         );
     }
+
     let slug = match &before {
         Some(before) => before.slug().clone(),
         None => planner.slug_for(&fields)?,
@@ -236,8 +240,10 @@ pub(crate) fn plan(
         return Err(crate::planner::invalid(checked.problems));
     };
     planner.set.problems = planner.accept(checked);
+
     if let Some((name, target)) = &entry {
-        let (old, new) = (before.as_ref().and_then(stage_of), stage_of(&adoption));
+        let old = before.as_ref().and_then(stage_of);
+        let new = stage_of(&adoption);
         let is_ended = new == Some(Stage::Ended);
         if target.recalled
             && !is_ended
@@ -246,30 +252,33 @@ pub(crate) fn plan(
         {
             return Err(Failure::new(ErrorCode::Recalled).with("ref", name));
         }
-        let warnings = [
-            ("discontinued", target.discontinued && !is_ended),
-            ("recalled", target.recalled),
-        ];
-        let warnings = warnings.into_iter().filter(|(_, applies)| *applies);
-        planner
-            .set
-            .warnings
-            .extend(warnings.map(|(slug, _)| Warning::new(slug, Some(name.clone()))));
+
+        let warnings = &mut planner.set.warnings;
+        if target.discontinued && !is_ended {
+            warnings.push(Warning::new("discontinued", Some(name.clone())));
+        }
+        if target.recalled {
+            warnings.push(Warning::new("recalled", Some(name.clone())));
+        }
+
         // What the adoption states needs no record.
         planner.set.version = (!target.is_public || !target.is_exact).then(|| VersionInUse {
             adoption: slug.clone(),
             about: target.about.clone(),
-            name: target.version.clone().filter(|_| !target.is_public),
+            name: if target.is_public {
+                None
+            } else {
+                target.version.clone()
+            },
         });
     }
-    Ok((
-        planner.finish()?,
-        PlannedAdoption {
-            slug,
-            adoption,
-            entry,
-        },
-    ))
+
+    let planned = PlannedAdoption {
+        slug,
+        adoption,
+        entry,
+    };
+    Ok((planner.finish()?, planned))
 }
 
 /// Finds the product or the entry that `request` is about.
@@ -281,7 +290,10 @@ pub(crate) fn select(
     if let Some(selection) = product::find(planner, request, values)? {
         return Ok(selection);
     }
-    let (sources, view, input) = (planner.sources, &planner.view, request.reference.as_str());
+
+    let sources = planner.sources;
+    let view = &planner.view;
+    let input = request.reference.as_str();
     let malformed = || {
         Failure::new(ErrorCode::Usage)
             .detail("reference")
@@ -291,19 +303,18 @@ pub(crate) fn select(
     if reference.publisher().is_none() && sources.published(reference.slug())?.is_none() {
         return Err(malformed());
     }
+
     let (subject, known) = resolve_provider(view, &reference, input, request)?;
-    let name = format!("{}/{}", known.slug(), subject.1);
+    let (_, slug) = &subject;
+    let name = format!("{}/{slug}", known.slug());
     let reference: Reference = match reference.pin() {
-        Some(pin) => format!("{}@{}", subject.1, pin.version()).parse(),
-        None => subject.1.as_str().parse(),
+        Some(pin) => format!("{slug}@{}", pin.version()).parse(),
+        None => slug.as_str().parse(),
     }
     .map_err(Failure::internal)?;
-    let before = match view
-        .derived
-        .adoptions
-        .by_adopter(view.own())
-        .find(|(about, _)| **about == subject)
-    {
+
+    let mut adoptions = view.derived.adoptions.by_adopter(view.own());
+    let before = match adoptions.find(|(about, _)| **about == subject) {
         Some((_, adoption)) => sources.published(&adoption.slug)?,
         None => None,
     };
@@ -320,12 +331,13 @@ pub(crate) fn select(
         request,
         &name,
     )?;
+
+    let mut defaults = Values::new();
+    if before.is_none() {
+        defaults.insert("stage".to_owned(), Stage::Interest.value().to_owned());
+    }
     Ok(Selection {
-        defaults: before
-            .is_none()
-            .then(|| ("stage".to_owned(), Stage::Interest.value().to_owned()))
-            .into_iter()
-            .collect(),
+        defaults,
         entry: Some((name, target)),
         before,
     })
@@ -396,10 +408,15 @@ fn resolve_provider<'v>(
     if id == view.own() {
         return Err(own_entry_error());
     }
+
     let subject = (id, slug);
     // An adoption can still be ended after its publisher has lapsed or was blocked.
     let is_ending = stage(request) == Some(Stage::Ended)
-        && (view.derived.adoptions.by_adopter(view.own())).any(|(about, _)| *about == subject);
+        && view
+            .derived
+            .adoptions
+            .by_adopter(view.own())
+            .any(|(about, _)| *about == subject);
     if view.membership.is_member_or_own(&id) || is_ending {
         Ok((subject, known))
     } else {
@@ -450,14 +467,18 @@ fn select_version(
         Some(before) => existing_version(sources, view, before)?,
         None => None,
     };
-    let is_public = (request.publish_version).unwrap_or(before.is_some_and(states_version));
+    let is_public = request
+        .publish_version
+        .unwrap_or(before.is_some_and(states_version));
     let target = |about: EntryRef, version: Option<String>| {
         // Only the files of the adopted version are relevant.
         let entry = load_entry(sources, &about)?
             .filter(|entry| version.is_none() || entry.content_version() == version.as_deref());
         Ok::<_, Failure>(AdoptionTarget {
             is_public,
-            is_exact: (entry.as_ref()).is_some_and(|it| it.content_version() == version.as_deref()),
+            is_exact: entry
+                .as_ref()
+                .is_some_and(|entry| entry.content_version() == version.as_deref()),
             files: entry.and_then(|entry| entry.manifest()),
             about,
             version,
@@ -468,6 +489,7 @@ fn select_version(
             discontinued: false,
         })
     };
+
     let unpinned = EntryRef::any_version(publisher, reference.slug().clone());
     let unpinned = unpinned.with_ags(known.identity.ags());
     let leaf = sources
@@ -496,6 +518,7 @@ fn select_version(
                 .with("reason", reason));
         }
     };
+
     let current = unpinned.with_pin(Some((leaf.rev(), digest)));
     let entry = load_entry(sources, &current)?.ok_or_else(missing)?;
     if !entry.schema().is_some_and(|schema| schema.adoptable) {
@@ -504,6 +527,7 @@ fn select_version(
             .with("ref", name)
             .with("kind", entry.kind_name()));
     }
+
     let offered = entry.content_version();
     let newest = known.head.as_ref().map_or(0, |head| head.seq);
     let pinned = reference
@@ -516,9 +540,11 @@ fn select_version(
             .with("ref", name)
             .with("version", version)
     })?;
+
     let uses_current = pinned.is_some() || request.update;
     let subject = (publisher, reference.slug().clone());
-    let (about, version) = match existing.filter(|_| !uses_current) {
+    let kept = if uses_current { None } else { existing };
+    let (about, version) = match kept {
         // The adoption follows a handover. The county still runs the version that it had.
         Some((about, version)) if view.derived.resolve(&about) != subject => {
             (current, offered.and(version))
@@ -535,14 +561,24 @@ fn select_version(
         Some(existing) => existing,
         None => (current, pinned.unwrap_or(offered).map(str::to_owned)),
     };
-    let recalled = (view.derived.recalls_of(&subject, &view.membership))
+
+    let recalled = view
+        .derived
+        .recalls_of(&subject, &view.membership)
         .any(|recall| recall.affects(version.as_deref().or(offered)));
     let asset = entry.asset();
     let needs = asset.as_ref().and_then(|asset| asset.requirements());
     let discontinued = entry.is_discontinued();
     Ok(AdoptionTarget {
-        offered: offered.filter(|_| !discontinued).map(str::to_owned),
-        licence: (asset.as_ref().and_then(|asset| asset.licence())).map(str::to_owned),
+        offered: if discontinued {
+            None
+        } else {
+            offered.map(str::to_owned)
+        },
+        licence: asset
+            .as_ref()
+            .and_then(|asset| asset.licence())
+            .map(str::to_owned),
         needs: needs
             .and_then(|needs| needs.best(request.lang.as_deref().unwrap_or(LANGUAGE)))
             .map(|(_, text)| text.to_owned()),

@@ -2,7 +2,6 @@
 
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
-
 use kreisnetz_replica::storage::PublishedHead;
 
 /// Announces new versions of our catalog to the network.

@@ -246,7 +246,6 @@ pub struct EntryChange {
     /// The entry's reference, as `county/slug`.
     pub reference: String,
     pub kind: String,
-
     pub values_before: Values,
     pub values_after: Values,
     /// Added, changed and removed files.

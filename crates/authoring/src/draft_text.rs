@@ -25,7 +25,8 @@ impl<N: Announce> Authoring<N> {
     pub async fn draft(&self, request: DraftRequest) -> Result<ApiResponse<DraftText>, Failure> {
         let sources = self.sources.clone();
         let draft = blocking(move || {
-            let (view, reader) = (sources.view(), &sources.store_view.reader);
+            let view = sources.view();
+            let reader = &sources.store_view.reader;
             let slug = match &request.document {
                 Some(name) => match document::find(&sources, name)? {
                     Some(entry) => entry.slug().clone(),
@@ -33,6 +34,7 @@ impl<N: Announce> Authoring<N> {
                 },
                 None => view.own_slug(&request.slug)?,
             };
+
             let entry = sources.published(&slug)?;
             let initial = || initial(&sources, slug.as_str().parse().ok()?);
             let text = match &entry {
@@ -45,7 +47,11 @@ impl<N: Announce> Authoring<N> {
                     None => return Err(view.not_found(reader, slug.as_str())?),
                 },
             };
-            let based_on = Vec::from_iter(entry.map(|it| it.digest().to_string()));
+
+            let based_on: Vec<_> = entry
+                .iter()
+                .map(|entry| entry.digest().to_string())
+                .collect();
             Ok(DraftText {
                 slug: Some(slug.to_string()),
                 text,
@@ -59,18 +65,14 @@ impl<N: Announce> Authoring<N> {
 
 /// Returns the text of `draft`, below a comment with its slug and its base.
 pub fn with_header(draft: &DraftText) -> String {
-    let name = Vec::from_iter(
-        draft
-            .slug
-            .iter()
-            .chain(draft.based_on.first())
-            .map(String::as_str),
-    );
-    format!(
-        "{}\n{}",
-        format!("{HEADER} {}", name.join("@")).trim_end(),
-        draft.text
-    )
+    let name: Vec<_> = draft
+        .slug
+        .iter()
+        .chain(draft.based_on.first())
+        .map(String::as_str)
+        .collect();
+    let header = format!("{HEADER} {}", name.join("@"));
+    format!("{}\n{}", header.trim_end(), draft.text)
 }
 
 /// Reads a draft. Its slug is the one in the comment of [`with_header`], or else `stem`.
@@ -80,10 +82,13 @@ pub fn from_file(path: String, stem: &str, text: String) -> DraftText {
         .next()
         .and_then(|line| line.strip_prefix(HEADER));
     let mut name = header
-        .map_or(vec![stem], |it| it.trim().splitn(2, '@').collect())
+        .map_or(vec![stem], |header| header.trim().splitn(2, '@').collect())
         .into_iter();
     DraftText {
-        slug: name.next().filter(|it| !it.is_empty()).map(str::to_owned),
+        slug: name
+            .next()
+            .filter(|slug| !slug.is_empty())
+            .map(str::to_owned),
         based_on: name.map(str::to_owned).collect(),
         path,
         text,
@@ -95,7 +100,9 @@ pub fn from_file(path: String, stem: &str, text: String) -> DraftText {
 pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
     let view = sources.view();
     let owner = IdentityOwner::from_identity(&view.derived.publisher(&view.own())?.identity)?;
-    let (name, contact) = (owner.full_name(), sources.contact.as_str());
+    let name = owner.full_name();
+    let contact = sources.contact.as_str();
+
     match kind {
         Kind::County if !contact.is_empty() => {
             let mut fields = toml::toml! {
@@ -112,7 +119,8 @@ pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
             Some(fields)
         }
         Kind::Node => {
-            let (title, peer_id) = (format!("Knoten {name}"), sources.this_node()?.peer_id);
+            let title = format!("Knoten {name}");
+            let peer_id = sources.this_node()?.peer_id;
             Some(toml::toml! {
                 kind = "node"
                 title = title
@@ -144,6 +152,7 @@ pub(crate) fn of(reader: &Reader, entry: &Entry) -> String {
     if let Some(body) = entry.body() {
         values.extend(converter.table(body, schema.map_or(&[][..], |schema| schema.body)));
     }
+
     let mut document = DocumentMut::new();
     for (key, value) in values {
         document.insert(key, toml_edit::value(value));
@@ -195,23 +204,26 @@ impl Converter<'_> {
                     .map(|item| self.value(key, item, item_shape))
                     .collect()
             }
-            (Tree::Map(map), _) => {
-                if let Some(Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }) =
-                    shape
-                    && let [("de", text)] = Vec::from_iter(map.iter())[..]
-                {
-                    return self.value(key, text, None);
-                }
-                if let Some(to) = EntryRef::from_map(map) {
-                    return self.reference(key, &to).into();
-                }
-                let fields = match shape {
-                    Some(Shape::Table(fields)) => *fields,
-                    _ => &[],
-                };
-                InlineTable::from_iter(self.table(map, fields)).into()
-            }
+            (Tree::Map(map), _) => self.map_value(key, map, shape),
         }
+    }
+
+    /// Converts a map to a plain text if it only has a German one, or else to a reference or a table.
+    fn map_value(&self, key: &str, map: &TreeMap, shape: Option<&Shape>) -> Value {
+        if let Some(Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }) = shape
+            && let [("de", text)] = map.iter().collect::<Vec<_>>()[..]
+        {
+            return self.value(key, text, None);
+        }
+        if let Some(to) = EntryRef::from_map(map) {
+            return self.reference(key, &to).into();
+        }
+
+        let fields = match shape {
+            Some(Shape::Table(fields)) => *fields,
+            _ => &[],
+        };
+        InlineTable::from_iter(self.table(map, fields)).into()
     }
 
     /// Formats the reference `to` for use in the draft field `key`.
@@ -224,6 +236,7 @@ impl Converter<'_> {
             Ok(Some(identity)) => KnownPublisher::new(Arc::new(identity)).slug(),
             _ => publisher.to_string(),
         };
+
         let leaf = self.reader.leaf(&publisher, to.slug()).ok().flatten();
         let current = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
         let seq = match (to.pin(), current) {
@@ -231,9 +244,14 @@ impl Converter<'_> {
             (Some((seq, _)), _) if key == "about" => Some(seq),
             _ => None,
         };
+
         let mut text = format!("{name}/{}", to.slug());
-        text.extend(seq.map(|seq| format!("@{seq}")));
-        text.extend(to.part().map(|part| format!("#{part}")));
+        if let Some(seq) = seq {
+            text.push_str(&format!("@{seq}"));
+        }
+        if let Some(part) = to.part() {
+            text.push_str(&format!("#{part}"));
+        }
         text
     }
 }

@@ -76,9 +76,11 @@ pub(crate) fn stage_listed(
                 Problem::with_args(level, "", slug, args),
             ))
         };
-        let (names, skipped) = match home.as_user(folder, || {
+
+        let listing = home.as_user(folder, || {
             kreisnetz_blobs::list(folder, file.path.as_str(), is_excluded)
-        }) {
+        });
+        let (names, skipped) = match listing {
             Ok(found) => found,
             Err(ScanError::NotFound { .. }) => continue,
             Err(error) => {
@@ -97,6 +99,7 @@ pub(crate) fn stage_listed(
                 &[("names", &enumerate(&skipped))],
             );
         }
+
         for name in names {
             match home.as_user(folder, || open_beneath(folder, &name)) {
                 Ok(source) => copy(source, &target.join(&name))?,
@@ -122,20 +125,17 @@ pub fn copy(mut source: impl Read, target: &Path) -> Result<(), Failure> {
 /// Returns the sorted paths below `parent` that are not listed, except hidden ones.
 fn unlisted(root: &Path, parent: &Path, listed: &[ListedFile]) -> Vec<String> {
     let mut found = Vec::new();
-    for entry in std::fs::read_dir(root.join(parent))
-        .into_iter()
-        .flatten()
-        .flatten()
-    {
+    let entries = std::fs::read_dir(root.join(parent)).into_iter().flatten();
+    for entry in entries.flatten() {
         let path = parent.join(entry.file_name());
         let mut below = listed
             .iter()
-            .map(|it| Path::new(it.path.as_str()))
-            .filter(|it| it.starts_with(&path))
+            .map(|file| Path::new(file.path.as_str()))
+            .filter(|listed_path| listed_path.starts_with(&path))
             .peekable();
         if below.peek().is_none() && !entry.file_name().as_encoded_bytes().starts_with(b".") {
             found.push(path.display().to_string());
-        } else if below.peek().is_some() && below.all(|it| it != path) {
+        } else if below.peek().is_some() && below.all(|listed_path| listed_path != path) {
             found.extend(unlisted(root, &path, listed));
         }
     }
@@ -144,8 +144,11 @@ fn unlisted(root: &Path, parent: &Path, listed: &[ListedFile]) -> Vec<String> {
 }
 
 pub(crate) fn enumerate(names: &[String]) -> String {
-    let rest = (names.len() > NAMED_MAX).then(|| format!(" … (+{})", names.len() - NAMED_MAX));
-    names[..names.len().min(NAMED_MAX)].join(", ") + &rest.unwrap_or_default()
+    if names.len() <= NAMED_MAX {
+        return names.join(", ");
+    }
+    let named = names[..NAMED_MAX].join(", ");
+    format!("{named} … (+{})", names.len() - NAMED_MAX)
 }
 
 /// Returns `problem` with the file and the position of `key` in `draft`.
@@ -168,13 +171,15 @@ pub(crate) fn admit(
     folder: &Path,
     problems: &mut Vec<Problem>,
 ) -> Result<Vec<ManifestFile>, Failure> {
-    let (mut admitted, mut listed) = (Vec::new(), draft.files());
+    let mut listed = draft.files();
     // A picture may also be in a listed folder, and must be shrunk before that is hashed.
     listed.sort_by_key(|file| !file.is_picture);
-    for file in listed
-        .iter()
-        .filter(|file| folder.join(file.path.as_str()).exists())
-    {
+
+    let mut admitted = Vec::new();
+    for file in &listed {
+        if !folder.join(file.path.as_str()).exists() {
+            continue;
+        }
         let (names, _) = kreisnetz_blobs::list(folder, file.path.as_str(), |_| false)
             .map_err(Failure::internal)?;
         for name in names {
@@ -185,29 +190,37 @@ pub(crate) fn admit(
                     Problem::with_args(level, "", slug, &[("path", &name), ("detail", detail)]),
                 ));
             };
+
             match name.parse() {
                 Ok(path) if inspect(&folder.join(&name), file.is_picture, &mut report)? => {
-                    if name.split('/').any(|part| {
-                        part.contains(['?', '"', '<', '>', '|']) || part.ends_with(['.', ' '])
-                    }) {
+                    if is_invalid_on_windows(&name) {
                         report(ProblemLevel::Warning, "file_windows", "");
                     }
                     let scanned = kreisnetz_blobs::scan(folder, &[&name], |_| {})
                         .map_err(Failure::internal)?;
-                    admitted.extend(
-                        scanned.first().map(|it| {
-                            ManifestFile::new(path, it.size(), *it.sha256(), *it.blake3())
-                        }),
-                    );
+                    if let Some(hashed) = scanned.first() {
+                        admitted.push(ManifestFile::new(
+                            path,
+                            hashed.size(),
+                            *hashed.sha256(),
+                            *hashed.blake3(),
+                        ));
+                    }
                 }
                 Ok(_) => {}
                 Err(error) => report(ProblemLevel::Error, "file_unreadable", &error.to_string()),
             }
         }
     }
+
     admitted.sort_by(|a, b| a.path().cmp(b.path()));
     admitted.dedup();
     Ok(admitted)
+}
+
+fn is_invalid_on_windows(path: &str) -> bool {
+    path.split('/')
+        .any(|part| part.contains(['?', '"', '<', '>', '|']) || part.ends_with(['.', ' ']))
 }
 
 /// Cleans one file in place, and returns whether to list it. Doing so again changes nothing.
@@ -222,6 +235,7 @@ fn inspect(
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase();
+
     let start = read_prefix(path, SECRET_SCAN_BYTES).map_err(failed)?;
     if is_secret_name(&name) || contains_secret(&start) {
         report(ProblemLevel::Error, "file_secret", "");
@@ -234,6 +248,7 @@ fn inspect(
         report(ProblemLevel::Warning, "file_person", "");
         return Ok(false);
     }
+
     let format = FileFormat::from_reader(open_file(path).map_err(failed)?).map_err(failed)?;
     let is_cleaned = matches!(
         format,
@@ -244,16 +259,14 @@ fn inspect(
     if !is_cleaned && !metadata::may_occur(format) {
         return Ok(true);
     }
+
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
     if is_cleaned {
-        let cleaned = bytes.clone().and_then(pictures::without_metadata);
-        match cleaned.and_then(|it| {
-            if is_picture {
-                pictures::fit(it)
-            } else {
-                Some(it)
-            }
-        }) {
+        let mut cleaned = bytes.clone().and_then(pictures::without_metadata);
+        if is_picture {
+            cleaned = cleaned.and_then(pictures::fit);
+        }
+        match cleaned {
             Some(cleaned) if Some(&cleaned) != bytes.as_ref() => {
                 replace(path, SECRET_MODE, &cleaned)?
             }
@@ -262,6 +275,7 @@ fn inspect(
         }
         return Ok(true);
     }
+
     if bytes
         .as_ref()
         .is_some_and(|bytes| metadata::embeds_workbook(bytes))

@@ -57,7 +57,9 @@ pub(crate) fn patch(kind: Kind, fields: &mut Table, values: &Values) {
 
 fn remove(table: &mut Table, name: &str) {
     let (key, rest) = name.split_once('.').unwrap_or((name, ""));
-    if let Some(Value::Table(inner)) = table.get_mut(key).filter(|_| !rest.is_empty()) {
+    if !rest.is_empty()
+        && let Some(Value::Table(inner)) = table.get_mut(key)
+    {
         remove(inner, rest);
         if !inner.is_empty() {
             return;
@@ -97,6 +99,7 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
             .map(|(key, text)| (key.into(), Value::from(text)))
             .collect()
     };
+
     let parts = match shape {
         Shape::List { element, max } => {
             // Parsing a county name is slow. One item beyond the limit is enough for the error.
@@ -170,6 +173,7 @@ fn spell(value: &Value, shape: &Shape) -> String {
         Value::Boolean(flag) => flag.to_string(),
         Value::Array(_) | Value::Table(_) => String::new(),
     };
+
     let spelled = match shape {
         Shape::Euro => lenient::cents(&text).map(|cents| match cents % 100 {
             0 => (cents / 100).to_string(),
@@ -234,7 +238,8 @@ pub fn renumber(values: &Values) -> Values {
     let mut lists = BTreeMap::<&str, BTreeSet<u16>>::new();
     let mut renumbered = Values::new();
     'values: for (name, text) in values {
-        let (mut new_name, mut copied) = (String::new(), 0);
+        let mut new_name = String::new();
+        let mut copied = 0;
         for (at, _) in name.match_indices('[') {
             let digits = name[at + 1..].split(']').next().unwrap_or_default();
             let Ok(row) = digits.parse::<u16>() else {

@@ -48,7 +48,9 @@ impl<N: Announce> Authoring<N> {
         from: String,
         request: PublishRequest,
     ) -> Result<(ApiResponse<PublishData>, Vec<(Subject, Entry)>), Failure> {
-        let (dry_run, wait, shown) = (request.dry_run, request.wait, request.shown.clone());
+        let dry_run = request.dry_run;
+        let wait = request.wait;
+        let shown = request.shown.clone();
         let make_plan =
             move |sources: &PlanSources, next| plan(sources, &from, &request.slugs, next);
         let (plan, outcome, signed) = self.apply(dry_run, shown, make_plan).await?;
@@ -86,6 +88,7 @@ fn plan(
         change_set: ChangeSet::default(),
         outcome: Outcome::default(),
     };
+
     let mut pending = copier.select(named)?;
     // Copy in dependency order. A reference pins the digest of its target, so the target must be
     // copied first.
@@ -107,18 +110,21 @@ fn plan(
             copier.copy(&reference, &entry)?;
         }
     }
+
     let Copier {
         mut change_set,
         mut outcome,
         is_successor,
         ..
     } = copier;
-    let (succession, old) = (&view.derived.succession, old.identity.publisher());
+    let succession = &view.derived.succession;
+    let old = old.identity.publisher();
     outcome.lost_lineage = !is_successor
         && (succession.successors(&old) != succession.successors(&view.own())
             || !succession
                 .predecessors(&old)
                 .eq(succession.predecessors(&view.own())));
+
     change_set.changes.sort_by(|a, b| a.slug().cmp(b.slug()));
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
 }
@@ -141,6 +147,7 @@ fn resolve_source<'v>(
         let failure = Failure::new(code).detail(variant).hint(variant);
         failure.with("name", name)
     };
+
     let resolved = view.membership.resolve(&view.derived, name);
     let is_own_name = name == own.stable_slug()
         || ags.is_some_and(|ags| name == ags.to_string())
@@ -164,6 +171,7 @@ fn resolve_source<'v>(
             }
         };
     }
+
     let (id, old) = resolved.map_err(|error| naming_failure(name, error))?;
     if is_earlier(&old) || view.derived.successors(id).any(|id| id == view.own()) {
         return Ok(old);
@@ -212,7 +220,9 @@ impl Copier<'_> {
     /// Selects the entries to copy: those in `named`, or all if it is empty. Skips entries that
     /// were already copied.
     fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
-        let (old, copies) = (self.old.identity.publisher(), self.existing_copies()?);
+        let old = self.old.identity.publisher();
+        let copies = self.existing_copies()?;
+
         let mut selected = BTreeMap::new();
         let mut unknown: Vec<&String> = named.iter().collect();
         for leaf in self.reader.leaves(&old).map_err(read_failure)? {
@@ -224,15 +234,16 @@ impl Copier<'_> {
             let is_selected = named.is_empty() || named.iter().any(|name| name == slug.as_str());
             if let Some(own_slug) = copies.get(slug) {
                 if let Some((new, copy)) = self.live_entry(self.own, own_slug)? {
-                    self.outcome
-                        .entries
-                        .extend(is_selected.then(|| ((old, slug.clone()), copy)));
+                    if is_selected {
+                        self.outcome.entries.push(((old, slug.clone()), copy));
+                    }
                     self.copied.insert(slug.clone(), (reference, new));
                 }
             } else if is_selected && self.is_transferable(&entry, !named.is_empty()) {
                 selected.insert(slug.clone(), (reference, entry));
             }
         }
+
         match unknown.first() {
             Some(name) => Err(Failure::new(ErrorCode::NotFound)
                 .with("ref", format!("{}/{name}", self.old.slug()))),
@@ -245,7 +256,8 @@ impl Copier<'_> {
     /// If the source is our own previous identity, every entry in our catalog counts as a copy.
     /// Withdrawn copies are included, so that they are not made again.
     fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
-        let (own, succession) = (self.view.own(), &self.view.derived.succession);
+        let own = self.view.own();
+        let succession = &self.view.derived.succession;
         let leaves = self.reader.leaves(&own).map_err(read_failure)?;
         let copies = leaves.iter().filter_map(|leaf| {
             let slug = leaf.slug().clone();
@@ -310,6 +322,7 @@ impl Copier<'_> {
             self.outcome.skipped.push(old.slug().to_string());
             return Ok(());
         };
+
         let new = EntryRef::new(writer.id(), copy.slug().clone(), self.seq, copy.digest());
         let pair = (old.clone(), new.with_ags(writer.ags()));
         self.copied.insert(old.slug().clone(), pair);
@@ -325,11 +338,8 @@ impl Copier<'_> {
     fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
         let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
         for slug in std::iter::once(old.clone()).chain(prefixed) {
-            match self
-                .reader
-                .leaf(&self.view.own(), &slug)
-                .map_err(read_failure)?
-            {
+            let leaf = self.reader.leaf(&self.view.own(), &slug);
+            match leaf.map_err(read_failure)? {
                 Some(leaf) if leaf.entry().is_none() => break,
                 None if self.copied.values().all(|(_, new)| *new.slug() != slug) => {
                     return Ok(Some(slug));
@@ -370,19 +380,27 @@ impl Copier<'_> {
                     .map(|item| self.repin_value(key, item))
                     .collect(),
             ),
-            Tree::Map(map) => {
-                let digest = |to: &EntryRef| to.pin().map(|(_, digest)| digest);
-                let copied = EntryRef::from_map(map).and_then(|to| {
-                    let (old, new) = self.copied.get(to.slug())?;
-                    (to.publisher() == old.publisher()
-                        && (key != "about" || to.pin().is_none() || digest(&to) == digest(old)))
-                    .then(|| new.clone().with_pin(to.pin().and(new.pin())))
-                    .map(|new| new.with_part(to.part().map(str::to_owned)))
-                });
-                copied.map_or_else(|| Tree::Map(self.repin(map)), |new| new.to_tree())
-            }
+            Tree::Map(map) => match self.repinned(key, map) {
+                Some(new) => new.to_tree(),
+                None => Tree::Map(self.repin(map)),
+            },
             other => other.clone(),
         }
+    }
+
+    /// Returns the reference to our copy, if `map` is a reference that should point to it.
+    fn repinned(&self, key: &str, map: &TreeMap) -> Option<EntryRef> {
+        let to = EntryRef::from_map(map)?;
+        let (old, new) = self.copied.get(to.slug())?;
+        let digest = |to: &EntryRef| to.pin().map(|(_, digest)| digest);
+        let is_outdated = to.pin().is_some() && digest(&to) != digest(old);
+        if to.publisher() != old.publisher() || (key == "about" && is_outdated) {
+            return None;
+        }
+
+        let pin = to.pin().and(new.pin());
+        let part = to.part().map(str::to_owned);
+        Some(new.clone().with_pin(pin).with_part(part))
     }
 }
 

@@ -142,7 +142,8 @@ impl<N: Announce> Authoring<N> {
             Change::Put { kind, .. } => kind == Kind::Recall.name(),
             Change::Withdraw { reason, .. } => reason == RECALL,
         });
-        let (storage, network) = (self.storage.clone(), self.network.clone());
+        let storage = self.storage.clone();
+        let network = self.network.clone();
         // This future is cancelled if the client disconnects. Use a separate task, because a stored
         // head must still be announced.
         let signing = tokio::spawn(async move {
@@ -153,6 +154,7 @@ impl<N: Announce> Authoring<N> {
             }
             Ok::<_, Failure>(signed)
         });
+
         let signed = signing.await.map_err(Failure::internal)??;
         self.sources.store_view.index().wait_own_indexed().await;
         Ok(signed)
@@ -223,11 +225,12 @@ impl PlanSources {
     fn upload(&self, path: &str) -> Result<PathBuf, Failure> {
         let is_safe = Path::new(path)
             .components()
-            .all(|it| matches!(it, Component::Normal(_)));
+            .all(|component| matches!(component, Component::Normal(_)));
+        if !is_safe {
+            return Err(Failure::new(ErrorCode::NotFound).with("file", path));
+        }
         let folder = self.home.resolve(kreisnetz_home::proposals::FOLDER);
-        is_safe
-            .then(|| folder.join(path))
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound).with("file", path))
+        Ok(folder.join(path))
     }
 
     fn this_node(&self) -> Option<LocalNode> {

@@ -45,10 +45,12 @@ pub fn save_all(home: &Home, reader: &Reader) -> Result<Vec<Leaf>, Failure> {
 }
 
 fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
-    let (slug, digest) = (entry.slug(), entry.digest().to_string());
+    let slug = entry.slug();
+    let digest = entry.digest().to_string();
     let folder = home.conflicts();
     kreisnetz_home::create_folder(&folder, FOLDER_MODE)?;
     kreisnetz_home::sync_parent(&folder)?;
+
     // Fall back to the full digest: short ones can collide, and an attacker with a stolen key can
     // force a collision.
     for name in [&digest[..NAME_DIGITS], &digest].map(|digits| format!("{slug}.{digits}")) {
@@ -61,6 +63,7 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
             }
             continue;
         }
+
         let own = reader.own_publisher().map_err(read_failure)?;
         kreisnetz_home::create_folder(&folder.join(&name), FOLDER_MODE)?;
         kreisnetz_home::sync_parent(&folder.join(&name))?;
@@ -69,6 +72,7 @@ fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
         {
             tracing::warn!(event = "lost_files_not_saved", %slug, %why, "failed to save files of an entry that lost a merge");
         }
+
         let text = format!(
             "# {digest}\n\
              # Diese Fassung wurde beim Zusammenführen zweier Stände Ihres Katalogs verdrängt. Sie kann von\n\
@@ -107,8 +111,10 @@ pub fn erase(
         Err(error) if is_absent(&folder, &error) => return Ok(()),
         saved => saved.map_err(|error| io_failure(&folder, &error))?,
     };
-    for path in saved.flatten().map(|it| it.path()) {
-        if let Some(slug) = path.file_stem().and_then(|it| it.to_str()?.parse().ok())
+    for path in saved.flatten().map(|entry| entry.path()) {
+        if let Some(slug) = path
+            .file_stem()
+            .and_then(|stem| stem.to_str()?.parse().ok())
             && is_erased(slug)?
         {
             std::fs::remove_dir_all(&path).map_err(|error| io_failure(&path, &error))?;

@@ -4,7 +4,7 @@
 //! import must contain the complete directory: the mirror of software that it lacks is marked as
 //! delisted.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{MirrorInput, Problem, ProblemLevel};
@@ -19,7 +19,7 @@ use kreisnetz_interop::publiccode::{
 use kreisnetz_replica::derived::links;
 use toml::{Table, Value};
 
-use crate::planner::{Checked, Planner, is_error, stem};
+use crate::planner::{Planner, is_error, stem};
 
 mod collection;
 mod limited;
@@ -54,29 +54,27 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &MirrorInput) -> Result<(), 
             .detail("mirror_source")
             .with("limit", SOURCE_CHARS_MAX));
     }
+
     let mut mirrors = BTreeMap::new();
-    for entry in planner
-        .sources
-        .all_published(Kind::Asset)?
-        .into_iter()
-        .filter(|it| it.mirror().is_some())
-    {
-        mirrors.extend(software(&planner.fields(Some(&entry))).map(|it| (it, entry)));
+    for entry in planner.sources.all_published(Kind::Asset)? {
+        if entry.mirror().is_some()
+            && let Some(software) = software(&planner.fields(Some(&entry)))
+        {
+            mirrors.insert(software, entry);
+        }
     }
-    let is_renewal = mirrors.values().any(|it| is_from(it, &source));
-    let (mut candidates, mut unusable) = (BTreeMap::<Software, Vec<_>>::new(), BTreeMap::new());
+    let is_renewal = mirrors.values().any(|entry| is_from(entry, &source));
+
+    let mut candidates: BTreeMap<Software, Vec<_>> = BTreeMap::new();
+    let mut unusable = BTreeMap::new();
     for (path, text) in &input.files {
         match convert(path, text) {
             Ok((software, candidate)) => candidates.entry(software).or_default().push(candidate),
             Err(problem) => {
                 planner.set.problems.push(*problem);
-                let url = text
-                    .lines()
-                    .find_map(|line| line.strip_prefix("url:")?.split_whitespace().next());
-                unusable.extend(
-                    url.and_then(|it| repository(it.trim_matches(['"', '\''])))
-                        .map(|it| (it, path.as_str())),
-                );
+                if let Some(repository) = guess_repository(text) {
+                    unusable.insert(repository, path.as_str());
+                }
             }
         }
     }
@@ -86,29 +84,28 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &MirrorInput) -> Result<(), 
             .with("file", &source);
         return Err(failure.with_problems(std::mem::take(&mut planner.set.problems)));
     }
-    let listed = std::collections::BTreeSet::from_iter(candidates.keys().map(|it| it.0.clone()));
+
+    let listed: BTreeSet<_> = candidates
+        .keys()
+        .map(|(repository, _)| repository.clone())
+        .collect();
     for (software, group) in candidates {
         let before = mirrors.remove(&software);
-        if let Some(candidate) = original(
-            planner,
-            &software.0,
-            group,
-            unusable.get(&software.0).copied(),
-        ) {
+        let (repository, _) = &software;
+        let unusable_path = unusable.get(repository).copied();
+        if let Some(candidate) = original(planner, repository, group, unusable_path) {
             add_candidate(planner, candidate, before.as_ref(), &source, is_renewal)?;
         }
     }
+
     for ((repository, _), entry) in mirrors {
         // A typo in the source must not remove an entry.
         let is_unusable = unusable.contains_key(&repository) && !listed.contains(&repository);
         if is_from(&entry, &source) && !is_delisted(&entry) && !is_unusable {
             let mut fields = planner.fields(Some(&entry));
             stamp(&mut fields, "delisted", true.into());
-            stamp(
-                &mut fields,
-                "as_of",
-                planner.sources.clock.today().to_string().into(),
-            );
+            let today = planner.sources.clock.today().to_string();
+            stamp(&mut fields, "as_of", today.into());
             planner.add_fields(entry.slug(), &fields, None)?;
         }
     }
@@ -117,23 +114,31 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &MirrorInput) -> Result<(), 
 
 /// Whether `entry` is a mirror from `source`.
 pub(crate) fn is_from(entry: &Entry, source: &str) -> bool {
-    let own = entry.mirror().and_then(|it| it.source());
+    let own = entry.mirror().and_then(|mirror| mirror.source());
     own.is_some_and(|own| own.to_lowercase() == source.trim().to_lowercase())
 }
 
 fn is_delisted(entry: &Entry) -> bool {
-    entry.mirror().is_some_and(|it| it.is_delisted())
+    entry.mirror().is_some_and(|mirror| mirror.is_delisted())
 }
 
 fn repository(url: &str) -> Option<String> {
     links::source_key(&url.to_lowercase())
 }
 
+/// Finds the repository in the text of a file that could not be converted.
+fn guess_repository(text: &str) -> Option<String> {
+    let url = text
+        .lines()
+        .find_map(|line| line.strip_prefix("url:")?.split_whitespace().next())?;
+    repository(url.trim_matches(['"', '\'']))
+}
+
 fn software(fields: &Table) -> Option<Software> {
     let title = fields.get("title")?;
     let title = title
         .as_table()
-        .and_then(|it| it.get("de").or(it.values().next()))
+        .and_then(|titles| titles.get("de").or(titles.values().next()))
         .unwrap_or(title);
     Some((
         repository(fields.get("repository")?.as_str()?)?,
@@ -155,6 +160,7 @@ fn convert<'a>(path: &'a str, text: &str) -> Result<(Software, Candidate<'a>), B
     );
     let imported = imported.map_err(|error| unreadable(path, &error))?;
     let mut fields: Table = imported.draft.parse().unwrap_or_default();
+
     let lacks = |key| {
         Box::new(Problem::with_args(
             ProblemLevel::Warning,
@@ -173,20 +179,19 @@ fn convert<'a>(path: &'a str, text: &str) -> Result<(Software, Candidate<'a>), B
     if !fields.contains_key("summary") && !fields.contains_key("description") {
         return Err(lacks("description"));
     }
+
     if let Some(vendor) = fields.get("copyright").cloned() {
         stamp(&mut fields, "vendor", vendor);
     }
     if !imported.used_by.is_empty() {
         stamp(&mut fields, "used_by", imported.used_by.into());
     }
-    Ok((
-        software,
-        Candidate {
-            path,
-            slug: imported.slug,
-            fields,
-        },
-    ))
+    let candidate = Candidate {
+        path,
+        slug: imported.slug,
+        fields,
+    };
+    Ok((software, candidate))
 }
 
 fn unreadable(path: &str, error: &ParseError) -> Problem {
@@ -214,16 +219,24 @@ fn original<'a>(
     let words = |text: &str| format!("-{}-", slugify(text));
     let name = words(repository.split_once('/').unwrap_or_default().1);
     let is_named = |path: &str| words(path).contains(&name);
-    group.sort_by_cached_key(|it| !is_named(it.path));
+    group.sort_by_cached_key(|candidate| !is_named(candidate.path));
     let best = group.remove(0);
+
     let rival = group
         .iter()
-        .find(|it| is_named(it.path) == is_named(best.path) && it.fields != best.fields);
-    let rival = rival
-        .map(|it| it.path)
-        .or(unusable.filter(|_| !is_named(best.path)));
+        .find(|other| is_named(other.path) == is_named(best.path) && other.fields != best.fields);
+    let rival = match rival {
+        Some(rival) => Some(rival.path),
+        None if is_named(best.path) => None,
+        None => unusable,
+    };
+
+    let reason = if rival.is_some() {
+        "mirror_ambiguous"
+    } else {
+        "mirror_duplicate"
+    };
     for other in &group {
-        let reason = rival.map_or("mirror_duplicate", |_| "mirror_ambiguous");
         planner.report(
             ProblemLevel::Warning,
             other.path,
@@ -249,21 +262,21 @@ fn add_candidate(
     source: &str,
     is_renewal: bool,
 ) -> Result<(), Failure> {
-    let (path, today) = (candidate.path, planner.sources.clock.today());
-    if let Some(other) = before.filter(|it| !is_from(it, source) && !is_delisted(it)) {
+    let path = candidate.path;
+    let today = planner.sources.clock.today();
+    if let Some(other) = before
+        && !is_from(other, source)
+        && !is_delisted(other)
+    {
+        let other_source = other.mirror().and_then(|mirror| mirror.source());
         let args = [
             ("slug", other.slug().as_str()),
-            (
-                "source",
-                other
-                    .mirror()
-                    .and_then(|it| it.source())
-                    .unwrap_or_default(),
-            ),
+            ("source", other_source.unwrap_or_default()),
         ];
         planner.report(ProblemLevel::Warning, path, "mirror_other_source", &args);
         return Ok(());
     }
+
     let slug = match before {
         Some(before) => before.slug().clone(),
         None => free_slug(planner, &candidate)?,
@@ -274,7 +287,7 @@ fn add_candidate(
             || planner
                 .sources
                 .leaf(&slug)?
-                .is_none_or(|it| it.is_permanent()))
+                .is_none_or(|leaf| leaf.is_permanent()))
     {
         planner.report(
             ProblemLevel::Note,
@@ -284,31 +297,33 @@ fn add_candidate(
         );
         return Ok(());
     }
+
     let mut fields = candidate.fields;
     fields.extend(planner.fields(before).remove_entry("tasks"));
     stamp(&mut fields, "source", source.into());
     let mut check = |as_of: jiff::civil::Date| {
         stamp(&mut fields, "as_of", as_of.to_string().into());
         // Nobody reviews thousands of foreign texts, so a warning counts too.
-        planner.check_pruned(path, &slug, fields.clone(), |it| {
-            is_error(it) || it.key.as_deref() != Some("licence")
+        planner.check_pruned(path, &slug, fields.clone(), |problem| {
+            is_error(problem) || problem.key.as_deref() != Some("licence")
         })
     };
-    let as_of = before
-        .and_then(|it| it.mirror()?.as_of())
-        .filter(|it| (0..REDATE_AFTER_DAYS).contains(&(today - *it).get_days()));
-    let is_unchanged = |checked: &Checked| checked.entry.as_ref() == before;
-    if !as_of
-        .map(&mut check)
-        .transpose()?
-        .is_some_and(|it| is_unchanged(&it))
+
+    let recent_date = before
+        .and_then(|entry| entry.mirror()?.as_of())
+        .filter(|as_of| (0..REDATE_AFTER_DAYS).contains(&(today - *as_of).get_days()));
+    if let Some(as_of) = recent_date
+        && check(as_of)?.entry.as_ref() == before
     {
-        let checked = check(today)?;
-        let problems = planner.accept(checked).into_iter();
-        planner.set.problems.extend(problems.map(|it| Problem {
-            level: it.level.max(ProblemLevel::Warning),
-            ..it
-        }));
+        return Ok(());
+    }
+
+    let checked = check(today)?;
+    for problem in planner.accept(checked) {
+        planner.set.problems.push(Problem {
+            level: problem.level.max(ProblemLevel::Warning),
+            ..problem
+        });
     }
     Ok(())
 }
@@ -320,16 +335,12 @@ fn free_slug(planner: &Planner<'_>, candidate: &Candidate<'_>) -> Result<Slug, F
         .get("repository")
         .and_then(Value::as_str)
         .unwrap_or_default();
-    let owned = stem(&format!(
-        "{} {}",
-        candidate.slug,
-        url.split('/').nth(3).unwrap_or_default()
-    ));
-    let numbered = (2..=u16::MAX).map(|number| format!("{owned}-{number}"));
-    for slug in [stem(&candidate.slug), owned.clone()]
-        .into_iter()
-        .chain(numbered)
-    {
+    let owner = url.split('/').nth(3).unwrap_or_default();
+    let with_owner = stem(&format!("{} {owner}", candidate.slug));
+
+    let preferred = [stem(&candidate.slug), with_owner.clone()];
+    let numbered = (2..=u16::MAX).map(|number| format!("{with_owner}-{number}"));
+    for slug in preferred.into_iter().chain(numbered) {
         let slug = slug.parse().map_err(Failure::internal)?;
         if !planner.has_accepted(&slug) && planner.sources.published(&slug)?.is_none() {
             return Ok(slug);

@@ -14,16 +14,14 @@ impl<N: Announce> Authoring<N> {
     ///
     /// Does nothing if the `node` entry was withdrawn or nothing has been published yet.
     pub async fn update_node_entry(&self) -> Result<Option<u64>, Failure> {
-        let (sources, next) = (self.sources.clone(), self.storage.next_position().await?);
+        let sources = self.sources.clone();
+        let next = self.storage.next_position().await?;
+        let changes = blocking(move || plan(&sources, next)).await?.set.changes;
         // Applying an empty plan could renew the catalog.
-        if blocking(move || plan(&sources, next))
-            .await?
-            .set
-            .changes
-            .is_empty()
-        {
+        if changes.is_empty() {
             return Ok(None);
         }
+
         let (_, (), signed) = self
             .apply(false, None, |sources, next| Ok((plan(sources, next)?, ())))
             .await?;
@@ -32,7 +30,8 @@ impl<N: Announce> Authoring<N> {
 }
 
 fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
-    let (view, mut set) = (sources.view(), ChangeSet::default());
+    let view = sources.view();
+    let mut set = ChangeSet::default();
     let slug = Kind::Node.name().parse().map_err(Failure::internal)?;
     if let (Some(node), Some(head)) = (sources.this_node(), view.derived.head(&view.own())) {
         if let Some(before) = sources.published(&slug)? {

@@ -89,7 +89,10 @@ impl ChangeSet {
     }
 
     pub(crate) fn catalog_changes(&self) -> Vec<Change> {
-        self.changes.iter().map(|it| it.change.clone()).collect()
+        self.changes
+            .iter()
+            .map(|planned| planned.change.clone())
+            .collect()
     }
 }
 
@@ -122,6 +125,7 @@ impl Plan {
             .map_err(read_failure)?;
         let head = view.derived.head(&view.own());
         let floor = head.map_or(0, |head| head.purge_floor);
+
         // Enforce the limits on entry count and size early. They are checked again when signing.
         let revision = Revision::next(head, &LeafTree::new(&leaves), set.catalog_changes(), floor);
         let revision = revision.map_err(|error| match error {
@@ -131,6 +135,7 @@ impl Plan {
                 .detail("catalog")
                 .with("why", error),
         })?;
+
         let lapsing = lapsing(&view, &set.changes);
         Ok(Self {
             digest: digest(view.own(), &set, &lapsing),
@@ -148,7 +153,8 @@ impl Plan {
         &self,
         sources: &PlanSources,
     ) -> Result<Vec<kreisnetz_api::Change>, Failure> {
-        let (county, query) = (self.view.own_publisher()?.slug, sources.query());
+        let county = self.view.own_publisher()?.slug;
+        let query = sources.query();
         let changes = self.set.changes.iter().map(|change| {
             let manifest = self
                 .set
@@ -158,19 +164,28 @@ impl Plan {
             let files = manifest.map_or(&[][..], Manifest::files).iter();
             let entry = change.after.as_ref().or(change.before.as_ref());
             let fields = change.after.as_ref().map(|after| {
-                let before = change.before.as_ref().map(|it| query.diffed_fields(it));
+                let before = change
+                    .before
+                    .as_ref()
+                    .map(|entry| query.diffed_fields(entry));
                 let mut fields =
                     Difference::between(&before.unwrap_or_default(), &query.diffed_fields(after));
-                fields.retain(|it| !["kind", "slug", "issued"].contains(&it.field.as_str()));
+                fields.retain(|difference| {
+                    !["kind", "slug", "issued"].contains(&difference.field.as_str())
+                });
                 fields
             });
+
             kreisnetz_api::Change {
                 op: change.op(),
                 reference: format!("{county}/{}", change.slug()),
                 kind: change.kind.clone(),
-                bytes: entry.map_or(0, |it| it.bytes().len() as u64)
+                bytes: entry.map_or(0, |entry| entry.bytes().len() as u64)
                     + manifest.map_or(0, Manifest::bytes),
-                digest: change.after.as_ref().map(|it| it.digest().to_string()),
+                digest: change
+                    .after
+                    .as_ref()
+                    .map(|entry| entry.digest().to_string()),
                 fields: fields.unwrap_or_default(),
                 files: files
                     .map(|file| PlannedFile {
@@ -192,8 +207,9 @@ impl Plan {
         let changes = &self.set.changes;
         changes
             .iter()
-            .filter_map(|it| it.after.as_ref())
-            .find(|it| inherits_contact(it))?;
+            .filter_map(|change| change.after.as_ref())
+            .find(|entry| inherits_contact(entry))?;
+
         let slug: Slug = Kind::County.name().parse().ok()?;
         let profile = match changes.iter().find(|change| *change.slug() == slug) {
             Some(change) => change.after.clone()?,
@@ -213,7 +229,8 @@ impl Plan {
 /// Whether people write the entries of `kind`. The others are technical.
 pub(crate) fn has_form(kind: &str) -> bool {
     kind == Kind::Adoption.name()
-        || kreisnetz_entries::schema::by_name(kind).is_some_and(|it| it.origin == Origin::Draft)
+        || kreisnetz_entries::schema::by_name(kind)
+            .is_some_and(|schema| schema.origin == Origin::Draft)
 }
 
 /// Returns our vouches after applying `changes`, in slug order.
@@ -223,7 +240,9 @@ pub(crate) fn vouches_after(view: &View, changes: &[EntryChange]) -> Vec<Vouch> 
     let mut vouches: BTreeMap<_, _> = current.map(|(slug, vouch)| (slug, *vouch)).collect();
     for change in changes {
         vouches.remove(change.slug());
-        vouches.extend(Some(change.slug()).zip(change.after.as_ref().and_then(Vouch::from_entry)));
+        if let Some(vouch) = change.after.as_ref().and_then(Vouch::from_entry) {
+            vouches.insert(change.slug(), vouch);
+        }
     }
     vouches.into_values().collect()
 }
@@ -250,16 +269,27 @@ fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
             .as_ref()
             .map(|entry| Digest::of(&stable(own, &Tree::Map(entry.root().clone())).encode()))
     };
-    let changes = set.changes.iter().map(|it| {
-        let reason = match &it.change {
+    let changes = set.changes.iter().map(|planned| {
+        let reason = match &planned.change {
             Change::Withdraw { reason, .. } => reason.as_str(),
             Change::Put { .. } => "",
         };
-        (it.slug(), reason, content(&it.before), content(&it.after))
+        (
+            planned.slug(),
+            reason,
+            content(&planned.before),
+            content(&planned.after),
+        )
     });
-    let version = set.version.as_ref().map(|it| (it.about.pin(), &it.name));
-    let lapsing = Vec::from_iter(lapsing.iter().map(|it| &it.id));
-    Digest::of(format!("{:?}", (Vec::from_iter(changes), version, lapsing)).as_bytes()).to_string()
+    let changes: Vec<_> = changes.collect();
+    let version = set
+        .version
+        .as_ref()
+        .map(|version| (version.about.pin(), &version.name));
+    let lapsing: Vec<_> = lapsing.iter().map(|publisher| &publisher.id).collect();
+
+    let text = format!("{:?}", (changes, version, lapsing));
+    Digest::of(text.as_bytes()).to_string()
 }
 
 fn stable(own: PublisherId, tree: &Tree) -> Tree {

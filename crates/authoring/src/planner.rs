@@ -86,23 +86,28 @@ impl<'a> Planner<'a> {
             None => Vec::new(),
         };
         let before = self.sources.published(draft.slug())?;
-        let (mut entry, mut files) = (None, None);
+
+        let mut entry = None;
+        let mut files = None;
         match draft.resolve(self) {
             Ok(resolved) => {
-                files = resolved.manifest().map(|it| (it.clone(), folder));
+                files = resolved
+                    .manifest()
+                    .map(|manifest| (manifest.clone(), folder));
                 let (completed, findings) =
                     uses::complete(self, resolved.entry(), before.as_ref())?;
                 problems.extend(resolved.warnings().iter().cloned().map(problem));
-                problems.extend(
-                    findings
-                        .into_iter()
-                        .map(|(key, it)| files::located(draft, &key, it)),
-                );
+                for (key, finding) in findings {
+                    problems.push(files::located(draft, &key, finding));
+                }
                 entry = Some(completed);
             }
             Err(found) => problems.extend(found.into_iter().map(problem)),
         }
-        let entry = entry.filter(|_| !has_errors(&problems));
+
+        if has_errors(&problems) {
+            entry = None;
+        }
         if entry.is_some() && entry == before {
             problems.clear();
         }
@@ -133,7 +138,8 @@ impl<'a> Planner<'a> {
             },
         };
         for problem in &mut checked.problems {
-            (problem.line, problem.column) = (None, None);
+            problem.line = None;
+            problem.column = None;
         }
         Ok(checked)
     }
@@ -147,33 +153,31 @@ impl<'a> Planner<'a> {
         mut fields: Table,
         is_bad: fn(&Problem) -> bool,
     ) -> Result<Checked, Failure> {
-        let (published, mut pruned) = (
-            self.fields(self.sources.published(slug)?.as_ref()),
-            Vec::new(),
-        );
+        let published = self.fields(self.sources.published(slug)?.as_ref());
+        let mut pruned = Vec::new();
         loop {
             let mut checked = self.check_fields(label, slug, &fields, None)?;
             let bad = checked
                 .problems
                 .iter()
-                .filter(|it| is_bad(it))
-                .find_map(|it| {
-                    let field = crate::desk::field_of(it.key.as_deref()?);
+                .filter(|problem| is_bad(problem))
+                .find_map(|problem| {
+                    let field = crate::desk::field_of(problem.key.as_deref()?);
                     let is_optional =
                         !["kind", "type", "title", "product", "stage", "mirror"].contains(&field);
                     (is_optional && fields.get(field) != published.get(field))
-                        .then_some((field, it))
+                        .then_some((field, problem))
                 });
             let Some((field, problem)) = bad else {
                 checked.problems.splice(0..0, pruned);
                 return Ok(checked);
             };
+
             fields.remove(field);
-            fields.extend(
-                published
-                    .get(field)
-                    .map(|it| (field.to_owned(), it.clone())),
-            );
+            if let Some(value) = published.get(field) {
+                fields.insert(field.to_owned(), value.clone());
+            }
+
             let reason = Problem {
                 level: ProblemLevel::Warning,
                 ..problem.clone()
@@ -189,9 +193,9 @@ impl<'a> Planner<'a> {
             if checked.before.as_ref() != Some(&entry) {
                 self.set.put(&entry, checked.before.as_ref());
             }
-            self.set
-                .files
-                .extend(checked.files.map(|it| (entry.slug().clone(), it)));
+            if let Some(files) = checked.files {
+                self.set.files.insert(entry.slug().clone(), files);
+            }
             self.uses.insert(entry.clone());
             self.accepted.insert(entry.slug().clone(), entry);
         }
@@ -213,7 +217,9 @@ impl<'a> Planner<'a> {
 
     /// Validates drafts and adds them, or their errors, to the plan.
     pub(crate) fn add_drafts(&mut self, texts: &[DraftText]) -> Result<(), Failure> {
-        let (mut drafts, mut inputs, mut slugs) = (Vec::new(), Vec::new(), BTreeMap::new());
+        let mut drafts = Vec::new();
+        let mut inputs = Vec::new();
+        let mut slugs = BTreeMap::new();
         for text in texts {
             let slug = match &text.slug {
                 Some(slug) => slug.clone(),
@@ -230,6 +236,7 @@ impl<'a> Planner<'a> {
                 );
                 continue;
             }
+
             match Draft::parse_as(&slug, &text.path, &self.completed(text, &slug)) {
                 Ok(draft) => {
                     drafts.push(draft);
@@ -238,6 +245,7 @@ impl<'a> Planner<'a> {
                 Err(found) => self.set.problems.extend(found.into_iter().map(problem)),
             }
         }
+
         let indices = order(
             &drafts,
             |name| self.is_own(name),
@@ -248,35 +256,35 @@ impl<'a> Planner<'a> {
             // Continue in input order, so that each draft's own errors are still reported.
             (0..drafts.len()).collect()
         });
-        indices
-            .into_iter()
-            .try_for_each(|index| self.add_draft(&drafts[index], inputs[index]))
+
+        for index in indices {
+            self.add_draft(&drafts[index], inputs[index])?;
+        }
+        Ok(())
     }
 
     /// Returns the text of a draft, with the published fields that a partial draft omits.
     fn completed(&self, text: &DraftText, slug: &str) -> String {
-        let before = slug
-            .parse()
-            .ok()
-            .filter(|_| text.is_partial)
-            .and_then(|slug| self.previous(&slug));
+        if !text.is_partial {
+            return text.text.clone();
+        }
+        let before = slug.parse().ok().and_then(|slug| self.previous(&slug));
         let (Some(before), Ok(given)) = (before, text.text.parse::<Table>()) else {
             return text.text.clone();
         };
+
         let mut fields = self.fields(Some(&before));
         fields.extend(given);
         fields.to_string()
     }
 
     fn add_draft(&mut self, draft: &Draft, input: &DraftText) -> Result<(), Failure> {
-        let (leaf, args) = (
-            self.sources.leaf(draft.slug())?,
-            [("slug", draft.slug().as_str())],
-        );
+        let leaf = self.sources.leaf(draft.slug())?;
+        let args = [("slug", draft.slug().as_str())];
         // A purge or a recovery removes tombstones.
         let is_withdrawn = leaf
             .as_ref()
-            .map_or(!input.based_on.is_empty(), |it| it.entry().is_none());
+            .map_or(!input.based_on.is_empty(), |leaf| leaf.entry().is_none());
         if is_withdrawn && input.skip_withdrawn {
             self.report(ProblemLevel::Note, &input.path, "draft_withdrawn", &args);
             return Ok(());
@@ -284,10 +292,11 @@ impl<'a> Planner<'a> {
         if leaf.is_some_and(|leaf| leaf.is_permanent()) {
             self.report(ProblemLevel::Warning, &input.path, "draft_recalled", &args);
         }
+
         let folder = input
             .files
             .as_deref()
-            .map(|it| self.sources.upload(it))
+            .map(|path| self.sources.upload(path))
             .transpose()?;
         let mut checked = self.check(draft, folder)?;
         if let (Some(before), Some(entry)) = (&checked.before, &checked.entry)
@@ -301,6 +310,7 @@ impl<'a> Planner<'a> {
             self.report_differences(draft, before, entry);
             return Ok(());
         }
+
         if input.is_generated {
             for problem in &mut checked.problems {
                 problem.line = None;
@@ -316,17 +326,18 @@ impl<'a> Planner<'a> {
         let [published, ours] = [published, ours].map(|entry| {
             serde_json::to_value(self.fields(Some(entry)))
                 .ok()
-                .and_then(|it| it.as_object().cloned())
+                .and_then(|value| value.as_object().cloned())
                 .unwrap_or_default()
         });
-        for Difference {
-            field,
-            before,
-            after,
-        } in Difference::between(&published, &ours)
-        {
-            let [published, ours] =
-                [before, after].map(|it| it.map_or("–".to_owned(), |it| it.to_string()));
+
+        for difference in Difference::between(&published, &ours) {
+            let Difference {
+                field,
+                before,
+                after,
+            } = difference;
+            let [published, ours] = [before, after]
+                .map(|side| side.map_or("–".to_owned(), |value| value.to_string()));
             let args = [("published", &*published), ("ours", &*ours)];
             self.set.problems.push(
                 Problem::with_args(ProblemLevel::Note, draft.file(), "draft_differs", &args)
@@ -360,14 +371,14 @@ impl<'a> Planner<'a> {
             let value = fields.get(key)?;
             value.get(part).unwrap_or(value).as_str()
         };
-        let about = text("about", "").and_then(|it| it.parse::<Reference>().ok());
-        self.free_slug(
-            &match (text("title", "de").or_else(|| text("title", "en")), about) {
-                (Some(title), _) => title.to_owned(),
-                (None, Some(about)) => format!("nachnutzung {}", about.slug()),
-                (None, None) => uses::slug_name(text("product", "name").unwrap_or_default()),
-            },
-        )
+        let about = text("about", "").and_then(|about| about.parse::<Reference>().ok());
+        let title = text("title", "de").or_else(|| text("title", "en"));
+        let name = match (title, about) {
+            (Some(title), _) => title.to_owned(),
+            (None, Some(about)) => format!("nachnutzung {}", about.slug()),
+            (None, None) => uses::slug_name(text("product", "name").unwrap_or_default()),
+        };
+        self.free_slug(&name)
     }
 
     /// Returns an unused slug that is derived from `name`.
@@ -389,15 +400,10 @@ impl<'a> Planner<'a> {
     /// Whether the entry was blocked, or withdrawn for a reason other than a mistake.
     pub(crate) fn is_retired(&self, slug: &Slug) -> Result<bool, Failure> {
         let is_deliberate = |content: &Content| matches!(content, Content::Withdrawn { reason } if reason != MISTAKE);
-        Ok(self
-            .sources
-            .leaf(slug)?
-            .is_some_and(|leaf| is_deliberate(leaf.content()))
-            || self
-                .view
-                .membership
-                .charter
-                .blocks_entry(&self.view.own(), slug))
+        let leaf = self.sources.leaf(slug)?;
+        let charter = &self.view.membership.charter;
+        Ok(leaf.is_some_and(|leaf| is_deliberate(leaf.content()))
+            || charter.blocks_entry(&self.view.own(), slug))
     }
 
     pub(crate) fn has_accepted(&self, slug: &Slug) -> bool {
@@ -411,14 +417,17 @@ impl<'a> Planner<'a> {
     /// `draft_invalid`, with all problems, if one of them is an error.
     pub(crate) fn finish(mut self) -> Result<Plan, Failure> {
         let is_first = self.view.rank().is_none() && !has_errors(&self.set.problems);
-        for kind in [Kind::County, Kind::Node].into_iter().filter(|_| is_first) {
-            let slug = kind.name().parse().map_err(Failure::internal)?;
-            if let Some(fields) =
-                draft_text::initial(self.sources, kind).filter(|_| !self.has_accepted(&slug))
-            {
-                self.add_fields(&slug, &fields, None)?;
+        if is_first {
+            for kind in [Kind::County, Kind::Node] {
+                let slug = kind.name().parse().map_err(Failure::internal)?;
+                if let Some(fields) = draft_text::initial(self.sources, kind)
+                    && !self.has_accepted(&slug)
+                {
+                    self.add_fields(&slug, &fields, None)?;
+                }
             }
         }
+
         if has_errors(&self.set.problems) {
             return Err(invalid(self.set.problems));
         }
@@ -448,15 +457,18 @@ impl Context for Planner<'_> {
     }
 
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile> {
-        let within = |files: &[ManifestFile]| {
-            Vec::from_iter(files.iter().filter(|it| it.path().is_within(path)).cloned())
+        let within = |files: &[ManifestFile]| -> Vec<ManifestFile> {
+            files
+                .iter()
+                .filter(|file| file.path().is_within(path))
+                .cloned()
+                .collect()
         };
-        match within(&self.supplied) {
-            none if none.is_empty() => {
-                within(&self.sources.published_files(self.previous(slug).as_ref()))
-            }
-            supplied => supplied,
+        let supplied = within(&self.supplied);
+        if !supplied.is_empty() {
+            return supplied;
         }
+        within(&self.sources.published_files(self.previous(slug).as_ref()))
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {
@@ -489,7 +501,7 @@ pub(crate) fn is_error(problem: &Problem) -> bool {
 
 /// Builds a `draft_invalid` error that lists all `problems`.
 pub(crate) fn invalid(problems: Vec<Problem>) -> Failure {
-    let errors = problems.iter().filter(|it| is_error(it)).count();
+    let errors = problems.iter().filter(|problem| is_error(problem)).count();
     Failure::new(ErrorCode::DraftInvalid)
         .with("errors", errors)
         .with_problems(problems)

@@ -22,7 +22,8 @@ const RUNNING_WORDS: &str = "auf noch ist stand aktuell derzeit installiert on i
 const TOKEN_MIN: usize = 20;
 
 fn is_in(list: &str, word: &str) -> bool {
-    list.split(' ').any(|it| it.eq_ignore_ascii_case(word))
+    list.split(' ')
+        .any(|listed| listed.eq_ignore_ascii_case(word))
 }
 
 /// Returns the first personal name, phone number or e-mail address in `text`.
@@ -54,13 +55,15 @@ fn numbers(text: &str) -> impl Iterator<Item = Number<'_>> {
         let word_start = end + head.trim_end_matches(char::is_alphabetic).len();
         let (word_before, gap) = text[word_start..start].split_at(end + head.len() - word_start);
         end = start + digits.len();
+
         let is_dotted = digits.contains('.') && !is_date_or_amount(digits);
         let is_attached = gap.is_empty() && !text[end..].starts_with(char::is_alphabetic);
         let is_marked = is_in(VERSION_WORDS, word_before)
             || is_in(VERSION_PREFIXES, word_before) && (is_dotted || is_attached);
         let parts = if is_dotted && digits != "4.0" {
             // The first digit in `d.3.1` belongs to the name.
-            digits.split('.').count() - usize::from(gap == ".")
+            let parts = digits.split('.').count();
+            if gap == "." { parts - 1 } else { parts }
         } else {
             1
         };
@@ -75,7 +78,10 @@ fn numbers(text: &str) -> impl Iterator<Item = Number<'_>> {
 
 fn is_date_or_amount(digits: &str) -> bool {
     let parts: Vec<&str> = digits.split('.').collect();
-    let is_up_to = |part: &str, max: u8| part.parse::<u8>().is_ok_and(|it| (1..=max).contains(&it));
+    let is_up_to = |part: &str, max: u8| {
+        part.parse::<u8>()
+            .is_ok_and(|number| (1..=max).contains(&number))
+    };
     let is_year = |part: &str| part.len() == 4 && part.starts_with("20");
     match parts[..] {
         [day, month, year] if is_year(year) => is_up_to(day, 31) && is_up_to(month, 12),
@@ -101,7 +107,11 @@ pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str
     let is_introduced =
         |word: &str| !word.is_empty() && (is_in(RUNNING_WORDS, word) || is_in(product, word));
     numbers(text)
-        .find(|it| it.is_marked || it.parts > 2 || it.parts == 2 && is_introduced(it.word_before))
+        .find(|number| {
+            number.is_marked
+                || number.parts > 2
+                || (number.parts == 2 && is_introduced(number.word_before))
+        })
         .map(|number| &text[number.range])
 }
 
@@ -123,7 +133,9 @@ pub(crate) fn is_internal(url: &str, own_domain: Option<&str>) -> bool {
     !is_public
         || own_domain.is_some_and(|own| contains_slug(host, own))
         || host.split('.').any(|label| is_in("intranet intern", label))
-        || (rest.split(['/', '.', '?', '#'])).any(|page| is_in(LOGIN_PAGES, page))
+        || rest
+            .split(['/', '.', '?', '#'])
+            .any(|page| is_in(LOGIN_PAGES, page))
 }
 
 pub(crate) fn contains_slug(text: &str, slug: &str) -> bool {
@@ -135,6 +147,7 @@ pub(crate) fn public_url(url: &str) -> String {
     let (origin, rest) = split_origin(url);
     let (rest, fragment) = rest.split_once('#').unwrap_or((rest, ""));
     let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
+
     let mut public = origin.to_owned();
     for segment in path.split_inclusive('/') {
         if is_private(segment) {
@@ -142,6 +155,7 @@ pub(crate) fn public_url(url: &str) -> String {
         }
         public += segment;
     }
+
     let kept = query.split('&').filter(|pair| {
         pair.split_once('=')
             .is_some_and(|(key, value)| is_in(PAGE_PARAMETERS, key) && !is_private(value))
@@ -150,6 +164,7 @@ pub(crate) fn public_url(url: &str) -> String {
         public.push(if index == 0 { '?' } else { '&' });
         public += pair;
     }
+
     if !fragment.is_empty() && !is_private(fragment) {
         public.push('#');
         public += fragment;

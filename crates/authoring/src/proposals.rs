@@ -32,7 +32,7 @@ use tokio::runtime::Handle;
 use self::order::Prepared;
 use self::store::{Record, UploadOrigin};
 use self::target::{Target, not_editable};
-use crate::{Announce, Authoring};
+use crate::{Announce, Authoring, PlanSources};
 
 /// Maximum length of a comment in characters.
 const COMMENT_CHARS_MAX: usize = 4_000;
@@ -90,12 +90,14 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             let (record, target) = self.new_record(&edit.id, &edit.action)?;
             (record, Some(target))
         } else {
-            self.read(&edit.id).map(|(it, target)| (it, target.ok()))?
+            let (record, target) = self.read(&edit.id)?;
+            (record, target.ok())
         };
         // The posted action and kind determine `edit.fields`.
         if edit.action != record.summary.action || edit.kind != record.summary.kind {
             return Err(not_editable());
         }
+
         let was_closed = is_new && merge::was_stored(&edit.seen);
         // The form's fingerprint describes a proposal that no longer exists.
         let seen = if was_closed {
@@ -103,15 +105,17 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         } else {
             edit.seen.clone()
         };
-        let has_changed = merge::apply(
-            &mut record,
-            &Edit {
-                seen,
-                ..edit.clone()
-            },
-        );
-        let uploads = self.uploads.iter();
-        let uploads = Vec::from_iter(uploads.filter(|file| record.names_file(file.name())));
+        let edit = Edit {
+            seen,
+            ..edit.clone()
+        };
+        let has_changed = merge::apply(&mut record, &edit);
+
+        let uploads: Vec<_> = self
+            .uploads
+            .iter()
+            .filter(|file| record.names_file(file.name()))
+            .collect();
         let entry = target.as_ref().and_then(|target| target.entry.as_ref());
         let published = self.authoring.sources.published_files(entry);
         let mut origins = std::mem::take(&mut record.uploads);
@@ -127,6 +131,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         if !uploads.is_empty() {
             record.choices.clear();
         }
+
         if is_new || has_changed || !uploads.is_empty() {
             let title = target.as_ref().map(|target| target.title(&record));
             record.summary.title = title.unwrap_or(record.summary.title);
@@ -145,18 +150,19 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let _guard = self.proposals.lock(id);
         let (mut record, target) = self.read(id)?;
         // Columns and rows mean something else in another sheet, or below other headings.
-        for key in ["sheet", "headings"]
-            .into_iter()
-            .filter(|key| choices.contains_key(*key))
-        {
-            record
-                .choices
-                .retain(|other, _| other == "encoding" || key == "headings" && other == "sheet");
+        for key in ["sheet", "headings"] {
+            if choices.contains_key(key) {
+                record.choices.retain(|other, _| {
+                    other == "encoding" || (key == "headings" && other == "sheet")
+                });
+            }
         }
         record.choices.extend(choices);
         record.choices.retain(|_, value| !value.is_empty());
+
         self.touch(&mut record);
-        match self.plan(&record, target).0.failure {
+        let (preview, _) = self.plan(&record, target);
+        match preview.failure {
             Some((_, failure)) => Err(failure),
             None => self.proposals.write(&record),
         }
@@ -190,25 +196,34 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         if self.proposals.read(id)?.is_none() {
             // A double click sends the approval twice.
             let mut log = self.proposals.latest_log()?.into_iter();
-            let last = log.find(|it| it.proposal.id == id);
-            let approved = last.filter(|it| it.digest.as_deref() == Some(digest));
-            return approved.map(|it| it.entries).ok_or_else(not_found);
+            let last = log.find(|logged| logged.proposal.id == id);
+            let approved = last.filter(|logged| logged.digest.as_deref() == Some(digest));
+            return approved.map(|logged| logged.entries).ok_or_else(not_found);
         }
+
         let (mut record, target) = self.read(id)?;
         let (preview, prepared) = self.plan(&record, target);
-        let prepared = prepared.filter(|_| preview.digest.as_deref() == Some(digest));
+        if preview.digest.as_deref() != Some(digest) {
+            return Err(order::changed_since_preview());
+        }
         let prepared = prepared.ok_or_else(order::changed_since_preview)?;
         self.check_approver(&record.summary)?;
 
-        let entries = Vec::from_iter(preview.changes.into_iter().map(|it| it.reference));
+        let entries: Vec<_> = preview
+            .changes
+            .into_iter()
+            .map(|change| change.reference)
+            .collect();
         self.proposals.log(&LogRecord {
             entries: entries.clone(),
             digest: Some(digest.to_owned()),
             ..self.event(LogEvent::Approved, &record)
         })?;
+
         // After a crash, `Proposals::recover` finds out from this whether the changes were signed.
         let before = record.clone();
-        (record.summary.state, record.signing) = (State::Approved, prepared.signing());
+        record.summary.state = State::Approved;
+        record.signing = prepared.signing();
         let signed = self
             .proposals
             .write(&record)
@@ -218,6 +233,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             self.proposals.write(&before)?;
             return Err(failure);
         }
+
         if let Err(failure) = self.proposals.remove(id) {
             tracing::warn!(event = "proposal_not_removed", %failure, "failed to delete a published proposal");
         }
@@ -269,8 +285,8 @@ impl<N: Announce> ProposalDesk<'_, N> {
         if !self.has_edited(&record.summary) {
             record.summary.editors.push(self.user.name.clone());
         }
-        (record.summary.state, record.summary.changed) =
-            (State::InProgress, self.authoring.sources.now());
+        record.summary.state = State::InProgress;
+        record.summary.changed = self.authoring.sources.now();
     }
 
     fn new_record(&self, id: &str, action: &Action) -> Result<(Record, Target), Failure> {
@@ -291,7 +307,10 @@ impl<N: Announce> ProposalDesk<'_, N> {
             signing: BTreeMap::new(),
             choices: Values::new(),
             base: target.values.clone().unwrap_or_default(),
-            values: (target.values.clone()).unwrap_or_else(|| target.defaults.clone()),
+            values: target
+                .values
+                .clone()
+                .unwrap_or_else(|| target.defaults.clone()),
             conflicts: Vec::new(),
             last_post: None,
             base_slug: target.copied_slug(),
@@ -340,7 +359,10 @@ impl<N: Announce> ProposalDesk<'_, N> {
         let entry = target.and_then(|target| target.entry.as_ref());
         let mut files = self.proposals.uploads(&record.summary.id)?;
         for file in self.authoring.sources.published_files(entry) {
-            if !(files.iter()).any(|it| it.is_upload && it.path == file.path().as_str()) {
+            let is_replaced = files
+                .iter()
+                .any(|other| other.is_upload && other.path == file.path().as_str());
+            if !is_replaced {
                 files.push(ProposalFile {
                     path: file.path().to_string(),
                     size_bytes: file.size(),
@@ -348,6 +370,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
                 });
             }
         }
+
         Ok(Proposal {
             is_saved,
             was_closed: false,
@@ -371,11 +394,15 @@ impl<N: Announce> ProposalDesk<'_, N> {
                 .block_on(self.authoring.storage.next_position())?;
             order::preview(&self.authoring.sources, record, &target, next)
         });
+
         let (mut preview, prepared) = match planned {
             Ok((preview, prepared)) => (preview, Some(prepared)),
             Err(failure) => (order::rejected(failure), None),
         };
-        let has_errors = (preview.problems.iter()).any(|it| it.level == ProblemLevel::Error);
+        let has_errors = preview
+            .problems
+            .iter()
+            .any(|problem| problem.level == ProblemLevel::Error);
         if has_errors || !record.conflicts.is_empty() {
             preview.digest = None;
         }
@@ -394,15 +421,21 @@ impl<N: Announce> ProposalDesk<'_, N> {
     fn check_approver(&self, summary: &Summary) -> Result<(), Failure> {
         self.require_approver()?;
         let denied = Failure::new(ErrorCode::PermissionDenied);
-        match self.has_edited(summary) {
-            true if self.user.four_eyes => Err(denied.detail("four_eyes")),
-            false if summary.state != State::Submitted => Err(denied.detail("not_submitted")),
-            _ => Ok(()),
+        let has_edited = self.has_edited(summary);
+        if has_edited && self.user.four_eyes {
+            return Err(denied.detail("four_eyes"));
         }
+        if !has_edited && summary.state != State::Submitted {
+            return Err(denied.detail("not_submitted"));
+        }
+        Ok(())
     }
 
     fn has_edited(&self, summary: &Summary) -> bool {
-        (summary.editors.iter()).any(|name| store::is_same_user(name, &self.user.name))
+        summary
+            .editors
+            .iter()
+            .any(|name| store::is_same_user(name, &self.user.name))
     }
 
     fn event(&self, event: LogEvent, record: &Record) -> LogRecord {
@@ -422,40 +455,42 @@ impl Proposals {
     /// any other waits for approval again. Must run before the node signs anything.
     pub fn recover<N: Announce>(&self, authoring: &Authoring<N>) {
         let sources = &authoring.sources;
-        let finish = |id: &str| {
-            // `status` reports an unreadable proposal.
-            let Some(mut record) = self
-                .read(id)
-                .ok()
-                .flatten()
-                .filter(|it| it.summary.state == State::Approved)
-            else {
-                return Ok(());
-            };
-            let mut is_signed = !record.signing.is_empty();
-            for (slug, content) in std::mem::take(&mut record.signing) {
-                let leaf = sources.leaf(&slug.parse().map_err(Failure::internal)?)?;
-                is_signed &= leaf.as_ref().map(order::content) == Some(content);
-            }
-            if is_signed {
-                return self.remove(id);
-            }
-            record.summary.state = State::Submitted;
-            self.log(&LogRecord {
-                at: sources.now(),
-                user: String::new(),
-                event: LogEvent::Failed,
-                proposal: record.summary.clone(),
-                entries: Vec::new(),
-                digest: None,
-            })?;
-            self.write(&record)
-        };
-        if let Err(failure) = self
-            .ids()
-            .and_then(|ids| ids.iter().try_for_each(|id| finish(id)))
-        {
+        let recovered = self.ids().and_then(|ids| {
+            ids.iter()
+                .try_for_each(|id| self.finish_approval(sources, id))
+        });
+        if let Err(failure) = recovered {
             tracing::error!(event = "proposal_not_recovered", %failure, "failed to finish an interrupted approval");
         }
+    }
+
+    fn finish_approval(&self, sources: &PlanSources, id: &str) -> Result<(), Failure> {
+        // `status` reports an unreadable proposal.
+        let Ok(Some(mut record)) = self.read(id) else {
+            return Ok(());
+        };
+        if record.summary.state != State::Approved {
+            return Ok(());
+        }
+
+        let mut is_signed = !record.signing.is_empty();
+        for (slug, content) in std::mem::take(&mut record.signing) {
+            let leaf = sources.leaf(&slug.parse().map_err(Failure::internal)?)?;
+            is_signed &= leaf.as_ref().map(order::content) == Some(content);
+        }
+        if is_signed {
+            return self.remove(id);
+        }
+
+        record.summary.state = State::Submitted;
+        self.log(&LogRecord {
+            at: sources.now(),
+            user: String::new(),
+            event: LogEvent::Failed,
+            proposal: record.summary.clone(),
+            entries: Vec::new(),
+            digest: None,
+        })?;
+        self.write(&record)
     }
 }

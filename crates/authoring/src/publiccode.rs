@@ -46,14 +46,20 @@ pub fn convert(
         ags: ags.map(|ags| ags.to_string()),
         slug: None,
     };
+
     // The standard requires UTF-8, but an editor may have used another encoding.
     let decoded = decode(bytes).map(String::into_bytes);
     let parse = |origin: &Origin| {
         import(decoded.as_deref().unwrap_or(bytes), origin, &context)
-            .map_err(|it| import_error(name, &it))
+            .map_err(|error| import_error(name, &error))
     };
-    let named = parse(&origin)?.local_files.into_iter().map(|it| it.path);
-    let imported = parse(&origin.without_files(named.filter(|path| !is_picture(folder, path))))?;
+    let named = parse(&origin)?
+        .local_files
+        .into_iter()
+        .map(|file| file.path);
+    let not_pictures = named.filter(|path| !is_picture(folder, path));
+    let imported = parse(&origin.without_files(not_pictures))?;
+
     let draft = DraftText {
         path: name.to_owned(),
         slug: Some(imported.slug),
@@ -62,14 +68,12 @@ pub fn convert(
         is_generated: true,
         ..DraftText::default()
     };
-    Ok((
-        draft,
-        imported
-            .findings
-            .into_iter()
-            .map(|it| problem(name, it))
-            .collect(),
-    ))
+    let problems = imported
+        .findings
+        .into_iter()
+        .map(|finding| problem(name, finding))
+        .collect();
+    Ok((draft, problems))
 }
 
 /// Whether `path` is a visible picture. A publiccode.yml could name any file as its logo.
@@ -78,7 +82,7 @@ fn is_picture(folder: &Path, path: &str) -> bool {
         .ok()
         .and_then(|file| FileFormat::from_reader(file).ok());
     !path.split('/').any(|part| part.starts_with('.'))
-        && format.is_some_and(|it| FORMATS.contains(&it))
+        && format.is_some_and(|format| FORMATS.contains(&format))
 }
 
 /// Returns the URL of the git remote `origin`. Returns `None` unless `folder` is the root of a

@@ -19,6 +19,7 @@ use crate::planner::Planner;
 use crate::{
     Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, starter, table, undo,
 };
+
 /// Interval for polling which peers have stored a publication.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Default time to wait for the first peer to store a publication.
@@ -40,7 +41,9 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: PublishRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let (dry_run, wait, shown) = (request.dry_run, request.wait, request.shown.clone());
+        let dry_run = request.dry_run;
+        let wait = request.wait;
+        let shown = request.shown.clone();
         let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
         let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
         self.report(plan, signed, dry_run, wait).await
@@ -54,12 +57,14 @@ impl<N: Announce> Authoring<N> {
         shown: Option<String>,
         make_plan: impl Fn(&PlanSources, Position) -> Result<(Plan, T), Failure> + Send + Sync + 'static,
     ) -> Result<(Plan, T, Option<PublishedHead>), Failure> {
-        let (make_plan, mut attempt) = (Arc::new(make_plan), 0);
+        let make_plan = Arc::new(make_plan);
+        let mut attempt = 0;
         loop {
             attempt += 1;
             let next = self.storage.next_position().await?;
-            let (sources, make_plan, shown) =
-                (self.sources.clone(), Arc::clone(&make_plan), shown.clone());
+            let sources = self.sources.clone();
+            let make_plan = Arc::clone(&make_plan);
+            let shown = shown.clone();
             let (plan, extra) = blocking(move || {
                 let (plan, extra) = make_plan(&sources, next)?;
                 if shown.is_some_and(|shown| shown != plan.digest) {
@@ -68,13 +73,7 @@ impl<N: Announce> Authoring<N> {
                         .hint("shown"));
                 }
                 if !dry_run {
-                    for (slug, (manifest, folder)) in &plan.set.files {
-                        let folder = folder.as_deref().unwrap_or(Path::new(""));
-                        sources
-                            .files
-                            .import_from(plan.view.own(), folder, slug, manifest)?;
-                    }
-                    undo::save(&sources.home, &plan.set.changes);
+                    prepare_signing(&sources, &plan)?;
                 }
                 Ok((plan, extra))
             })
@@ -82,6 +81,7 @@ impl<N: Announce> Authoring<N> {
             if dry_run {
                 return Ok((plan, extra, None));
             }
+
             let is_due = plan
                 .view
                 .is_renewal_due(self.sources.clock.now(), SILENT_AFTER_SECONDS);
@@ -89,18 +89,19 @@ impl<N: Announce> Authoring<N> {
                 changes: plan.set.catalog_changes(),
                 based_on: plan.view.rank(),
             };
-            let signed = match is_due || !order.changes.is_empty() {
-                true => self.sign(order).await.map(Some),
-                false => Ok(None),
+            let signed = if is_due || !order.changes.is_empty() {
+                self.sign(order).await.map(Some)
+            } else {
+                Ok(None)
             };
-            if signed
+            let is_outdated = signed
                 .as_ref()
-                .is_err_and(|it| it.code() == ErrorCode::ExpectationFailed)
-                && attempt < PLAN_ATTEMPTS_MAX
-            {
+                .is_err_and(|failure| failure.code() == ErrorCode::ExpectationFailed);
+            if is_outdated && attempt < PLAN_ATTEMPTS_MAX {
                 continue;
             }
             let signed = signed?;
+
             // After a crash at this point, the version is unknown or still the previous one.
             if let Some(version) = plan.set.version.clone() {
                 self.storage
@@ -129,24 +130,23 @@ impl<N: Announce> Authoring<N> {
             }
             _ => Vec::new(),
         };
-        if let Some((head, wait)) = head
-            .zip(wait)
-            .filter(|(_, wait)| (held_by.len() as u64) < *wait)
+        if let (Some(head), Some(wait)) = (head, wait)
+            && (held_by.len() as u64) < wait
         {
             // The error message explains that the head was still signed and stored.
             let failure = Failure::new(ErrorCode::Timeout).with("held_by", held_by.len());
             return Err(failure.with("wait", wait).with("seq", head.seq));
         }
+
         let mut changes = plan.describe(&self.sources)?;
-        for (change, planned) in changes
-            .iter_mut()
-            .zip(&plan.set.changes)
-            .filter(|_| head.is_some())
-        {
-            let files = plan.set.files.get(planned.slug());
-            change.files_held_by =
-                files.map(|(manifest, _)| self.network.files_held_by(&manifest.digest()));
+        if head.is_some() {
+            for (change, planned) in changes.iter_mut().zip(&plan.set.changes) {
+                let files = plan.set.files.get(planned.slug());
+                change.files_held_by =
+                    files.map(|(manifest, _)| self.network.files_held_by(&manifest.digest()));
+            }
         }
+
         let before = plan.view.derived.head(&plan.view.own());
         let seq_before = before.map_or(0, |head| head.seq);
         let seq_planned = if changes.is_empty() {
@@ -154,17 +154,20 @@ impl<N: Announce> Authoring<N> {
         } else {
             plan.next.seq
         };
+        let (head_digest, profile_contact) = if dry_run {
+            (None, plan.profile_contact(&self.sources))
+        } else {
+            (head.or(before).map(|head| head.digest().to_string()), None)
+        };
+
         let mut response = self.sources.respond(PublishData {
             dry_run,
             publisher: plan.view.own_publisher()?,
             epoch: plan.next.epoch,
             seq_before,
             seq_after: head.map_or(seq_planned, |head| head.seq),
-            head: head
-                .or(before)
-                .filter(|_| !dry_run)
-                .map(|head| head.digest().to_string()),
-            profile_contact: plan.profile_contact(&self.sources).filter(|_| dry_run),
+            head: head_digest,
+            profile_contact,
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
             undo: undo::is_possible(&plan.set.changes).then(|| "kreisnetz undo".to_owned()),
@@ -192,7 +195,8 @@ impl<N: Announce> Authoring<N> {
         loop {
             // Sleep first, to give peers time to store the head before they are queried.
             tokio::time::sleep(POLL_INTERVAL).await;
-            let (view, holders) = (self.sources.view(), self.network.held_by(head));
+            let view = self.sources.view();
+            let holders = self.network.held_by(head);
             let known: Vec<_> = holders
                 .iter()
                 .filter(|id| **id != view.own())
@@ -206,6 +210,18 @@ impl<N: Announce> Authoring<N> {
             }
         }
     }
+}
+
+/// Stores the files of `plan`, and saves what is needed to undo it.
+fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
+    for (slug, (manifest, folder)) in &plan.set.files {
+        let folder = folder.as_deref().unwrap_or(Path::new(""));
+        sources
+            .files
+            .import_from(plan.view.own(), folder, slug, manifest)?;
+    }
+    undo::save(&sources.home, &plan.set.changes);
+    Ok(())
 }
 
 pub(crate) fn plan(
@@ -225,10 +241,8 @@ pub(crate) fn plan(
         starter::add(&mut planner)?;
     }
     if request.confirm {
-        confirm(
-            &mut planner,
-            &Kind::County.name().parse().map_err(Failure::internal)?,
-        )?;
+        let profile = Kind::County.name().parse().map_err(Failure::internal)?;
+        confirm(&mut planner, &profile)?;
     }
     planner.finish()
 }

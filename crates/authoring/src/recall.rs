@@ -36,7 +36,8 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: RecallRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let (dry_run, shown) = (request.dry_run, request.shown.clone());
+        let dry_run = request.dry_run;
+        let shown = request.shown.clone();
         let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
         let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
         self.report(plan, signed, dry_run, Some(0)).await
@@ -52,11 +53,13 @@ fn version_warnings(
     let (Ok(slug), Some(_)) = (slug.parse::<Slug>(), &request.reason) else {
         return Ok(Vec::new());
     };
+
     let names = request.versions.iter().map(|name| name.trim());
     let unclear = names.clone().filter(|name| !is_version_range(name));
     let mut warnings: Vec<Warning> = unclear
         .map(|name| Warning::new("recall_notation", Some(name.to_owned())))
         .collect();
+
     let entry = sources.published(&slug)?;
     if let Some(current) = entry.as_ref().and_then(Entry::content_version)
         && !request.versions.is_empty()
@@ -72,8 +75,12 @@ pub(super) fn plan(
     request: &RecallRequest,
     next: Position,
 ) -> Result<Plan, Failure> {
-    let (view, reader) = (sources.view(), &sources.store_view.reader);
-    let own = (view.derived.publisher(&view.own())).ok_or(ErrorCode::NotInitialised)?;
+    let view = sources.view();
+    let reader = &sources.store_view.reader;
+    let own = view
+        .derived
+        .publisher(&view.own())
+        .ok_or(ErrorCode::NotInitialised)?;
     let county = own.slug();
     let slug = view.own_slug(&request.slug)?;
     let name = format!("{county}/{slug}");
@@ -82,11 +89,14 @@ pub(super) fn plan(
             .detail(detail)
             .with("ref", &name)
     };
+
     let mut versions: Vec<&str> = request.versions.iter().map(|name| name.trim()).collect();
     versions.sort_unstable();
     versions.dedup();
     let words = |text: &Option<String>| {
-        (text.as_deref().map(text::normalise)).filter(|text| !text.is_empty())
+        text.as_deref()
+            .map(text::normalise)
+            .filter(|text| !text.is_empty())
     };
     let today = Tree::from(sources.clock.today().to_string());
     let roots = match (words(&request.reason), words(&request.all_clear)) {
@@ -116,6 +126,7 @@ pub(super) fn plan(
         }
         _ => return Err(usage("recall_text")),
     };
+
     let mut change_set = ChangeSet {
         warnings: version_warnings(sources, request)?,
         ..ChangeSet::default()
@@ -151,21 +162,20 @@ fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -
         let names = versions.iter().copied().map(Tree::from);
         body.insert("versions", Tree::List(names.collect()));
     }
-    let (body, stem) = (Tree::Map(body), about.slug().as_str());
+    let body = Tree::Map(body);
+
+    let stem = about.slug().as_str();
     let stem = stem[..stem.len().min(STEM_BYTES_MAX)].trim_end_matches('-');
     let digest = Digest::of(&body.encode()).to_string();
-    [
+    let slug = format!("rueckruf-{stem}-{}", &digest[..8]);
+
+    TreeMap::from_iter([
         ("v", Tree::Uint(VERSION)),
         ("kind", Tree::from(Kind::Recall.name())),
-        (
-            "slug",
-            Tree::from(format!("rueckruf-{stem}-{}", &digest[..8])),
-        ),
+        ("slug", Tree::from(slug)),
         ("issued", today.clone()),
         ("body", body),
-    ]
-    .into_iter()
-    .collect()
+    ])
 }
 
 /// Returns our active recalls of `slug`, each updated with `text` as its all-clear message. A
@@ -178,17 +188,16 @@ fn cleared(
     text: &str,
 ) -> Result<Vec<TreeMap>, Failure> {
     let mut roots = Vec::new();
-    for recall in view
-        .derived
-        .recalls_of(&(view.own(), slug), &view.membership)
-    {
+    let subject = (view.own(), slug);
+    for recall in view.derived.recalls_of(&subject, &view.membership) {
+        let (author, recall_slug) = &recall.entry;
         let is_named = |name: &String| versions.contains(&name.as_str());
         let is_selected = versions.is_empty()
             || (!recall.versions.is_empty() && recall.versions.iter().all(is_named));
         if is_selected
             && !recall.is_cleared
-            && recall.entry.0 == view.own()
-            && let Some(entry) = sources.published(&recall.entry.1)?
+            && *author == view.own()
+            && let Some(entry) = sources.published(recall_slug)?
         {
             let mut root = entry.root().clone();
             if let Some(Tree::Map(body)) = root.get_mut("body") {
@@ -226,6 +235,6 @@ fn validate(entry: &Entry, own: &KnownPublisher) -> Result<(), Failure> {
     };
     let problems = violations
         .iter()
-        .map(|it| Problem::from_violation(entry.slug().as_str(), it));
+        .map(|violation| Problem::from_violation(entry.slug().as_str(), violation));
     Err(crate::planner::invalid(problems.collect()))
 }

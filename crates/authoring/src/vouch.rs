@@ -63,6 +63,7 @@ pub(super) fn plan(
         .ok_or(Failure::new(ErrorCode::NotInitialised))?;
     let known = resolve(&view, county)?;
     check_eligible(&view, own, known)?;
+
     let id = known.identity.publisher();
     let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
     let slug = slug_for(&view, &vouch)?;
@@ -73,6 +74,7 @@ pub(super) fn plan(
         let failure = Failure::new(ErrorCode::Exists).detail("entry");
         return Err(failure.with("ref", reference));
     }
+
     let entry = build_entry(&slug, &vouch, sources.clock.today())?;
     let mut change_set = ChangeSet::default();
     if before.as_ref().map(Entry::body) != Some(entry.body()) {
@@ -80,7 +82,10 @@ pub(super) fn plan(
     }
     require_capacity(&view, &vouch, &change_set.changes)?;
     let plan = Plan::new(sources, view.clone(), next, change_set)?;
-    let replaces = (earlier.map(|earlier| earlier.publisher())).filter(|earlier| *earlier != id);
+
+    let replaces = earlier
+        .map(|earlier| earlier.publisher())
+        .filter(|earlier| *earlier != id);
     let seq_before = plan.view.rank().map_or(0, |rank| rank.seq);
     let issued = IssuedVouch {
         publisher: view.membership.publisher(known),
@@ -114,7 +119,7 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
         .derived
         .publishers
         .values()
-        .filter(|it| it.stable_slug() == slug);
+        .filter(|other| other.stable_slug() == slug);
     if namesakes.count() == 1 {
         slug
     } else {
@@ -124,7 +129,8 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
 
 /// Resolves the name `county` to a publisher. Fails if the name is ambiguous.
 pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
-    let (id, known) = (view.membership.resolve(&view.derived, county)).map_err(|error| {
+    let resolved = view.membership.resolve(&view.derived, county);
+    let (id, known) = resolved.map_err(|error| {
         let failure = naming_failure(county, error);
         if failure.code() != ErrorCode::NotFound {
             return failure;
@@ -132,6 +138,7 @@ pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPubli
         let failure = failure.detail("identity").hint("identity");
         failure.with("county", county)
     })?;
+
     let is_exact = county.parse::<PublisherId>() == Ok(id) || known.has_exact_slug(county);
     let rivals = view.derived.publishers.iter().filter(|(other, rival)| {
         rival.identity.ags().is_some()
@@ -155,6 +162,7 @@ fn check_eligible(
         let failure = Failure::new(ErrorCode::Usage).detail(detail);
         Err(failure.with("name", known.name()))
     };
+
     if id == view.own() {
         return refused("vouch_self");
     }
@@ -184,7 +192,9 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
     let mut existing = view.derived.vouches.by_author(&own);
     match existing.find(|(_, existing)| has_same_subject(existing, vouch)) {
         Some((slug, _)) => Ok(slug.clone()),
-        None => (format!("vouch-{}", subject(vouch)).parse()).map_err(Failure::internal),
+        None => format!("vouch-{}", subject(vouch))
+            .parse()
+            .map_err(Failure::internal),
     }
 }
 
@@ -192,10 +202,15 @@ fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
 ///
 /// The subject's name is not used, because the subject could not erase it from our catalog.
 fn subject(vouch: &Vouch) -> String {
-    vouch.ags().map_or_else(
-        || (vouch.publisher().to_string().chars().take(SLUG_ID_DIGITS)).collect(),
-        |ags| ags.to_string(),
-    )
+    match vouch.ags() {
+        Some(ags) => ags.to_string(),
+        None => vouch
+            .publisher()
+            .to_string()
+            .chars()
+            .take(SLUG_ID_DIGITS)
+            .collect(),
+    }
 }
 
 fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure> {
@@ -214,6 +229,7 @@ fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure
     if let Some(ags) = vouch.ags() {
         body.insert("ags", Tree::from(ags.as_str()));
     }
+
     let title = Tree::from(format!("Bürgschaft für {}", subject(vouch)));
     let root = TreeMap::from_iter([
         ("v", Tree::Uint(VERSION)),
@@ -241,10 +257,12 @@ fn require_capacity(
         let over = evaluated.filter(|(_, counting)| *counting == VouchStatus::OverLimit);
         over.map(|(vouch, _)| vouch).collect::<Vec<_>>()
     };
-    let (before, after) = (over_limit(&[]), over_limit(changes));
+    let before = over_limit(&[]);
+    let after = over_limit(changes);
     if after.len() <= before.len() && !after.contains(vouch) {
         return Ok(());
     }
+
     let (detail, limit) = match vouch.class() {
         Class::Municipality => ("municipalities", MUNICIPALITY_VOUCHES_MAX),
         Class::County | Class::Partner => ("counties", register.vouches_max(&own)),

@@ -28,7 +28,8 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: WithdrawRequest,
     ) -> Result<ApiResponse<PublishData>, Failure> {
-        let (dry_run, shown) = (request.dry_run, request.shown.clone());
+        let dry_run = request.dry_run;
+        let shown = request.shown.clone();
         let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
         let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
         self.report(plan, signed, dry_run, Some(0)).await
@@ -45,7 +46,9 @@ pub(crate) fn plan(
     next: Position,
 ) -> Result<Plan, Failure> {
     let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
-    let (view, mut set) = (sources.view(), ChangeSet::default());
+    let view = sources.view();
+
+    let mut set = ChangeSet::default();
     for (slug, leaf) in select(sources, &view, request)? {
         // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
         // block a recall by withdrawing the entry first.
@@ -58,16 +61,21 @@ pub(crate) fn plan(
                 .with("ref", reference)
                 .with("reason", earlier));
         }
+
         set.withdraw(&leaf, sources.published(&slug)?, reason);
         set.warnings
             .extend(unexplained_warning(&view, &slug, reason));
-        set.warnings.extend(match is_erasure(reason) {
-            true => originals_warning(sources, &view, &slug)?,
-            false => predecessor_warning(&view, &slug),
-        });
+        let remaining = if is_erasure(reason) {
+            originals_warning(sources, &view, &slug)?
+        } else {
+            predecessor_warning(&view, &slug)
+        };
+        set.warnings.extend(remaining);
     }
-    set.warnings
-        .extend(is_erasure(reason).then(|| Warning::new("erasure_limits", None)));
+
+    if is_erasure(reason) {
+        set.warnings.push(Warning::new("erasure_limits", None));
+    }
     Plan::new(sources, view, next, set)
 }
 
@@ -78,9 +86,12 @@ fn select(
 ) -> Result<BTreeMap<Slug, Leaf>, Failure> {
     let reader = &sources.store_view.reader;
     let leaves = reader.leaves(&view.own()).map_err(read_failure)?;
-    let (prefix, mut selected) = (format!("{}/", view.own_publisher()?.slug), Vec::new());
+    let prefix = format!("{}/", view.own_publisher()?.slug);
+
+    let mut selected = Vec::new();
     for name in &request.slugs {
-        let (name, count) = (name.strip_prefix(&prefix).unwrap_or(name), selected.len());
+        let name = name.strip_prefix(&prefix).unwrap_or(name);
+        let count_before = selected.len();
         if name.contains('*') {
             let is_content = |leaf: &&Leaf| {
                 leaf.entry().is_some()
@@ -91,16 +102,17 @@ fn select(
                 leaves
                     .iter()
                     .filter(is_content)
-                    .filter(|it| matches(name, it.slug().as_str()))
+                    .filter(|leaf| matches(name, leaf.slug().as_str()))
                     .cloned(),
             );
         } else {
             selected.extend(sources.leaf(&view.own_slug(name)?)?);
         }
-        if selected.len() == count {
+        if selected.len() == count_before {
             return Err(view.not_found(reader, name)?);
         }
     }
+
     if let Some(source) = &request.source {
         let mut mirrors = sources.all_published(Kind::Asset)?;
         mirrors.retain(|entry| is_from(entry, source));
@@ -114,6 +126,7 @@ fn select(
             selected.extend(sources.leaf(mirror.slug())?);
         }
     }
+
     if selected.is_empty() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("slug")
@@ -128,10 +141,8 @@ fn select(
 /// Whether `slug` matches `pattern`, in which `*` stands for any characters.
 fn matches(pattern: &str, slug: &str) -> bool {
     let mut parts = pattern.split('*');
-    let (first, last) = (
-        parts.next().unwrap_or_default(),
-        parts.next_back().unwrap_or_default(),
-    );
+    let first = parts.next().unwrap_or_default();
+    let last = parts.next_back().unwrap_or_default();
     let middle = slug
         .strip_prefix(first)
         .and_then(|rest| rest.strip_suffix(last));
@@ -159,14 +170,16 @@ fn originals_warning(
         view.derived.publishers.iter().filter(|(id, known)| {
             **id != view.own() && own.is_some() && known.identity.ags() == own
         });
+
     let mut names = Vec::new();
     for (id, slug) in twins.map(|(id, _)| (*id, slug)).chain(continued) {
         let leaf = sources.store_view.reader.leaf(&id, slug);
         let is_live = leaf
             .map_err(read_failure)?
             .is_some_and(|leaf| leaf.entry().is_some());
-        let known = view.derived.publisher(&id).filter(|_| is_live);
-        names.extend(known.map(|known| format!("{}/{slug}", known.slug())));
+        if is_live && let Some(known) = view.derived.publisher(&id) {
+            names.push(format!("{}/{slug}", known.slug()));
+        }
     }
     Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
 }

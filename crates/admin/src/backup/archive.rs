@@ -55,6 +55,7 @@ impl<W: Write> Writer<W> {
                 format!("{name} was truncated while reading"),
             ));
         }
+
         self.sums.push_str(&format!(
             "{}  {name}\n",
             hex::encode(source.hasher.finalize())
@@ -106,7 +107,11 @@ pub(super) fn walk<E: From<ArchiveError>>(
     mut visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
 ) -> Result<String, E> {
     let mut tar = tar::Archive::new(io::BufReader::new(file));
-    let (mut found, mut sums, mut long_name, mut listed) = (BTreeMap::new(), None, None, 0);
+    let mut found = BTreeMap::new();
+    let mut sums = None;
+    let mut long_name = None;
+    let mut listed = 0;
+
     // Use raw mode, because `tar` otherwise reads extension headers into memory. A file that
     // occupies 4 KB on disk can contain 2 GB of such headers.
     for member in tar.entries().map_err(classify_error)?.raw(true) {
@@ -123,6 +128,7 @@ pub(super) fn walk<E: From<ArchiveError>>(
             long_name = Some(read_bytes(&mut member, bytes, PATH_BYTES_MAX)?);
             continue;
         }
+
         let name = member_name(&member, long_name.take())?;
         if sums.is_some() {
             let why = format!("unexpected member {name} after the checksums");
@@ -132,6 +138,7 @@ pub(super) fn walk<E: From<ArchiveError>>(
             sums = Some(read_string(&mut member, bytes, SUMS_BYTES_MAX)?);
             continue;
         }
+
         let mut source = HashingReader {
             source: &mut member,
             hasher: Sha256::new(),
@@ -143,6 +150,7 @@ pub(super) fn walk<E: From<ArchiveError>>(
         if source.bytes != bytes {
             return Err(ArchiveError::Truncated.into());
         }
+
         let sum = hex::encode(source.hasher.finalize());
         listed += (sum.len() + name.len()) as u64;
         if found.insert(name.clone(), sum).is_some()
@@ -155,6 +163,7 @@ pub(super) fn walk<E: From<ArchiveError>>(
             .into());
         }
     }
+
     let sums = sums.ok_or(ArchiveError::Truncated)?;
     verify_checksums(&found, &sums)?;
     Ok(sums)
@@ -232,12 +241,9 @@ fn member_name<R: Read>(
     long: Option<Vec<u8>>,
 ) -> Result<String, ArchiveError> {
     let mut bytes = long.unwrap_or_else(|| member.path_bytes().into_owned());
-    bytes.truncate(
-        bytes
-            .iter()
-            .rposition(|byte| *byte != 0)
-            .map_or(0, |last| last + 1),
-    );
+    let last_non_nul = bytes.iter().rposition(|byte| *byte != 0);
+    bytes.truncate(last_non_nul.map_or(0, |last| last + 1));
+
     let is_regular = member.header().entry_type() == tar::EntryType::Regular;
     match String::from_utf8(bytes) {
         Ok(name) if is_regular && is_safe_relative_path(&name) => Ok(name),

@@ -39,6 +39,7 @@ pub fn create(
     };
     let metadata = serde_json::to_vec_pretty(&metadata).map_err(Failure::internal)?;
     let members = list_members(loaded)?;
+
     let home = Home::new(loaded.home());
     let own = identity_file::read(&home.identity())?.publisher();
     catalog.rewind().map_err(failed)?;
@@ -47,12 +48,11 @@ pub fn create(
         .map_err(Failure::internal)?
         .find(&own)
         .map_err(Failure::internal)?;
-    let assets = files::assets(
-        own,
-        found
-            .iter()
-            .flat_map(|(_, update)| update.entries().values()),
-    );
+    let entries = found
+        .iter()
+        .flat_map(|(_, update)| update.entries().values());
+    let assets = files::assets(own, entries);
+
     let mut output = AtomicFile::create(target, SECRET_MODE)?;
     let lacking_files = {
         let Some(file) = output.file() else {
@@ -62,6 +62,7 @@ pub fn create(
             BufWriter::new(file),
             u64::try_from(now.unix()).unwrap_or_default(),
         );
+
         writer
             .append_member(METADATA, metadata.len() as u64, &metadata[..])
             .map_err(failed)?;
@@ -70,21 +71,21 @@ pub fn create(
         writer
             .append_member(CATALOG, bytes, &mut catalog)
             .map_err(failed)?;
+
         for member in &members.files {
-            let source =
-                open_file(&member.path).map_err(|error| io_failure(&member.path, &error))?;
-            let bytes = source
-                .metadata()
-                .map_err(|error| io_failure(&member.path, &error))?
-                .len();
+            let member_failed = |error: std::io::Error| io_failure(&member.path, &error);
+            let source = open_file(&member.path).map_err(member_failed)?;
+            let bytes = source.metadata().map_err(member_failed)?.len();
             writer
                 .append_member(&member.name, bytes, source)
-                .map_err(|error| io_failure(&member.path, &error))?;
+                .map_err(member_failed)?;
         }
+
         let lacking = files::append(&mut writer, &home.blobs(), &assets, target)?;
         writer.finish().map_err(failed)?.flush().map_err(failed)?;
         lacking
     };
+
     // Read the file back to detect corruption now, rather than during a restore.
     let verified = VerifiedBackup::open(output.path())?.data;
     output.commit(target)?;

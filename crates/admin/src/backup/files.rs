@@ -41,21 +41,28 @@ pub(super) fn append(
     target: &Path,
 ) -> Result<Vec<String>, Failure> {
     let failed = |error| io_failure(target, &error);
-    let mut present = BTreeSet::from_iter(parse_sums(writer.sums()).map(|(_, sum)| sum.to_owned()));
+    let mut present: BTreeSet<_> = parse_sums(writer.sums())
+        .map(|(_, sum)| sum.to_owned())
+        .collect();
     let mut lacking = BTreeSet::new();
+
     for asset in assets {
-        let slug = asset.subject.1.to_string();
-        let Some(manifest) = read_manifest(blobs, &asset.id()).map_err(|it| write_failure(&it))?
-        else {
+        let (_, slug) = &asset.subject;
+        let slug = slug.to_string();
+        let manifest = read_manifest(blobs, &asset.id()).map_err(|error| write_failure(&error))?;
+        let Some(manifest) = manifest else {
             lacking.insert(slug);
             continue;
         };
-        let (name, bytes) = (manifest_name(asset), manifest.encode());
+
+        let name = manifest_name(asset);
+        let bytes = manifest.encode();
         if present.insert(name.clone()) {
             writer
                 .append_member(&name, bytes.len() as u64, &bytes[..])
                 .map_err(failed)?;
         }
+
         for file in manifest.files() {
             let sum = hex::encode(file.sha256());
             if present.contains(&sum) {
@@ -71,6 +78,7 @@ pub(super) fn append(
             present.insert(sum);
         }
     }
+
     Ok(lacking.into_iter().collect())
 }
 
@@ -81,20 +89,24 @@ impl VerifiedBackup {
         store: &Arc<BlobStore>,
         assets: &[AssetFiles],
     ) -> Result<(), Failure> {
-        let wanted = BTreeSet::from_iter(assets.iter().map(manifest_name));
+        let wanted: BTreeSet<_> = assets.iter().map(manifest_name).collect();
         let mut manifests = BTreeMap::new();
         self.walk(|name, size, member| {
             if wanted.contains(name) {
-                let manifest =
-                    Manifest::decode(&read_bytes(member, size, MANIFEST_BYTES_MAX as u64)?);
-                manifests.extend(manifest.map(|manifest| (manifest.digest(), manifest)));
+                let bytes = read_bytes(member, size, MANIFEST_BYTES_MAX as u64)?;
+                if let Ok(manifest) = Manifest::decode(&bytes) {
+                    manifests.insert(manifest.digest(), manifest);
+                }
             }
             Ok(())
         })?;
+
         let files = manifests.values().flat_map(Manifest::files);
-        let mut blobs =
-            BTreeMap::from_iter(files.map(|file| (hex::encode(file.sha256()), Blob::from(file))));
-        let (sums, mut imported) = (BTreeMap::from_iter(parse_sums(&self.sums)), Vec::new());
+        let mut blobs: BTreeMap<_, _> = files
+            .map(|file| (hex::encode(file.sha256()), Blob::from(file)))
+            .collect();
+        let sums: BTreeMap<_, _> = parse_sums(&self.sums).collect();
+        let mut imported = Vec::new();
         self.walk(|name, _, member| {
             if let Some(blob) = sums.get(name).and_then(|sum| blobs.remove(*sum)) {
                 let failed = |error| {
@@ -108,13 +120,14 @@ impl VerifiedBackup {
         store
             .finish(&imported)
             .map_err(|error| write_failure(&error))?;
+
         for asset in assets {
-            let is_complete = |it: &&Manifest| {
-                it.files()
+            if let Some(manifest) = manifests.get(&asset.summary.digest)
+                && manifest
+                    .files()
                     .iter()
                     .all(|file| store.is_complete(&file.into()))
-            };
-            if let Some(manifest) = manifests.get(&asset.summary.digest).filter(is_complete) {
+            {
                 let (own, slug) = &asset.subject;
                 OwnFiles::new(Arc::clone(store)).import_with(*own, slug, manifest, |file| {
                     store.read(file).map_err(Failure::internal)

@@ -66,6 +66,7 @@ fn add_folder(folder: &Path, name: &str, members: &mut Members) -> Result<(), Fa
         .collect::<Result<_, _>>()
         .map_err(|error| io_failure(folder, &error))?;
     paths.sort();
+
     for path in paths {
         let Some(part) = path.file_name().and_then(|part| part.to_str()) else {
             continue;

@@ -41,6 +41,7 @@ impl Restore {
         let backup = VerifiedBackup::open(file)?;
         let (_, charter) = backup.read_complete()?;
         clear_home::conflicting_paths(&home, replace)?;
+
         let preview = BackupData {
             dry_run: true,
             home: Some(home.root().display().to_string()),
@@ -64,37 +65,39 @@ impl Restore {
     /// `home_in_use` if the node is running, `hash_mismatch` if the file changed since it was
     /// verified, `disk_full`.
     pub fn apply(self, now: Moment) -> Result<BackupData, Failure> {
-        let (home, backup) = (&self.home, &self.backup);
+        let home = &self.home;
+        let backup = &self.backup;
         let (catalog, charter) = backup.read()?;
+
         let conflicting = clear_home::conflicting_paths(home, self.replace)?;
         let (_lock, replaced) = clear_home::clear(home, &conflicting, now)?;
         // The journal of an interrupted `init` would make the next `init` delete the restored
         // files.
         crate::init::Journal::commit(home)?;
+
         backup.walk(|name, _, member| match name {
             METADATA | CATALOG => Ok(()),
             name if name.starts_with(FILES_PREFIX) => Ok(()),
             name => Ok(write_member(home, name, member)?),
         })?;
         write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
+
         let mut store = store::create(home, &backup.identity)?;
         // Backups omit the contents of blocked entries.
         let blocked = charter.map(|charter| charter.blocked_entries.clone());
         let blocked = store.block_entries(&blocked.unwrap_or_default());
         blocked.map_err(|error| store::storage_failure(&error))?;
         store.put(&catalog).map_err(Failure::internal)?;
-        let blobs = BlobStore::open(
-            &home.blobs(),
-            Limits {
-                free_min: 0,
-                ..Limits::default()
-            },
-        );
-        let blobs = Arc::new(blobs.map_err(|error| write_failure(&error))?);
-        backup.import_files(
-            &blobs,
-            &files::assets(backup.identity.publisher(), catalog.entries().values()),
-        )?;
+
+        let limits = Limits {
+            free_min: 0,
+            ..Limits::default()
+        };
+        let blobs =
+            BlobStore::open(&home.blobs(), limits).map_err(|error| write_failure(&error))?;
+        let assets = files::assets(backup.identity.publisher(), catalog.entries().values());
+        backup.import_files(&Arc::new(blobs), &assets)?;
+
         Ok(BackupData {
             dry_run: false,
             replaced,
@@ -112,6 +115,7 @@ fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Fa
     if let Some(folder) = path.parent() {
         create_folder(folder, FOLDER_MODE)?;
     }
+
     let mode = if name == "config.toml" || name == kreisnetz_home::VERSIONS_FILE {
         SECRET_MODE
     } else {

@@ -70,29 +70,28 @@ impl VerifiedBackup {
             .metadata()
             .map_err(|error| io_failure(path, &error))?
             .len();
-        let (mut metadata, mut report, mut members) = (None, None, 0);
+
+        let mut metadata = None;
+        let mut report = None;
+        let mut members = 0;
         let result = walk(&file, |name, bytes, source| {
             members += 1;
             match name {
                 METADATA => {
-                    metadata = Some(parse_metadata(&read_string(
-                        source,
-                        bytes,
-                        IN_MEMORY_BYTES_MAX,
-                    )?)?)
+                    let text = read_string(source, bytes, IN_MEMORY_BYTES_MAX)?;
+                    metadata = Some(parse_metadata(&text)?);
                 }
                 CATALOG => report = Some(verify_catalog(source)?),
                 name if is_restorable(name) || name.starts_with(FILES_PREFIX) => {}
                 name => {
-                    return Err(ArchiveError::Malformed(format!(
-                        "{name:?} is not allowed in a backup"
-                    ))
-                    .into());
+                    let why = format!("{name:?} is not allowed in a backup");
+                    return Err(ArchiveError::Malformed(why).into());
                 }
             }
             Ok::<_, WalkError>(())
         });
         let sums = result.map_err(|broken| broken.into_failure(path))?;
+
         let incomplete = || {
             Failure::new(ErrorCode::ImportInvalid)
                 .detail("backup")
@@ -100,11 +99,11 @@ impl VerifiedBackup {
                 .with("why", "required members are missing")
         };
         let (metadata, report) = metadata.zip(report).ok_or_else(incomplete)?;
-        let own = report
-            .catalogs
-            .first()
-            .filter(|_| report.is_valid() && report.catalogs.len() == 1)
-            .ok_or_else(|| invalid_catalog(path.display()))?;
+        let own = match report.catalogs.as_slice() {
+            [own] if report.is_valid() => own,
+            _ => return Err(invalid_catalog(path.display())),
+        };
+
         let data = BackupData {
             file: path.display().to_string(),
             bytes,
@@ -145,7 +144,8 @@ impl VerifiedBackup {
 
     /// Reads the catalog and the charter from the backup.
     pub(crate) fn read(&self) -> Result<(VerifiedUpdate, Option<Chain>), Failure> {
-        let (mut update, mut charter) = (None, None);
+        let mut update = None;
+        let mut charter = None;
         self.walk(|name, _, member| {
             if name == CATALOG {
                 let reader = kreisnetz_bundle::Reader::open(member).ok();
@@ -160,6 +160,7 @@ impl VerifiedBackup {
             }
             Ok(())
         })?;
+
         let (_, update) = update.ok_or_else(|| invalid_catalog(&self.data.file))?;
         Ok((update, charter))
     }
@@ -185,13 +186,14 @@ impl VerifiedBackup {
         let is_blocked = |slug| {
             charter
                 .as_ref()
-                .is_some_and(|it| it.blocks_entry(&publisher, slug))
+                .is_some_and(|charter| charter.blocks_entry(&publisher, slug))
         };
         let absent = update.leaves().iter().find(|leaf| {
             leaf.entry()
                 .is_some_and(|(digest, _)| !update.entries().contains_key(&digest))
                 && !is_blocked(leaf.slug())
         });
+
         match absent {
             Some(leaf) => Err(Failure::new(ErrorCode::HashMismatch)
                 .detail("absent_entry")

@@ -23,20 +23,17 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
     if let Some(name) = &request.partner {
         let name = validate_name(name, "--partner")?;
         if let Some(county) = confusable::confusable_county(&name) {
-            let failure = Failure::new(ErrorCode::Usage)
-                .detail("name_alike")
-                .hint("name_alike");
-            return Err(failure
-                .with("name", name)
-                .with("county", county.full_name()));
+            return Err(name_alike(&name, county));
         }
         return Ok(IdentityOwner::Partner { name });
     }
+
     if request.county.trim().is_empty() {
         return Err(Failure::new(ErrorCode::MissingInput)
             .with("flag", "--county")
             .hint("flag"));
     }
+
     if let Some(ags) = county::parse_ags(&request.county)
         && ags.is_municipality()
     {
@@ -49,23 +46,31 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
                 .hint("flag")
         })?;
         let name = validate_name(name, "--name")?;
+
         // A town may have the same name as its own county, but not the name of another county.
         if let Some(other) =
             confusable::confusable_county(&name).filter(|alike| alike.name() != county.name())
         {
-            let failure = Failure::new(ErrorCode::Usage)
-                .detail("name_alike")
-                .hint("name_alike");
-            return Err(failure.with("name", name).with("county", other.full_name()));
+            return Err(name_alike(&name, other));
         }
         return Ok(IdentityOwner::Municipality { ags, name });
     }
+
     if let Some(name) = &request.name {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("name_needless")
             .with("value", name));
     }
     find_county(&request.county).map(IdentityOwner::County)
+}
+
+/// Returns the error for a name that could be mistaken for that of `county`.
+fn name_alike(name: &str, county: &County) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail("name_alike")
+        .hint("name_alike")
+        .with("name", name)
+        .with("county", county.full_name())
 }
 
 /// Normalises a name and checks that it is one line of Latin script.

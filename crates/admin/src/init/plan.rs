@@ -31,19 +31,24 @@ impl Plan {
         let holder = super::holder::from_request(request)?;
         check_contact(&request.contact)?;
         check_proxy(&request.proxy)?;
+
         let home = Home::new(&request.home);
         let given = request
             .network
             .as_deref()
             .map(read_network_file)
             .transpose()?;
-        let existing = home.charter().exists();
-        let existing = existing.then(|| charter_file::load(&home)).transpose()?;
+        let existing = if home.charter().exists() {
+            Some(charter_file::load(&home)?)
+        } else {
+            None
+        };
         let mut is_file_unused = false;
         if let (Some(existing), Some(given)) = (&existing, &given) {
             charter_file::require_network(given, existing.network())?;
             is_file_unused = !existing.contains(&given.digest());
         }
+
         let has_charter = existing.is_some();
         let charter = match (existing.as_deref().cloned().or(given), &request.found) {
             (Some(charter), Some(_)) if home.is_reader() || !home.is_initialised() => {
@@ -56,6 +61,7 @@ impl Plan {
             (None, Some(_)) => Chain::unfounded(NetworkId::production(), NETWORK_NAME),
             (None, None) => return Err(no_network()),
         };
+
         Ok(Self {
             holder,
             charter,
@@ -76,7 +82,11 @@ pub fn no_network() -> Failure {
 fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approvals = chain.approvals();
-    if !approvals.is_empty() && approvals.iter().all(|it| it.signers.len() < it.needed) {
+    if !approvals.is_empty()
+        && approvals
+            .iter()
+            .all(|approval| approval.signers.len() < approval.needed)
+    {
         return Err(Failure::new(ErrorCode::SignaturesMissing)
             .detail("charter_proposal")
             .hint("charter_proposal")

@@ -24,6 +24,7 @@ pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<
             section.insert(key, Item::Value(value));
         }
     };
+
     set("node", "county", plan.holder.key().into());
     set("node", "contact", request.contact.as_str().into());
     // Omit the default.
@@ -40,13 +41,16 @@ pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<
             set("network", "https_listen", address.into());
         }
     }
+
     Ok(format!("{header}{settings}"))
 }
 
 /// Replaces the config file, keeping its permissions.
 pub(super) fn write(home: &Home, text: &str) -> Result<(), Failure> {
     let path = home.config();
-    let mode = (path.metadata()).map_or(PLAIN_MODE, |file| file.permissions().mode() & 0o777);
+    let mode = path
+        .metadata()
+        .map_or(PLAIN_MODE, |file| file.permissions().mode() & 0o777);
     replace(&path, mode, text.as_bytes())
 }
 

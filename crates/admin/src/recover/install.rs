@@ -41,6 +41,7 @@ impl Installation<'_> {
     pub(super) fn write(&self, now: Timestamp) -> Result<Vec<Warning>, Failure> {
         let home = Home::new(self.loaded.home());
         let mut warnings = Vec::new();
+
         // A full disk must not prevent revoking a stolen key.
         DiskSpace::new(&home).make_space();
         // Remove the journal of any interrupted `init`. Otherwise the next `init` would roll back
@@ -55,6 +56,7 @@ impl Installation<'_> {
                 Some(aside.display().to_string()),
             ));
         }
+
         let mut store = self.open_store(&home)?;
         self.sign(&mut store, now)?;
         write_key(&home.transport_key(), KeyRole::Transport, self.transport)?;
@@ -65,12 +67,11 @@ impl Installation<'_> {
             let assets = backup::files::assets(self.signer.publisher(), self.selection.bytes());
             let imported = open_store(&home, &self.loaded.config.assets)
                 .and_then(|files| backup.import_files(&files, &assets));
-            warnings.extend(
-                imported
-                    .err()
-                    .map(|it| Warning::new("recover_files", Some(it.to_string()))),
-            );
+            if let Err(failure) = imported {
+                warnings.push(Warning::new("recover_files", Some(failure.to_string())));
+            }
         }
+
         if home.uses_credential() {
             let key = home.signing_key().display().to_string();
             warnings.push(Warning::new("renew_credential", Some(key)));
@@ -111,10 +112,8 @@ impl Installation<'_> {
     }
 
     fn sign(&self, store: &mut Store, now: Timestamp) -> Result<(), Failure> {
-        let (leaves, entries) = (
-            self.selection.leaves(),
-            self.selection.bytes().cloned().collect(),
-        );
+        let leaves = self.selection.leaves();
+        let entries = self.selection.bytes().cloned().collect();
         match kreisnetz_store::recover(store, self.signer, &leaves, entries, now) {
             Ok(_) => Ok(()),
             Err(PublishError::Storage(fault)) => Err(storage_failure(&fault)),

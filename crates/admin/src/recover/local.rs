@@ -58,9 +58,11 @@ impl LocalState {
                 read => read?,
             }
         }
+
         state.identity = state
             .identity
             .or_else(|| identity_file::read(&home.identity()).ok());
+
         let home = home.clone().with_credential(loaded.variables());
         let identity = state.identity.clone().map(Arc::new);
         let signer = identity.and_then(|identity| home.read_signer(identity).ok());
@@ -84,11 +86,13 @@ impl LocalState {
             opened => opened,
         };
         let reader = opened.map_err(failed)?;
+
         self.contacts = load_contacts(&reader)?;
         self.derived = Some(derive(&reader)?);
         if home.is_reader() {
             return Ok(());
         }
+
         let identity = self.identity.insert(read_own_identity(&reader)?);
         if let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? {
             if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {
@@ -128,6 +132,7 @@ fn load_contacts(reader: &Reader) -> Result<Vec<Contact>, Failure> {
         .into_values()
         .flatten()
         .collect();
+
     let slug = NODE_SLUG.parse().map_err(Failure::internal)?;
     let publishers = reader.publishers().map_err(read_failure)?;
     let own = reader.own_publisher().map_err(read_failure)?;
@@ -189,7 +194,8 @@ impl SourceFile {
         let (file, update) = match self {
             Self::Backup(backup) => {
                 let is_own = backup.identity == *identity;
-                (backup.data.file.clone(), is_own.then_some(backup.read()?.0))
+                let (update, _) = backup.read()?;
+                (backup.data.file.clone(), is_own.then_some(update))
             }
             Self::Bundle(path) => {
                 let mut reader = kreisnetz_bundle::Reader::open(open_buffered(path)?)
@@ -199,6 +205,7 @@ impl SourceFile {
                 (path.display().to_string(), found.map(|(_, update)| update))
             }
         };
+
         update.map(Catalog::from).ok_or_else(|| {
             Failure::new(ErrorCode::NotFound)
                 .detail("not_in_file")
@@ -236,13 +243,17 @@ pub(super) fn charter(
 ) -> Result<Chain, Failure> {
     let given = request.network.as_deref().map(charter_file::read);
     let from_file = match file {
-        Some(SourceFile::Backup(backup)) => backup.read()?.1,
+        Some(SourceFile::Backup(backup)) => {
+            let (_, charter) = backup.read()?;
+            charter
+        }
         Some(SourceFile::Bundle(path)) => {
             let reader = kreisnetz_bundle::Reader::open(open_buffered(path)?);
             reader.ok().and_then(|reader| reader.charter())
         }
         None => None,
     };
+
     let read_charter = |path: PathBuf| charter_file::read(&path).ok();
     let local = [
         read_charter(Home::new(loaded.home()).charter()),
@@ -251,7 +262,10 @@ pub(super) fn charter(
     let from_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
     let mut known: Vec<Chain> = local.into_iter().chain(from_sheets).flatten().collect();
     known.retain(|chain| identity.is_none_or(|identity| identity.network() == chain.network()));
-    let first = known.iter().min_by_key(|it| !charter_file::is_founded(it));
+
+    let first = known
+        .iter()
+        .min_by_key(|chain| !charter_file::is_founded(chain));
     let mut chain = given
         .transpose()?
         .or_else(|| first.cloned())
@@ -260,6 +274,7 @@ pub(super) fn charter(
                 .with("flag", "--network")
                 .hint("charter")
         })?;
+
     let others = known.iter().chain(&from_file);
     chain.extend(others.flat_map(|other| other.versions().cloned()));
     Ok(chain)

@@ -99,26 +99,31 @@ impl Peers {
         let configured = settings.bootstrap.iter().chain(trustees);
         let configured =
             Contact::merged(configured.filter_map(|address| Contact::parse(address).ok()));
+
+        let mut seen = BTreeSet::new();
+        let contacts = if offline {
+            Vec::new()
+        } else {
+            configured
+                .into_iter()
+                .chain(stored.iter().cloned())
+                .filter(|contact| !contact.addresses().is_empty() && seen.insert(contact.peer()))
+                .take(PEERS_MAX)
+                .collect()
+        };
+
         let ranges = settings.private_ranges.iter();
         let ranges: Vec<IpNet> = ranges.filter_map(|range| range.parse().ok()).collect();
-        let mut seen = BTreeSet::new();
-        let contacts = configured
-            .into_iter()
-            .chain(stored.iter().cloned())
-            .filter(|contact| {
-                !offline && !contact.addresses().is_empty() && seen.insert(contact.peer())
-            });
         let runtime = Builder::new_current_thread().enable_all().build();
-        let rules = DialRules::new(&ranges, &[]);
+        let mut rules = DialRules::new(&ranges, &[]);
+        // Backups do not include the proxy's password file, and `--offline` must work without it.
+        if !offline {
+            rules = rules.with_proxy(outbound::proxy(loaded)?);
+        }
+
         Ok(Self {
-            contacts: contacts.take(PEERS_MAX).collect(),
-            // Backups do not include the proxy's password file, and `--offline` must work without
-            // it.
-            rules: if offline {
-                rules
-            } else {
-                rules.with_proxy(outbound::proxy(loaded)?)
-            },
+            contacts,
+            rules,
             runtime: runtime.map_err(Failure::internal)?,
         })
     }
@@ -130,6 +135,7 @@ impl Peers {
             private_address: self.private_address(),
             ..Fetched::default()
         };
+
         self.runtime.block_on(async {
             let pulls = self
                 .contacts
@@ -172,6 +178,7 @@ impl Peers {
             (Response::Absent, _) => return Some(Reply::Absent),
             _ => return None,
         };
+
         let head = verify_head(parse_head(&head).ok()?, identity).ok()?;
         let catalog = receive(&mut client, stream, head.clone()).await;
         Some(catalog.map_or(Reply::Head(head), Reply::Catalog))
@@ -195,6 +202,7 @@ impl Peers {
             let mut searches: FuturesUnordered<_> = searches
                 .map(|search| timeout(SEARCH_TIMEOUT, search))
                 .collect();
+
             let mut any_completed = self.contacts.is_empty();
             while let Some(search) = searches.next().await {
                 match search {
@@ -203,8 +211,16 @@ impl Peers {
                     Ok(Err(_)) | Err(_) => {}
                 }
             }
-            let failure = || unreachable(self.contacts.len(), self.private_address(), false);
-            any_completed.then_some(None).ok_or_else(failure)
+
+            if any_completed {
+                Ok(None)
+            } else {
+                Err(unreachable(
+                    self.contacts.len(),
+                    self.private_address(),
+                    false,
+                ))
+            }
         })
     }
 
@@ -224,6 +240,7 @@ impl Peers {
             frame = client.next_frame(&mut stream).await?;
         }
         drop(stream);
+
         for publisher in publishers {
             let (response, _) = client
                 .ask(&Request::Identity { publisher }.encode())

@@ -66,6 +66,7 @@ impl<'a> Selection<'a> {
             catalogs: base.into_iter().chain(known.iter().copied()).collect(),
             added: &[],
         };
+
         let keeps = keep.iter().map(|pattern| (pattern, false));
         let mut rules: Vec<_> = keeps
             .chain(drop.iter().map(|pattern| (pattern, true)))
@@ -73,22 +74,23 @@ impl<'a> Selection<'a> {
         rules.sort_by_key(|(pattern, _)| (!pattern.ends_with('*'), pattern.len()));
         for (pattern, drops) in rules {
             for slug in selection.matching(pattern)? {
-                match selection.newest.get(slug).filter(|_| !drops) {
-                    Some(leaf) => selection.chosen.insert(slug, leaf),
-                    None => selection.chosen.remove(slug),
+                match selection.newest.get(slug) {
+                    Some(leaf) if !drops => selection.chosen.insert(slug, leaf),
+                    _ => selection.chosen.remove(slug),
                 };
             }
         }
-        (selection.chosen).retain(|slug, leaf| leaf.entry().is_none() || !is_blocked(slug));
+
+        selection
+            .chosen
+            .retain(|slug, leaf| leaf.entry().is_none() || !is_blocked(slug));
         selection.require_bytes()?;
+
         let chosen = &mut selection.chosen;
         // A thief may have filled the catalog with tombstones.
         let is_flooded = |chosen: &Leaves<'_>| {
-            chosen
-                .values()
-                .filter(|leaf| leaf.entry().is_none())
-                .count()
-                > limits.entries / 2
+            let tombstones = chosen.values().filter(|leaf| leaf.entry().is_none());
+            tombstones.count() > limits.entries / 2
         };
         if is_flooded(chosen) {
             chosen.retain(|_, leaf| leaf.entry().is_some() || leaf.is_permanent());
@@ -126,14 +128,20 @@ impl<'a> Selection<'a> {
             .find(|leaf| leaf.kind() == Kind::County.name())?;
         let mut root = self.entry_of(leaf)?.root().clone();
         let mut body = root.map("body").cloned().unwrap_or_default();
-        match left {
-            Some(day) => _ = body.insert("left", Tree::from(day.to_string())),
-            None => _ = body.get("left").cloned().map(|_| body.remove("left"))?,
+
+        if let Some(day) = left {
+            body.insert("left", Tree::from(day.to_string()));
+        } else if body.get("left").is_some() {
+            body.remove("left");
+        } else {
+            return None;
         }
-        match body.is_empty() {
-            true => root.remove("body"),
-            false => root.insert("body", Tree::Map(body)),
-        };
+
+        if body.is_empty() {
+            root.remove("body");
+        } else {
+            root.insert("body", Tree::Map(body));
+        }
         if let Some(day) = left {
             root.insert("modified", Tree::from(day.to_string()));
         }
@@ -156,19 +164,26 @@ impl<'a> Selection<'a> {
         limits: CatalogLimits,
     ) -> Vec<Vec<u8>> {
         let recall = |(slug, leaf): (&&Slug, &&Leaf)| {
-            let (theirs, ours) = (self.entry_of(leaf), self.chosen.get(slug));
+            let theirs = self.entry_of(leaf);
+            let ours = self.chosen.get(slug);
             let files = theirs.as_ref().and_then(Entry::manifest);
             let is_forged = match ours {
                 Some(ours) => {
-                    files.is_some() && files != self.entry_of(ours).and_then(|it| it.manifest())
+                    files.is_some()
+                        && files != self.entry_of(ours).and_then(|entry| entry.manifest())
                 }
-                None => files.is_some() || theirs.is_none() && leaf.kind() == Kind::Asset.name(),
+                None => files.is_some() || (theirs.is_none() && leaf.kind() == Kind::Asset.name()),
             };
+            if !is_forged {
+                return None;
+            }
+
             let version = ours.and(theirs.as_ref()).and_then(Entry::content_version);
             let about = EntryRef::any_version(own.publisher(), (*slug).clone()).with_ags(own.ags());
-            is_forged.then(|| (ours.is_none(), theft_recall(&about, version, today)))
+            Some((ours.is_none(), theft_recall(&about, version, today)))
         };
-        let mut recalls = Vec::from_iter(self.newest.iter().filter_map(recall));
+
+        let mut recalls: Vec<_> = self.newest.iter().filter_map(recall).collect();
         recalls.sort_by_key(|(is_added, _)| *is_added);
         let room = limits.entries - limits.ordinary().entries;
         recalls
@@ -219,6 +234,7 @@ impl<'a> Selection<'a> {
                 .hint("pattern");
             return Err(failure.with("pattern", pattern));
         }
+
         slugs.retain(|slug| slug.as_str() != NODE_SLUG);
         Ok(slugs)
     }
@@ -237,7 +253,10 @@ impl<'a> Selection<'a> {
         self.catalogs
             .iter()
             .find_map(|catalog| catalog.entries.get(&digest))
-            .or_else(|| Some(&self.added.iter().find(|(it, _)| it == leaf)?.1))
+            .or_else(|| {
+                let (_, bytes) = self.added.iter().find(|(added, _)| added == leaf)?;
+                Some(bytes)
+            })
     }
 
     pub(super) fn entries(&self, language: Language) -> Vec<RecoveredEntry> {
@@ -277,6 +296,7 @@ impl<'a> Selection<'a> {
             .chain(self.newest.keys())
             .copied()
             .collect();
+
         let change = |slug: &Slug| {
             let [chosen, base, newest] = [&self.chosen, &self.base, &self.newest]
                 .map(|leaves| leaves.get(slug).map(|leaf| leaf.content()));
@@ -300,15 +320,13 @@ impl<'a> Selection<'a> {
 /// Pairs an encoded entry with its leaf in the first head of an epoch.
 pub(super) fn with_leaf(bytes: Vec<u8>) -> Option<(Leaf, Vec<u8>)> {
     let entry = Entry::parse(&bytes).ok()?;
-    Some((
-        Leaf::live(
-            entry.slug().clone(),
-            entry.kind_name().to_owned(),
-            1,
-            &bytes,
-        ),
-        bytes,
-    ))
+    let leaf = Leaf::live(
+        entry.slug().clone(),
+        entry.kind_name().to_owned(),
+        1,
+        &bytes,
+    );
+    Some((leaf, bytes))
 }
 
 fn leaves_of(catalog: Option<&Catalog>) -> Leaves<'_> {

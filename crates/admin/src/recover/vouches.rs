@@ -22,13 +22,21 @@ pub(super) fn ended(
     derived: Option<&Derived>,
 ) -> (Vec<String>, Option<Vec<Publisher>>) {
     let (before, after) = selection.vouches();
-    let ended: Vec<&Vouch> = before.iter().filter(|it| !after.contains(it)).collect();
-    let name = |vouch: &&Vouch| {
-        (vouch.ags()).map_or_else(|| vouch.publisher().to_string(), |ags| ags.to_string())
+    let ended: Vec<&Vouch> = before
+        .iter()
+        .filter(|vouch| !after.contains(vouch))
+        .collect();
+    let name = |vouch: &&Vouch| match vouch.ags() {
+        Some(ags) => ags.to_string(),
+        None => vouch.publisher().to_string(),
     };
     let names = ended.iter().map(name).collect();
-    let has_all_catalogs =
-        |derived: &&Derived| (ended.iter()).all(|vouch| derived.head(&vouch.publisher()).is_some());
+
+    let has_all_catalogs = |derived: &&Derived| {
+        ended
+            .iter()
+            .all(|vouch| derived.head(&vouch.publisher()).is_some())
+    };
     let lapsing = derived.filter(has_all_catalogs).map(|derived| {
         let mut register = derived.register(charter, Policy::default());
         register.set_vouches(own, before.iter().copied());

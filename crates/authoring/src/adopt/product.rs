@@ -31,12 +31,16 @@ pub(super) fn find(
         values
             .get(name)
             .map(String::as_str)
-            .filter(|it| !it.is_empty())
+            .filter(|value| !value.is_empty())
     };
-    let mut defaults = Values::from_iter(url.clone().map(|url| ("product.url".to_owned(), url)));
+
+    let mut defaults = Values::new();
+    if let Some(url) = &url {
+        defaults.insert("product.url".to_owned(), url.clone());
+    }
     let (found, stage) = if url.is_some() || input.is_empty() {
         let has_url = |entry: &&Entry| {
-            url.is_some() && entry.product().and_then(|it| it.url) == url.as_deref()
+            url.is_some() && entry.product().and_then(|product| product.url) == url.as_deref()
         };
         let found = match value("product.name") {
             Some(name) => planner.uses.find(name, value("product.vendor")),
@@ -61,51 +65,50 @@ pub(super) fn find(
                 Ok(None)
             };
         };
+
         let mut found = planner.uses.find(product.name, product.vendor);
         found.retain(|ours| key_of(ours) == Some(product.key()));
         found.truncate(1);
         // The product's address is the other publisher's statement, and its wording must not replace ours.
         if found.is_empty() {
             defaults.insert("product.name".into(), product.name.into());
-            defaults.extend(
-                product
-                    .vendor
-                    .map(|it| ("product.vendor".into(), it.into())),
-            );
-        }
-        let mirror = entry.as_ref().filter(|entry| entry.mirror().is_some());
-        if let Some(mirror) = mirror
-            && found.is_empty()
-            && !values.contains_key("tasks[0]")
-        {
-            for (index, task) in mirror.tasks().enumerate() {
-                defaults.insert(format!("tasks[{index}]"), task.to_owned());
+            if let Some(vendor) = product.vendor {
+                defaults.insert("product.vendor".into(), vendor.into());
+            }
+            if let Some(entry) = &entry
+                && entry.mirror().is_some()
+                && !values.contains_key("tasks[0]")
+            {
+                for (index, task) in entry.tasks().enumerate() {
+                    defaults.insert(format!("tasks[{index}]"), task.to_owned());
+                }
             }
         }
         (found, Stage::Interest)
     };
-    if let Some(flag) = request
-        .update
-        .then_some("--update")
-        .or(request.publish_version.map(|_| "--publish-version"))
-    {
+
+    if request.update || request.publish_version.is_some() {
+        let flag = if request.update {
+            "--update"
+        } else {
+            "--publish-version"
+        };
         return Err(Failure::new(ErrorCode::Usage)
             .detail("product_version")
             .with("flag", flag));
     }
     if found.len() > 1 {
-        let slugs = Vec::from_iter(found.iter().map(|entry| entry.slug().as_str()));
+        let slugs: Vec<_> = found.iter().map(|entry| entry.slug().as_str()).collect();
         return Err(Failure::new(ErrorCode::Usage)
             .detail("product_ambiguous")
             .with("refs", slugs.join(", ")));
     }
-    defaults.extend(
-        found
-            .is_empty()
-            .then(|| ("stage".into(), stage.value().into())),
-    );
+
+    if found.is_empty() {
+        defaults.insert("stage".into(), stage.value().into());
+    }
     Ok(Some(Selection {
-        before: found.first().map(|it| (*it).clone()),
+        before: found.first().map(|entry| (*entry).clone()),
         defaults,
         entry: None,
     }))
@@ -119,27 +122,28 @@ pub(super) fn suggest(planner: &mut Planner<'_>, values: &Values) {
         vendor: values.get("product.vendor").cloned(),
         purpose: values.get("summary.de").cloned(),
     };
+
     let key = ProductKey::new(&product.name, product.vendor.as_deref());
     let similar = planner
         .uses
         .all()
-        .find(|ours| key_of(ours).is_some_and(|it| key.resembles(&it)));
+        .find(|ours| key_of(ours).is_some_and(|other| key.resembles(&other)));
     let similar =
         similar.map(|ours| Warning::new("product_similar", Some(ours.slug().to_string())));
+
     // Suggestions need the search index, and an adoption must not.
     let known = planner.sources.query().known(&product).unwrap_or_default();
-    let solutions = known
-        .solutions
-        .into_iter()
-        .map(|it| Warning::new("product_known", Some(it.reference)));
-    let task = (!values.contains_key("tasks[0]")).then(|| match known.task {
-        Some(task) => Warning::new("task_suggested", Some(task)),
-        None => Warning::new("task_missing", None),
-    });
-    planner
-        .set
-        .warnings
-        .extend(similar.into_iter().chain(solutions).chain(task));
+    let warnings = &mut planner.set.warnings;
+    warnings.extend(similar);
+    for solution in known.solutions {
+        warnings.push(Warning::new("product_known", Some(solution.reference)));
+    }
+    if !values.contains_key("tasks[0]") {
+        warnings.push(match known.task {
+            Some(task) => Warning::new("task_suggested", Some(task)),
+            None => Warning::new("task_missing", None),
+        });
+    }
 }
 
 /// Parses `input` as a product URL. The scheme is optional.
@@ -156,16 +160,19 @@ fn parse_url(input: &str) -> Result<Option<String>, Failure> {
                 .with("value", input))
         };
     }
+
     let host = input.split('/').next().unwrap_or_default();
     let has_domain = host.rsplit_once('.').is_some_and(|(_, domain)| {
         domain.len() > 1 && domain.bytes().all(|byte| byte.is_ascii_lowercase())
     });
-    Ok(Some(format!("https://{input}")).filter(|url| has_domain && scalar::is_url(url)))
+    let url = format!("https://{input}");
+    Ok((has_domain && scalar::is_url(&url)).then_some(url))
 }
 
 /// Loads the adoption or the mirror that `input` refers to, or an entry of the product that it names.
 fn referenced_entry(reader: &Reader, view: &View, input: &str) -> Result<Option<Entry>, Failure> {
-    let (derived, own) = (&view.derived, view.own());
+    let derived = &view.derived;
+    let own = view.own();
     let by_reference = || {
         let reference = input.parse::<Reference>().ok()?;
         let id = match reference.publisher() {
@@ -173,7 +180,7 @@ fn referenced_entry(reader: &Reader, view: &View, input: &str) -> Result<Option<
             Some(name) => view.membership.resolve(derived, name).ok()?.0,
         };
         Some(derived.resolve_subject(&(id, reference.slug().clone())))
-            .filter(|it| derived.products.key(it).is_some())
+            .filter(|subject| derived.products.key(subject).is_some())
     };
     let by_address = || {
         derived
@@ -182,13 +189,15 @@ fn referenced_entry(reader: &Reader, view: &View, input: &str) -> Result<Option<
             .first()
             .cloned()
     };
-    let subject = by_address().or_else(by_reference);
-    let Some(subject) =
-        subject.filter(|it| view.membership.is_member_or_own(&it.0) && !view.membership.blocks(it))
-    else {
+
+    let Some(subject) = by_address().or_else(by_reference) else {
         return Ok(None);
     };
-    let Some(known) = derived.publisher(&subject.0) else {
+    let (publisher, _) = &subject;
+    if !view.membership.is_member_or_own(publisher) || view.membership.blocks(&subject) {
+        return Ok(None);
+    }
+    let Some(known) = derived.publisher(publisher) else {
         return Ok(None);
     };
     let found = kreisnetz_replica::derived::update::readable_entry(known, &subject, reader)?;

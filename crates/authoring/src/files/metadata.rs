@@ -38,7 +38,7 @@ pub(super) fn may_occur(format: FileFormat) -> bool {
 fn is_office(format: FileFormat) -> bool {
     ["opendocument", "openxmlformats"]
         .iter()
-        .any(|it| format.media_type().contains(it))
+        .any(|family| format.media_type().contains(family))
 }
 
 /// Returns the persons and positions in the file's metadata, or `None` if that cannot be read.
@@ -53,14 +53,13 @@ pub(super) fn find(format: FileFormat, bytes: &[u8]) -> Option<Vec<String>> {
         _ if format.kind() == Kind::Image => exif(bytes).into_iter().chain(xmp(bytes)).collect(),
         _ => return None,
     };
-    let found = found
+
+    let distinct: BTreeSet<_> = found
         .iter()
-        .map(|it| shorten(&clean_line(it).text, VALUE_CHARS_MAX));
-    Some(
-        BTreeSet::from_iter(found.filter(|it| !it.is_empty()))
-            .into_iter()
-            .collect(),
-    )
+        .map(|value| shorten(&clean_line(value).text, VALUE_CHARS_MAX))
+        .filter(|value| !value.is_empty())
+        .collect();
+    Some(distinct.into_iter().collect())
 }
 
 /// Whether an office document contains a workbook. A chart that was pasted from Excel brings all
@@ -80,7 +79,7 @@ pub(super) fn embeds_workbook(bytes: &[u8]) -> bool {
 fn exif(bytes: &[u8]) -> Vec<String> {
     let exif = exif::Reader::new().read_from_container(&mut Cursor::new(bytes));
     let fields = exif.iter().flat_map(exif::Exif::fields);
-    let fields = fields.filter(|it| {
+    let fields = fields.filter(|field| {
         [
             Tag::GPSLatitude,
             Tag::GPSLongitude,
@@ -88,16 +87,16 @@ fn exif(bytes: &[u8]) -> Vec<String> {
             Tag::CameraOwnerName,
             Tag::Copyright,
         ]
-        .contains(&it.tag)
+        .contains(&field.tag)
     });
     fields
-        .map(|it| format!("{} {}", it.tag, it.display_value()))
+        .map(|field| format!("{} {}", field.tag, field.display_value()))
         .collect()
 }
 
 /// Reads the first XMP packet, which is plain text in any container.
 fn xmp(bytes: &[u8]) -> Vec<String> {
-    let find = |bytes: &[u8], tag: &[u8]| bytes.windows(tag.len()).position(|it| it == tag);
+    let find = |bytes: &[u8], tag: &[u8]| bytes.windows(tag.len()).position(|window| window == tag);
     let packet = find(bytes, b"<rdf:RDF")
         .and_then(|start| Some(&bytes[start..start + find(&bytes[start..], b"</rdf:RDF")?]));
     packet.map(persons).unwrap_or_default()
@@ -106,10 +105,12 @@ fn xmp(bytes: &[u8]) -> Vec<String> {
 /// Reads all XML parts, since comments and tracked changes name their authors too.
 fn office(bytes: &[u8]) -> Option<Vec<String>> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).ok()?;
-    let (mut found, mut remaining) = (Vec::new(), XML_BYTES_MAX);
+    let mut found = Vec::new();
+    let mut remaining = XML_BYTES_MAX;
     for index in 0..archive.len() {
-        let (member, mut xml) = (archive.by_index(index).ok()?, Vec::new());
+        let member = archive.by_index(index).ok()?;
         if member.name_raw().ends_with(b".xml") {
+            let mut xml = Vec::new();
             let packed = member.compressed_size();
             let size = member.take(remaining + 1).read_to_end(&mut xml).ok()?;
             remaining = remaining.checked_sub(packed.max(size as u64))?;
@@ -120,20 +121,24 @@ fn office(bytes: &[u8]) -> Option<Vec<String>> {
 }
 
 fn persons(xml: &[u8]) -> Vec<String> {
-    let (mut reader, mut found, mut is_person) =
-        (quick_xml::Reader::from_reader(xml), Vec::new(), false);
+    let mut reader = quick_xml::Reader::from_reader(xml);
     reader.config_mut().expand_empty_elements = true;
+
+    let mut found = Vec::new();
+    let mut is_person = false;
     loop {
         match reader.read_event() {
             Ok(Event::Start(element)) => {
                 is_person |= PERSONS.contains(&element.local_name().as_ref());
                 let mut attributes = element.attributes();
                 let attributes = attributes.with_checks(false).map_while(Result::ok);
-                let named = attributes.filter(|it| {
-                    PERSONS.contains(&it.key.local_name().as_ref())
+                let named = attributes.filter(|attribute| {
+                    PERSONS.contains(&attribute.key.local_name().as_ref())
                         && element.local_name().as_ref() != b"table"
                 });
-                found.extend(named.map(|it| String::from_utf8_lossy(&it.value).into_owned()));
+                found.extend(
+                    named.map(|attribute| String::from_utf8_lossy(&attribute.value).into_owned()),
+                );
             }
             Ok(Event::End(element)) => {
                 is_person &= !PERSONS.contains(&element.local_name().as_ref())

@@ -89,12 +89,14 @@ pub(super) fn without_metadata(bytes: Vec<u8>) -> Option<Vec<u8>> {
             .retain(|chunk| PNG_CHUNKS.contains(&&chunk.kind()));
         return Some(png.encoder().bytes().into());
     }
+
     let profile = Jpeg::from_bytes(bytes.clone().into())
         .ok()
-        .and_then(|it| it.icc_profile());
+        .and_then(|jpeg| jpeg.icc_profile());
     let (stripped, orientation) = strip_metadata(&bytes)?;
     let mut jpeg = Jpeg::from_bytes(stripped.into()).ok()?;
     jpeg.set_icc_profile(profile);
+
     if orientation != Orientation::NoTransforms {
         // A TIFF header and one directory with the tag Orientation (CIPA DC-008, 4.6.2).
         let start = b"Exif\0\0MM\0\x2a\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0";
@@ -127,6 +129,7 @@ fn reencode_within(
     let is_jpeg = bytes.starts_with(&SOI);
     let (decoded, orientation) = decode_any(bytes, budget)?;
     let (width, height) = decoded.dimensions();
+
     // A whole factor keeps text sharp, and the browser does the remaining scaling.
     let factor = match role {
         Role::Logo => width.max(height).div_ceil(LOGO_SIDE_MAX),
@@ -134,19 +137,19 @@ fn reencode_within(
     };
     let mut image = shrink(decoded, factor);
     image.apply_orientation(orientation);
+
     let fits = |encoded: &Encoded| encoded.bytes.len() as u64 <= IMAGE_BYTES_MAX;
     if !is_jpeg && let Some(lossless) = encode(&image, "png").filter(fits) {
         return Some(lossless);
     }
+
+    let extension = if keeps_format && !is_jpeg {
+        "png"
+    } else {
+        "jpg"
+    };
     loop {
-        match encode(
-            &image,
-            if keeps_format && !is_jpeg {
-                "png"
-            } else {
-                "jpg"
-            },
-        )? {
+        match encode(&image, extension)? {
             encoded if fits(&encoded) => return Some(encoded),
             _ => image = shrink(image, 2),
         }
@@ -154,9 +157,11 @@ fn reencode_within(
 }
 
 fn encode(image: &DynamicImage, extension: &'static str) -> Option<Encoded> {
-    let (pixels, mut bytes) = (image.as_rgb8()?, Vec::new());
+    let pixels = image.as_rgb8()?;
+    let mut bytes = Vec::new();
     let written = if extension == "png" {
-        let (level, filter) = (png::CompressionType::Default, png::FilterType::Up);
+        let level = png::CompressionType::Default;
+        let filter = png::FilterType::Up;
         pixels.write_with_encoder(PngEncoder::new_with_quality(&mut bytes, level, filter))
     } else {
         pixels.write_with_encoder(JpegEncoder::new_with_quality(&mut bytes, JPEG_QUALITY))
@@ -176,7 +181,9 @@ fn shrink(image: DynamicImage, factor: u32) -> DynamicImage {
         return image;
     }
     let (width, height) = image.dimensions();
-    let (step_x, step_y) = (factor.min(width), factor.min(height));
+    let step_x = factor.min(width);
+    let step_y = factor.min(height);
+
     let average = |column: u32, row: u32| {
         let mut ink = [0_u32; 3];
         for y in row * step_y..(row + 1) * step_y {
@@ -219,8 +226,10 @@ fn decode(decoder: impl ImageDecoder, buffer_bytes: u64, budget: Budget) -> Opti
     }
     let pixels = u64::from(width.next_multiple_of(JPEG_UNIT) * height.next_multiple_of(JPEG_UNIT));
     let memory = decoder.total_bytes() + pixels * buffer_bytes;
-    (pixels <= budget.pixels && memory <= budget.bytes)
-        .then(|| DynamicImage::from_decoder(decoder).ok())?
+    if pixels > budget.pixels || memory > budget.bytes {
+        return None;
+    }
+    DynamicImage::from_decoder(decoder).ok()
 }
 
 // JPEG markers (ITU-T T.81, table B.1).
@@ -232,8 +241,10 @@ const SOS: u8 = 0xda;
 ///
 /// Metadata can contain a thumbnail, whose markers would mislead [`has_single_scan`].
 fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
-    let (mut rest, mut kept) = (jpeg.strip_prefix(&SOI)?, SOI.to_vec());
+    let mut rest = jpeg.strip_prefix(&SOI)?;
+    let mut kept = SOI.to_vec();
     let mut orientation = None;
+
     loop {
         match *rest {
             [0xff, 0xff, ..] => rest = &rest[1..],
@@ -252,6 +263,7 @@ fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
                 if !matches!(marker, 0xe1..=0xed | 0xef | 0xfe) && !is_thumbnail {
                     kept.extend_from_slice(segment);
                 }
+
                 // A scan's data ends at the next marker, except restart markers (T.81, B.1.1.5).
                 let is_end = |pair: &[u8]| pair[0] == 0xff && !matches!(pair[1], 0 | 0xd0..=0xd7);
                 let data = if marker == SOS {

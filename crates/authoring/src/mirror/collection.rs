@@ -73,7 +73,7 @@ pub fn read(path: &Path) -> Result<BTreeMap<String, String>, Failure> {
         // The standard requires UTF-8, but an editor may have used another encoding.
         1..=ENTRIES_MAX => Ok(members
             .into_iter()
-            .map(|it| (it.path, decode(&it.bytes).unwrap_or_default()))
+            .map(|member| (member.path, decode(&member.bytes).unwrap_or_default()))
             .collect()),
         _ => Err(too_large(path)),
     }
@@ -96,10 +96,10 @@ impl Collection {
         while let Some(dir) = pending.pop() {
             for entry in fs::read_dir(&dir).map_err(|error| to_failure(&dir, error))? {
                 let entry = entry.map_err(|error| to_failure(&dir, error))?;
-                pending.extend(
-                    self.visit(root, &entry)
-                        .map_err(|error| to_failure(&entry.path(), error))?,
-                );
+                let subfolder = self
+                    .visit(root, &entry)
+                    .map_err(|error| to_failure(&entry.path(), error))?;
+                pending.extend(subfolder);
             }
         }
         Ok(())
@@ -108,7 +108,8 @@ impl Collection {
     /// Reads `entry` if it is a YAML file. Returns its path if it is a folder to scan.
     fn visit(&mut self, root: &Path, entry: &fs::DirEntry) -> io::Result<Option<PathBuf>> {
         self.count_member()?;
-        let (kind, path) = (entry.file_type()?, entry.path());
+        let kind = entry.file_type()?;
+        let path = entry.path();
         let name = path.strip_prefix(root).unwrap_or(&path).to_string_lossy();
         if kind.is_file() && is_visible_yaml(&name) {
             self.add_member(&name, open_file(&path)?)?;
@@ -125,6 +126,7 @@ impl Collection {
         if file.metadata().map_err(to_failure)?.len() > PACKED_MAX {
             return Err(too_large(path));
         }
+
         let budget = ReadBudget::default();
         let read = match format {
             Format::Tar => self.read_tar(BufReader::new(file), &budget),
@@ -164,6 +166,7 @@ impl Collection {
                 self.add_member(&name, entry)?;
             }
         }
+
         // Read to the end to detect truncation: tar ends with a second empty block, followed by the
         // gzip checksum.
         budget.grant(UNPACKED_MAX, UNPACKED_MAX);

@@ -48,7 +48,7 @@ impl Planner<'_> {
             entry.is_some_and(|entry| matches_pin(&entry, *seq, *seq, pin))
         })?;
         Some(
-            EntryRef::new(subject.0, subject.1, seq, digest)
+            EntryRef::new(*publisher, reference.slug().clone(), seq, digest)
                 .with_ags(self.ags_of(publisher))
                 .with_part(reference.part().map(str::to_owned)),
         )
@@ -87,10 +87,12 @@ impl Planner<'_> {
             }
             other => other,
         };
+
         let (publisher, newest) = match reference.publisher() {
             Some(name) => self.resolve(name).map_err(with_suggestion)?,
             None => (own, self.next.seq),
         };
+
         let resolved = if publisher == own {
             self.accepted.get(reference.slug()).cloned()
         } else {
@@ -122,12 +124,12 @@ impl Planner<'_> {
                 (Ok((rev, entry)), _) => (rev, newest, entry),
             },
         };
+
         if !kinds.is_empty() && !kinds.contains(&entry.kind_name()) {
             return Err(RefError::Kind(entry.kind_name().to_owned()));
         }
-        if let Some(pin) = reference
-            .pin()
-            .filter(|pin| !matches_pin(&entry, seq, newest, pin))
+        if let Some(pin) = reference.pin()
+            && !matches_pin(&entry, seq, newest, pin)
         {
             return self
                 .find_referenced_version(&publisher, reference, pin)
@@ -136,11 +138,12 @@ impl Planner<'_> {
         if reference.part().is_some_and(|part| !entry.has_part(part)) {
             return Err(RefError::Part);
         }
+
         let part = reference.part().map(str::to_owned);
         Ok(
             EntryRef::new(publisher, entry.slug().clone(), seq, entry.digest())
                 .with_ags(self.ags_of(&publisher))
-                .with_product(entry.product().map(|it| it.key()))
+                .with_product(entry.product().map(|product| product.key()))
                 .with_part(part),
         )
     }

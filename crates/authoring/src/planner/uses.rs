@@ -22,14 +22,16 @@ pub(crate) struct Uses(BTreeMap<String, Vec<Entry>>);
 impl Uses {
     pub(crate) fn new(entries: Vec<Entry>) -> Self {
         let mut uses = Self(BTreeMap::new());
-        entries.into_iter().for_each(|entry| uses.insert(entry));
+        for entry in entries {
+            uses.insert(entry);
+        }
         uses
     }
 
     pub(crate) fn insert(&mut self, entry: Entry) {
         if let Some(key) = key_of(&entry) {
             let namesakes = self.0.entry(key.name().to_owned()).or_default();
-            namesakes.retain(|it| it.slug() != entry.slug());
+            namesakes.retain(|other| other.slug() != entry.slug());
             namesakes.push(entry);
         }
     }
@@ -40,18 +42,17 @@ impl Uses {
         let wanted = ProductKey::new(privacy::without_version(name), vendor);
         let namesakes = self.0.get(wanted.name()).into_iter().flatten();
         let matching = |is_match: &dyn Fn(ProductKey) -> bool| {
-            Vec::from_iter(
-                namesakes
-                    .clone()
-                    .filter(|it| key_of(it).is_some_and(is_match)),
-            )
+            namesakes
+                .clone()
+                .filter(|entry| key_of(entry).is_some_and(is_match))
+                .collect::<Vec<_>>()
         };
-        match matching(&|key| key == wanted) {
-            none if none.is_empty() => {
-                matching(&|key| key.vendor().is_empty() || wanted.vendor().is_empty())
-            }
-            exact => exact,
+
+        let exact = matching(&|key| key == wanted);
+        if !exact.is_empty() {
+            return exact;
         }
+        matching(&|key| key.vendor().is_empty() || wanted.vendor().is_empty())
     }
 
     pub(crate) fn all(&self) -> impl Iterator<Item = &Entry> {
@@ -60,12 +61,10 @@ impl Uses {
 }
 
 pub(crate) fn key_of(entry: &Entry) -> Option<ProductKey> {
-    Some(
-        entry
-            .product()
-            .filter(|_| entry.kind() == Some(Kind::Adoption))?
-            .key(),
-    )
+    if entry.kind() != Some(Kind::Adoption) {
+        return None;
+    }
+    Some(entry.product()?.key())
 }
 
 /// Returns the words from which the slug of a new adoption of `product` is derived.
@@ -84,40 +83,43 @@ pub(crate) fn complete(
     before: Option<&Entry>,
 ) -> Result<(Entry, Findings), Failure> {
     let mut findings = Findings::new();
-    let Some(body) = entry
-        .body()
-        .filter(|_| entry.kind() == Some(Kind::Adoption) && before != Some(entry))
-    else {
+    if entry.kind() != Some(Kind::Adoption) || before == Some(entry) {
+        return Ok((entry.clone(), findings));
+    }
+    let Some(body) = entry.body() else {
         return Ok((entry.clone(), findings));
     };
-    let (mut root, mut body, empty) = (entry.root().clone(), body.clone(), TreeMap::default());
+
+    let mut root = entry.root().clone();
+    let mut body = body.clone();
+    let empty = TreeMap::default();
     let old = before.and_then(Entry::body).unwrap_or(&empty);
     if body.get("product") != old.get("product")
         && let Some(Tree::Map(product)) = body.get_mut("product")
     {
         clean_product(planner, product, &mut findings);
     }
+
     let today = Tree::from(planner.today().to_string());
     let mut is_kept = |key| {
-        let is_kept = body.get(key).is_none_or(|it| Some(it) == old.get(key));
-        if let Some(value) = old.get(key).filter(|_| is_kept) {
+        let is_kept = body
+            .get(key)
+            .is_none_or(|value| Some(value) == old.get(key));
+        if is_kept && let Some(value) = old.get(key) {
             body.insert(key, value.clone());
         }
         is_kept
     };
-    let [keeps_since, keeps_confirmation] = [is_kept("since"), is_kept("confirmed_on")];
-    let outside_body = |root: &TreeMap| {
-        TreeMap::from_iter(
-            root.iter()
-                .filter(|(key, _)| !["body", "issued", "modified"].contains(key))
-                .map(|(key, it)| (key, it.clone())),
-        )
-    };
-    if let Some(before) =
-        before.filter(|it| body == *old && outside_body(it.root()) == outside_body(&root))
+    let keeps_since = is_kept("since");
+    let keeps_confirmation = is_kept("confirmed_on");
+
+    if let Some(before) = before
+        && body == *old
+        && outside_body(before.root()) == outside_body(&root)
     {
         return Ok((before.clone(), Findings::new()));
     }
+
     // A use may be years old when it is first declared, so only a change of its stage is dated.
     if keeps_since && before.is_some() && body.get("stage") != old.get("stage") {
         body.insert("since", today.clone());
@@ -127,13 +129,15 @@ pub(crate) fn complete(
     } else if keeps_confirmation {
         body.insert("confirmed_on", today);
     }
+
     if body.get("version").is_none() {
         find_versions(&root, &body, &mut findings);
     }
+
     root.insert("body", Tree::Map(body));
     let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
     if let Some(other) = duplicate(planner, &entry)
-        .filter(|_| before.is_none_or(|it| duplicate(planner, it).is_none()))
+        && before.is_none_or(|before| duplicate(planner, before).is_none())
     {
         findings.push(finding(
             ProblemLevel::Error,
@@ -143,6 +147,14 @@ pub(crate) fn complete(
         ));
     }
     Ok((entry, findings))
+}
+
+/// Returns the top-level fields of an entry, without its body and its dates.
+fn outside_body(root: &TreeMap) -> TreeMap {
+    root.iter()
+        .filter(|(key, _)| !["body", "issued", "modified"].contains(key))
+        .map(|(key, value)| (key, value.clone()))
+        .collect()
 }
 
 fn finding(level: ProblemLevel, key: Path, slug: &str, actual: &str) -> (Path, Problem) {
@@ -163,7 +175,8 @@ fn clean_product(planner: &Planner<'_>, product: &mut TreeMap, findings: &mut Fi
     };
     let [name, vendor, url] =
         ["name", "vendor", "url"].map(|key| product.text(key).unwrap_or_default().to_owned());
-    let (public_name, public_url) = (privacy::without_version(&name), privacy::public_url(&url));
+
+    let public_name = privacy::without_version(&name);
     if public_name != name {
         report(
             ProblemLevel::Warning,
@@ -173,6 +186,8 @@ fn clean_product(planner: &Planner<'_>, product: &mut TreeMap, findings: &mut Fi
         );
         product.insert("name", Tree::from(public_name));
     }
+
+    let public_url = privacy::public_url(&url);
     if !url.is_empty() && privacy::is_internal(&url, own_domain(planner, &vendor)) {
         report(ProblemLevel::Error, "url", "product_internal_url", &url);
     } else if public_url != url {
@@ -200,8 +215,9 @@ pub(crate) fn own_domain(planner: &Planner<'_>, vendor: &str) -> Option<&'static
 fn find_versions(root: &TreeMap, body: &TreeMap, findings: &mut Findings) {
     let name = body
         .map("product")
-        .and_then(|it| it.text("name"))
+        .and_then(|product| product.text("name"))
         .unwrap_or_default();
+
     for (map, key) in [
         (root, "summary"),
         (root, "description"),
@@ -211,10 +227,10 @@ fn find_versions(root: &TreeMap, body: &TreeMap, findings: &mut Findings) {
         let translations = map
             .map(key)
             .into_iter()
-            .flat_map(|it| it.iter().filter_map(|(tag, _)| it.text(tag)));
+            .flat_map(|texts| texts.iter().filter_map(|(tag, _)| texts.text(tag)));
         if let Some(version) = translations
             .chain(map.text(key))
-            .find_map(|it| privacy::stated_version(it, name))
+            .find_map(|text| privacy::stated_version(text, name))
         {
             findings.push(finding(
                 ProblemLevel::Warning,
@@ -229,24 +245,23 @@ fn find_versions(root: &TreeMap, body: &TreeMap, findings: &mut Findings) {
 /// Returns the slug of another adoption of the same product or entry.
 fn duplicate(planner: &Planner<'_>, entry: &Entry) -> Option<String> {
     let derived = &planner.view.derived;
-    let mut slugs = match key_of(entry) {
+    let mut slugs: Vec<_> = match key_of(entry) {
         Some(key) => {
             let namesakes = planner.uses.0.get(key.name())?.iter();
-            Vec::from_iter(
-                namesakes
-                    .filter(|it| key_of(it).as_ref() == Some(&key))
-                    .map(Entry::slug),
-            )
+            namesakes
+                .filter(|other| key_of(other).as_ref() == Some(&key))
+                .map(Entry::slug)
+                .collect()
         }
         None => {
             let subject = derived.resolve(entry.adoption()?.about()?);
             let own = derived.adoptions.by_adopter(planner.view.own());
-            Vec::from_iter(
-                own.filter(|(about, _)| **about == subject)
-                    .map(|(_, it)| &it.slug),
-            )
+            own.filter(|(about, _)| **about == subject)
+                .map(|(_, adoption)| &adoption.slug)
+                .collect()
         }
     };
+
     slugs.retain(|slug| *slug != entry.slug());
     slugs.first().map(ToString::to_string)
 }

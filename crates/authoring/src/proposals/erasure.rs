@@ -30,6 +30,7 @@ impl Proposals {
         if read().is_none_or(|record| record.summary.action == Action::Table) {
             return Ok(());
         }
+
         let _guard = self.lock(id);
         let Some(mut record) = read() else {
             return Ok(());
@@ -47,6 +48,7 @@ impl Proposals {
             })?;
             return self.remove(id);
         }
+
         match first_deleted(view, subject(&record.summary.action))? {
             Some(name) if record.summary.title != name => {
                 redact(&mut record.summary, &name);
@@ -60,15 +62,22 @@ impl Proposals {
         // Only the last record of a proposal for a new entry has its slug.
         let mut names = BTreeMap::new();
         self.visit_log(|_, record| {
-            let Some(record) = record.filter(|it| it.proposal.action != Action::Table) else {
+            let Some(record) = record.filter(|record| record.proposal.action != Action::Table)
+            else {
                 return Ok(());
             };
-            let slugs = record.entries.iter().filter_map(|it| it.rsplit('/').next());
+            let slugs = record
+                .entries
+                .iter()
+                .filter_map(|reference| reference.rsplit('/').next());
             let entries = subject(&record.proposal.action).into_iter().chain(slugs);
             let name = first_deleted(view, entries)?;
-            names.extend(name.map(|name| (record.proposal.id, name)));
+            if let Some(name) = name {
+                names.insert(record.proposal.id, name);
+            }
             Ok(())
         })?;
+
         let mut has_text = false;
         self.visit_log(|_, record| {
             has_text |= record.is_some_and(|LogRecord { proposal, .. }| {
@@ -80,6 +89,7 @@ impl Proposals {
         if !has_text {
             return Ok(());
         }
+
         self.rewrite_log(|record| {
             if let Some(name) = names.get(&record.proposal.id) {
                 redact(&mut record.proposal, name);

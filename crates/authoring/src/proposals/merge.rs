@@ -31,7 +31,9 @@ pub(super) fn clean(value: &str) -> String {
 
 /// Normalises all values and drops the empty ones.
 pub(super) fn clean_all(values: &Values) -> Values {
-    let values = (values.iter()).map(|(name, value)| (name.clone(), clean(value)));
+    let values = values
+        .iter()
+        .map(|(name, value)| (name.clone(), clean(value)));
     values.filter(|(_, value)| !value.is_empty()).collect()
 }
 
@@ -84,12 +86,19 @@ fn keep_unseen_uploads(record: &Record, rendered: &[(&str, &str)], files: &mut V
         };
         if !record.uploads.contains_key(name)
             || rendered.contains(&(UPLOAD, name_hash(name).as_str()))
-            || (files.iter()).any(|(input, path)| input.ends_with(".path") && path == name)
+            || files
+                .iter()
+                .any(|(input, path)| input.ends_with(".path") && path == name)
         {
             continue;
         }
-        let rows = files.keys().filter_map(|input| input.split_once(']'));
-        let count = BTreeSet::from_iter(rows.map(|(row, _)| row)).len();
+
+        let rows: BTreeSet<_> = files
+            .keys()
+            .filter_map(|input| input.split_once(']'))
+            .map(|(row, _)| row)
+            .collect();
+        let count = rows.len();
         files.extend(stored.iter().filter_map(|(input, value)| {
             let part = input.strip_prefix(row)?;
             Some((format!("{FILES}[{count}]{part}"), value.clone()))
@@ -99,22 +108,29 @@ fn keep_unseen_uploads(record: &Record, rendered: &[(&str, &str)], files: &mut V
 
 /// Merges a posted form into a proposal. Returns whether that changed the proposal.
 pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
-    let before = (record.values.clone(), record.conflicts.clone());
-    let (posted, rendered) = (clean_all(&edit.values), parse(&edit.seen));
+    let values_before = record.values.clone();
+    let conflicts_before = record.conflicts.clone();
+    let posted = clean_all(&edit.values);
+    let rendered = parse(&edit.seen);
     let form = rendered.iter().find(|(key, _)| *key == FORM);
     let form = form.map_or("", |(_, form)| *form);
+
     // After the back button, the same form arrives again. Its user has seen their earlier input.
     let last_post = record.last_post.take().unwrap_or_default();
-    let earlier =
-        Some(parse(&last_post)).filter(|it| !form.is_empty() && it.contains(&(FORM, form)));
-    let seen = BTreeMap::from_iter(earlier.unwrap_or_else(|| rendered.clone()));
+    let earlier = parse(&last_post);
+    let is_repeated = !form.is_empty() && earlier.contains(&(FORM, form));
+    let seen = if is_repeated { &earlier } else { &rendered };
+    let seen: BTreeMap<_, _> = seen.iter().copied().collect();
 
-    let is_shown = |it: &Conflict| rendered.contains(&(CONFLICT, conflict_hash(it).as_str()));
+    let is_shown =
+        |conflict: &Conflict| rendered.contains(&(CONFLICT, conflict_hash(conflict).as_str()));
     record.conflicts.retain(|conflict| !is_shown(conflict));
+
     let nothing = hash(&Values::new());
     for field in &edit.fields {
         let seen = seen.get(field.as_str()).copied().unwrap_or(&nothing);
-        let (mut ours, theirs) = (select(&posted, field), select(&record.values, field));
+        let mut ours = select(&posted, field);
+        let theirs = select(&record.values, field);
         let is_untouched = hash(&ours) == seen;
         if field == FILES {
             keep_unseen_uploads(record, &rendered, &mut ours);
@@ -127,23 +143,25 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
         }
         set(&mut record.values, field, ours);
     }
+
     record.last_post = Some(fingerprint(&posted, form));
-    before.0 != record.values || before.1 != record.conflicts
+    values_before != record.values || conflicts_before != record.conflicts
 }
 
 /// Returns a fingerprint of the values, conflicts and uploads that the user sees when editing
 /// `record`. `form` is a random ID for the form.
 pub(super) fn seen(record: &Record, form: &str, is_stored: bool) -> String {
-    let conflicts = record.conflicts.iter();
-    let conflicts = conflicts.map(|it| format!(" {CONFLICT}:{}", conflict_hash(it)));
-    let uploads = record.uploads.keys();
-    let uploads = uploads.map(|name| format!(" {UPLOAD}:{}", name_hash(name)));
-    fingerprint(&record.values, form)
-        + &String::from_iter(
-            conflicts
-                .chain(uploads)
-                .chain(is_stored.then(|| format!(" {STORED}:"))),
-        )
+    let mut seen = fingerprint(&record.values, form);
+    for conflict in &record.conflicts {
+        seen.push_str(&format!(" {CONFLICT}:{}", conflict_hash(conflict)));
+    }
+    for name in record.uploads.keys() {
+        seen.push_str(&format!(" {UPLOAD}:{}", name_hash(name)));
+    }
+    if is_stored {
+        seen.push_str(&format!(" {STORED}:"));
+    }
+    seen
 }
 
 /// Whether the form with the fingerprint `seen` showed a stored proposal.
@@ -152,10 +170,12 @@ pub(super) fn was_stored(seen: &str) -> bool {
 }
 
 fn fingerprint(values: &Values, form: &str) -> String {
-    let fields = BTreeSet::from_iter(values.keys().map(|name| field_of(name)));
-    let fields = fields.into_iter();
-    let fields = fields.map(|field| format!(" {field}:{}", hash(&select(values, field))));
-    format!("{FORM}:{form}{}", String::from_iter(fields))
+    let fields: BTreeSet<_> = values.keys().map(|name| field_of(name)).collect();
+    let mut text = format!("{FORM}:{form}");
+    for field in fields {
+        text.push_str(&format!(" {field}:{}", hash(&select(values, field))));
+    }
+    text
 }
 
 fn parse(fingerprint: &str) -> Vec<(&str, &str)> {
@@ -172,7 +192,9 @@ fn add_conflict(record: &mut Record, field: String, theirs: Values) {
 
 fn select(values: &Values, field: &str) -> Values {
     let selected = values.iter().filter(|(name, _)| field_of(name) == field);
-    (selected.map(|(name, value)| (name.clone(), value.clone()))).collect()
+    selected
+        .map(|(name, value)| (name.clone(), value.clone()))
+        .collect()
 }
 
 fn set(values: &mut Values, field: &str, new: Values) {

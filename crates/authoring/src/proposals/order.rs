@@ -36,12 +36,12 @@ pub(super) struct Prepared {
 impl Prepared {
     /// Returns the [`content`] that each changed leaf will have, by slug.
     pub(super) fn signing(&self) -> BTreeMap<String, String> {
-        let changes = self.plan.set.changes.iter().map(|it| {
-            let content = match &it.change {
+        let changes = self.plan.set.changes.iter().map(|planned| {
+            let content = match &planned.change {
                 Change::Put { entry, .. } => Digest::of(entry).to_string(),
                 Change::Withdraw { reason, .. } => reason.clone(),
             };
-            (it.slug().to_string(), content)
+            (planned.slug().to_string(), content)
         });
         changes.collect()
     }
@@ -81,13 +81,15 @@ pub(super) fn preview(
             _ => failure,
         }
     })?;
-    let (county, set) = (plan.view.own_publisher()?.slug, &plan.set);
+
+    let county = plan.view.own_publisher()?.slug;
+    let set = &plan.set;
     let values = |entry: &Option<Entry>| {
-        entry
-            .as_ref()
-            .map_or_else(Values::new, |it| values_of(&sources.store_view.reader, it))
+        entry.as_ref().map_or_else(Values::new, |entry| {
+            values_of(&sources.store_view.reader, entry)
+        })
     };
-    let changes = Vec::from_iter(set.changes.iter().map(|change| {
+    let changes = set.changes.iter().map(|change| {
         let files = set
             .files
             .get(change.slug())
@@ -101,13 +103,18 @@ pub(super) fn preview(
             values_after: values(&change.after),
             files: file_changes(&sources.published_files(change.before.as_ref()), &files),
         }
-    }));
+    });
+    let changes: Vec<_> = changes.collect();
+
     // With the revision, an editor cannot swap a file while the approver opens it, and swap it back
     // afterwards.
     let digest = Digest::of(format!("{} {}", plan.digest, record.revision).as_bytes());
     let is_update = set.version.is_some() && is_ticked(&record.values, "update");
     let preview = Preview {
-        version_in_use: set.version.as_ref().and_then(|it| it.name.clone()),
+        version_in_use: set
+            .version
+            .as_ref()
+            .and_then(|version| version.name.clone()),
         digest: (!changes.is_empty() || is_update).then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
         lapsing: plan.lapsing.clone(),
@@ -121,21 +128,18 @@ pub(super) fn preview(
 }
 
 fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<MakePlan, Failure> {
-    let (values, id) = (&record.values, &record.summary.id);
+    let values = &record.values;
+    let id = &record.summary.id;
     let folder = Some(sources.upload(id)?);
+
     Ok(match &record.summary.action {
         Action::New { kind } if kind == Kind::Adoption.name() => {
             let values = edited(Kind::Adoption, record, target);
             required(&values, "product.name")?;
             Box::new(move |sources, next| {
-                Ok(adopt::plan(
-                    sources,
-                    &AdoptRequest::default(),
-                    &values,
-                    folder.clone(),
-                    next,
-                )?
-                .0)
+                let request = AdoptRequest::default();
+                let (plan, _) = adopt::plan(sources, &request, &values, folder.clone(), next)?;
+                Ok(plan)
             })
         }
         Action::Use { reference } => {
@@ -148,25 +152,27 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
             };
             let values = edited(Kind::Adoption, record, target);
             Box::new(move |sources, next| {
-                Ok(adopt::plan(sources, &request, &values, folder.clone(), next)?.0)
+                let (plan, _) = adopt::plan(sources, &request, &values, folder.clone(), next)?;
+                Ok(plan)
             })
         }
         Action::New { .. } | Action::Change { .. } => {
             let kind = target.kind.parse().map_err(Failure::internal)?;
-            let (values, slug) = (
-                edited(kind, record, target),
-                target.entry.as_ref().map(|it| it.slug().clone()),
-            );
+            let values = edited(kind, record, target);
+            let slug = target.entry.as_ref().map(|entry| entry.slug().clone());
             Box::new(move |sources, next| {
                 let mut planner = Planner::new(sources, next)?;
-                let before = slug
-                    .as_ref()
-                    .map(|slug| sources.published(slug))
-                    .transpose()?
-                    .flatten();
+                let before = match &slug {
+                    Some(slug) => sources.published(slug)?,
+                    None => None,
+                };
                 let mut fields = planner.fields(before.as_ref());
                 form_values::patch(kind, &mut fields, &values);
-                let slug = slug.clone().map_or_else(|| planner.slug_for(&fields), Ok)?;
+
+                let slug = match &slug {
+                    Some(slug) => slug.clone(),
+                    None => planner.slug_for(&fields)?,
+                };
                 planner.add_fields(&slug, &fields, folder.clone())?;
                 planner.finish()
             })
@@ -230,25 +236,23 @@ fn edited(kind: Kind, record: &Record, target: &Target) -> Values {
     let published = target.values.clone().unwrap_or_default();
     let [typed, published] =
         [&record.values, &published].map(|values| form_values::to_draft(kind, values));
-    let fields = BTreeSet::from_iter(
-        typed
-            .keys()
-            .chain(published.keys())
-            .filter(|it| typed.get(*it) != published.get(*it))
-            .map(String::as_str),
-    );
-    let removed = fields
+    let changed: BTreeSet<_> = typed
+        .keys()
+        .chain(published.keys())
+        .filter(|field| typed.get(*field) != published.get(*field))
+        .map(String::as_str)
+        .collect();
+
+    // An empty value removes the published field, so that nothing of it is merged with the typed one.
+    let removed = changed
         .iter()
         .map(|field| ((*field).to_owned(), String::new()));
-    removed
-        .chain(
-            record
-                .values
-                .clone()
-                .into_iter()
-                .filter(|(name, _)| fields.contains(field_of(name))),
-        )
-        .collect()
+    let replacements = record
+        .values
+        .clone()
+        .into_iter()
+        .filter(|(name, _)| changed.contains(field_of(name)));
+    removed.chain(replacements).collect()
 }
 
 pub(super) fn changed_since_preview() -> Failure {
@@ -262,8 +266,11 @@ pub(super) fn rejected(failure: Failure) -> Preview {
             ..Preview::default()
         };
     }
+
     let context = failure.context();
-    let flag = (context.get("flag")).map(|flag| flag.trim_start_matches('-').replace('-', "_"));
+    let flag = context
+        .get("flag")
+        .map(|flag| flag.trim_start_matches('-').replace('-', "_"));
     let input = context.get(INPUT).cloned().or(flag);
     // The command's message names a flag.
     let failure = match context.get("detail").map(String::as_str) {
@@ -277,7 +284,7 @@ pub(super) fn rejected(failure: Failure) -> Preview {
 }
 
 fn file_changes(before: &[ManifestFile], after: &[ManifestFile]) -> Vec<FileChange> {
-    let mut old = BTreeMap::from_iter(before.iter().map(|file| (file.path(), file)));
+    let mut old: BTreeMap<_, _> = before.iter().map(|file| (file.path(), file)).collect();
     let change = |op, file: &ManifestFile| FileChange {
         op,
         path: file.path().to_string(),
@@ -291,7 +298,10 @@ fn file_changes(before: &[ManifestFile], after: &[ManifestFile]) -> Vec<FileChan
             Some(_) => {}
         }
     }
-    changes.extend((old.into_values()).map(|file| change(Operation::Withdraw, file)));
+    changes.extend(
+        old.into_values()
+            .map(|file| change(Operation::Withdraw, file)),
+    );
     changes
 }
 
@@ -303,7 +313,7 @@ fn missing(input: &str) -> Failure {
 fn required(values: &Values, input: &str) -> Result<String, Failure> {
     values
         .get(input)
-        .filter(|it| !it.is_empty())
+        .filter(|value| !value.is_empty())
         .cloned()
         .ok_or_else(|| missing(input))
 }
@@ -312,10 +322,11 @@ fn recall_request(slug: &str, values: &Values) -> RecallRequest {
     let versions = values.get("versions").into_iter();
     let versions = versions
         .flat_map(|list| list.split([',', ';', '\n']))
-        .map(str::trim);
+        .map(str::trim)
+        .filter(|version| !version.is_empty());
     RecallRequest {
         slug: slug.to_owned(),
-        versions: (versions.filter(|it| !it.is_empty()).map(str::to_owned)).collect(),
+        versions: versions.map(str::to_owned).collect(),
         ..RecallRequest::default()
     }
 }
@@ -325,10 +336,11 @@ fn recall_request(slug: &str, values: &Values) -> RecallRequest {
 /// Fails if the entered check digits do not match the publisher's. This prevents vouching for an
 /// impostor that claims the same county.
 fn vouched(sources: &PlanSources, values: &Values) -> Result<String, Failure> {
-    let (county, view) = (required(values, "county")?, sources.view());
-    let known = vouch::resolve(&view, &county).map_err(|it| it.with(INPUT, "county"))?;
+    let county = required(values, "county")?;
+    let view = sources.view();
+    let known = vouch::resolve(&view, &county).map_err(|failure| failure.with(INPUT, "county"))?;
     let id = known.identity.publisher();
-    let digits = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
+    let digits = |text: &str| -> String { text.chars().filter(char::is_ascii_digit).collect() };
     if digits(&required(values, "check_digits")?) != digits(&id.check_digits().to_string()) {
         let failure = Failure::new(ErrorCode::Usage).detail("vouch_digits");
         return Err(failure.with(INPUT, "check_digits"));
@@ -337,5 +349,7 @@ fn vouched(sources: &PlanSources, values: &Values) -> Result<String, Failure> {
 }
 
 fn is_ticked(values: &Values, input: &str) -> bool {
-    (values.get(input)).is_some_and(|value| lenient::boolean(value) != Some(false))
+    values
+        .get(input)
+        .is_some_and(|value| lenient::boolean(value) != Some(false))
 }

@@ -69,8 +69,8 @@ impl Record {
             _ => field_of(input) == "files" && input.ends_with(".path"),
         };
         let conflicts = self.conflicts.iter().flat_map(|conflict| &conflict.theirs);
-        (self.values.iter().chain(conflicts))
-            .any(|(input, value)| is_file_input(input) && value == name)
+        let mut inputs = self.values.iter().chain(conflicts);
+        inputs.any(|(input, value)| is_file_input(input) && value == name)
     }
 
     pub(super) fn is_by(&self, user: &str) -> bool {
@@ -79,7 +79,10 @@ impl Record {
 }
 
 fn is_by(summary: &Summary, user: &str) -> bool {
-    (summary.editors.first()).is_some_and(|author| is_same_user(author, user))
+    summary
+        .editors
+        .first()
+        .is_some_and(|author| is_same_user(author, user))
 }
 
 /// Whether two login names are equal, ignoring case and domain. `Muster`, `KREIS\muster` and
@@ -96,12 +99,10 @@ pub(super) fn is_same_user(one: &str, other: &str) -> bool {
 #[derive(Debug)]
 pub struct Proposals {
     home: PathBuf,
-
     blobs: Arc<BlobStore>,
     /// Ids of the proposals that are being changed or previewed.
     locked: Mutex<BTreeSet<String>>,
     unlocked: Condvar,
-
     /// Serialises changes to the log.
     logging: Mutex<()>,
     /// Total size of the uploads in progress.
@@ -109,12 +110,15 @@ pub struct Proposals {
 }
 
 /// Exclusive access to one proposal.
-pub(super) struct Locked<'a>(&'a Proposals, &'a str);
+pub(super) struct Locked<'a> {
+    proposals: &'a Proposals,
+    id: &'a str,
+}
 
 impl Drop for Locked<'_> {
     fn drop(&mut self) {
-        lock(&self.0.locked).remove(self.1);
-        self.0.unlocked.notify_all();
+        lock(&self.proposals.locked).remove(self.id);
+        self.proposals.unlocked.notify_all();
     }
 }
 
@@ -126,11 +130,8 @@ impl Proposals {
     /// Opens the proposals folder and deletes the uploads that no proposal has. The caller must hold the home
     /// lock.
     pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
-        for entry in fs::read_dir(home.join(FOLDER))
-            .into_iter()
-            .flatten()
-            .flatten()
-        {
+        let entries = fs::read_dir(home.join(FOLDER)).into_iter().flatten();
+        for entry in entries.flatten() {
             let path = entry.path();
             let is_orphan =
                 path.is_dir() && path.with_extension("json").symlink_metadata().is_err();
@@ -138,12 +139,12 @@ impl Proposals {
                 tracing::warn!(event = "uploads_not_removed", %error, "failed to delete interrupted uploads");
             }
         }
+
         Self {
             home: home.to_owned(),
             blobs,
             locked: Mutex::default(),
             unlocked: Condvar::new(),
-
             logging: Mutex::default(),
             incoming_bytes: Arc::default(),
         }
@@ -164,12 +165,16 @@ impl Proposals {
         if is_excluded(name.rsplit(['/', '\\']).next().unwrap_or(name)) {
             return Err(Failure::new(ErrorCode::Usage).detail("temporary_file"));
         }
+
         let mut stored = 0;
         for id in proposals::ids(&self.home)? {
             // One damaged proposal must not prevent uploads to the others.
             let uploads = self.uploads(&id).unwrap_or_default().into_iter();
-            stored += uploads.map(|it| upload::cost(it.size_bytes)).sum::<u64>();
+            stored += uploads
+                .map(|file| upload::cost(file.size_bytes))
+                .sum::<u64>();
         }
+
         let folder = self.create()?.join(INCOMING_FOLDER);
         let quota = upload::Quota {
             blobs: Arc::clone(&self.blobs),
@@ -192,14 +197,16 @@ impl Proposals {
         // Saving fails too if the proposal is unreadable.
         let record = self.read(id).ok().flatten();
         let stored = record.map(|record| record.uploads).unwrap_or_default();
-        let mut names = Vec::from_iter(files.iter().map(|file| file.name().to_owned()));
+        let mut names: Vec<_> = files.iter().map(|file| file.name().to_owned()).collect();
         for (index, file) in files.iter_mut().enumerate() {
             let uploader = stored.get(file.name()).map(|origin| origin.user.as_str());
             if uploader.is_some_and(|uploader| !is_same_user(uploader, user))
                 || names[..index].contains(&names[index])
             {
                 file.rename(|name| {
-                    is_taken(name) || stored.contains_key(name) || names.iter().any(|it| it == name)
+                    is_taken(name)
+                        || stored.contains_key(name)
+                        || names.iter().any(|other| other == name)
                 });
                 file.name().clone_into(&mut names[index]);
             }
@@ -218,7 +225,7 @@ impl Proposals {
     ///
     /// `not_found` if the proposal has no such upload.
     pub fn open_upload(&self, id: &str, name: &str) -> Result<(File, u64), Failure> {
-        let upload = self.uploads(id)?.into_iter().find(|it| it.path == name);
+        let upload = self.uploads(id)?.into_iter().find(|file| file.path == name);
         let upload = upload.ok_or_else(proposals::not_found)?;
         let path = self.upload_folder(id)?.join(&upload.path);
         let file = open_file(&path).map_err(|error| io_failure(&path, &error))?;
@@ -226,9 +233,15 @@ impl Proposals {
     }
 
     pub(super) fn lock<'a>(&'a self, id: &'a str) -> Locked<'a> {
-        let waited = (self.unlocked).wait_while(lock(&self.locked), |ids| ids.contains(id));
-        (waited.unwrap_or_else(PoisonError::into_inner)).insert(id.to_owned());
-        Locked(self, id)
+        let mut locked = self
+            .unlocked
+            .wait_while(lock(&self.locked), |ids| ids.contains(id))
+            .unwrap_or_else(PoisonError::into_inner);
+        locked.insert(id.to_owned());
+        Locked {
+            proposals: self,
+            id,
+        }
     }
 
     pub(super) fn ids(&self) -> Result<Vec<String>, Failure> {
@@ -269,7 +282,8 @@ impl Proposals {
     }
 
     pub(super) fn remove(&self, id: &str) -> Result<(), Failure> {
-        let (path, folder) = (proposals::path(&self.home, id)?, self.upload_folder(id)?);
+        let path = proposals::path(&self.home, id)?;
+        let folder = self.upload_folder(id)?;
         fs::remove_file(&path)
             .and_then(|()| ignore_not_found(fs::remove_dir_all(&folder)))
             .map_err(|error| io_failure(&path, &error))?;
@@ -287,13 +301,14 @@ impl Proposals {
             Err(error) if is_absent(&folder, &error) => return Ok(Vec::new()),
             entries => entries.map_err(|error| io_failure(&folder, &error))?,
         };
-        let mut files = Vec::from_iter(entries.flatten().filter_map(|entry| {
+        let files = entries.flatten().filter_map(|entry| {
             Some(ProposalFile {
                 path: entry.file_name().into_string().ok()?,
                 size_bytes: entry.metadata().ok()?.len(),
                 is_upload: true,
             })
-        }));
+        });
+        let mut files: Vec<_> = files.collect();
         files.sort_by(|a, b| a.path.cmp(&b.path));
         Ok(files)
     }

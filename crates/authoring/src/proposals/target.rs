@@ -46,15 +46,14 @@ impl Target {
         context: &Context<'_>,
         action: &Action,
     ) -> Result<Self, Failure> {
-        let (sources, reader) = (planner.sources, &planner.sources.store_view.reader);
+        let sources = planner.sources;
+        let reader = &sources.store_view.reader;
         let mut target = match action {
             Action::New { kind } => {
                 let is_new = |schema: &&schema::Schema| !schema.singleton;
                 let schema = schema::by_name(kind).filter(is_new);
-
                 Self {
                     kind: schema.ok_or_else(not_editable)?.name.to_owned(),
-
                     ..Self::default()
                 }
             }
@@ -71,23 +70,33 @@ impl Target {
             Action::Table | Action::Undo => Self::default(),
         };
         target.check(action)?;
+
         let entry = target.entry.as_ref();
         if let Action::New { .. } | Action::Change { .. } | Action::Use { .. } = action {
             target.values = entry.map(|entry| values_of(reader, entry));
         }
+
         let draft = entry.map(|entry| draft_text::fields(reader, entry));
         let text = |field: &str, part: Option<&str>| {
             let value = draft.as_ref()?.get(field)?;
             let value = part.and_then(|part| value.get(part)).unwrap_or(value);
             Some(value.as_str()?.to_owned())
         };
-        let about = text("about", None).filter(|_| target.kind == Kind::Adoption.name());
-        let about = about.and_then(|it| Some(it.split(['@', '#']).next()?.to_owned()));
+        let about = if target.kind == Kind::Adoption.name() {
+            text("about", None)
+        } else {
+            None
+        };
+        let about = about.and_then(|about| Some(about.split(['@', '#']).next()?.to_owned()));
         let adopted = target.adopted.take().or(about);
         let adopted_title = adopted.as_ref().map(|reference| {
             let title = context.title(reference, Language::German);
-            title.map_or_else(|| reference.clone(), |it| it.as_untrusted().to_owned())
+            title.map_or_else(
+                || reference.clone(),
+                |title| title.as_untrusted().to_owned(),
+            )
         });
+
         let name = adopted_title.or_else(|| text("title", Some("de")));
         let name = name.or_else(|| text("product", Some("name")));
         Ok(Self {
@@ -99,8 +108,10 @@ impl Target {
 
     /// Returns the slug of the published entry that is being edited, if any.
     pub(super) fn copied_slug(&self) -> Option<String> {
-        let entry = self.entry.as_ref().filter(|_| self.values.is_some());
-        entry.map(|entry| entry.slug().to_string())
+        match (&self.entry, &self.values) {
+            (Some(entry), Some(_)) => Some(entry.slug().to_string()),
+            _ => None,
+        }
     }
 
     /// Returns the title that the approver sees. Uses only inputs that the action reads.
@@ -118,11 +129,11 @@ impl Target {
             | Action::Withdraw { .. } => &[],
         };
         let typed = inputs.iter().find_map(|input| record.values.get(*input));
-        let title = typed.filter(|_| self.adopted.is_none());
-        shorten(
-            &terminal::line(title.unwrap_or(&self.name)),
-            TITLE_CHARS_MAX,
-        )
+        let title = match typed {
+            Some(typed) if self.adopted.is_none() => typed,
+            _ => &self.name,
+        };
+        shorten(&terminal::line(title), TITLE_CHARS_MAX)
     }
 
     /// Checks that `action` is allowed for this entry.
@@ -170,7 +181,7 @@ impl Target {
             kind: Kind::Adoption.name().to_owned(),
             entry: selected.before,
             defaults: selected.defaults,
-            adopted: selected.entry.map(|it| it.0),
+            adopted: selected.entry.map(|(name, _)| name),
             ..Self::default()
         })
     }
@@ -181,7 +192,8 @@ pub(super) fn not_editable() -> Failure {
 }
 
 pub(super) fn values_of(reader: &Reader, entry: &Entry) -> Values {
-    let values = (entry.kind())
+    let values = entry
+        .kind()
         .map(|kind| crate::form_values::to_values(kind, &draft_text::fields(reader, entry)));
     clean_all(&values.unwrap_or_default())
 }

@@ -41,9 +41,11 @@ pub fn safe_file_name(sent: &str) -> String {
     name.drain(..name.ceil_char_boundary(name.len().saturating_sub(PATH_PART_BYTES_MAX - 55)));
     let name = name.trim_matches(|c: char| c == '.' || c.is_whitespace());
     let candidates = [name.to_owned(), format!("_{name}")];
-    let mut safe = (candidates.iter()).filter_map(|name| SafePath::parse_lenient(name).ok());
+    let mut safe = candidates
+        .iter()
+        .filter_map(|name| SafePath::parse_lenient(name).ok());
     safe.next()
-        .map_or_else(|| "_".to_owned(), |it| it.to_string())
+        .map_or_else(|| "_".to_owned(), |path| path.to_string())
 }
 
 /// The current disk usage of uploads.
@@ -81,15 +83,21 @@ impl ReceivedFile {
         if quota.stored >= TOTAL_BYTES_MAX {
             return Err(storage_full());
         }
+
         create_folder(folder, FOLDER_MODE)?;
-        let (path, mut options) = (folder.join(token()?), OpenOptions::new());
-        let file = (options.write(true).create_new(true).mode(SECRET_MODE)).open(&path);
+        let path = folder.join(token()?);
+        let file = OpenOptions::new()
+            .write(true)
+            .create_new(true)
+            .mode(SECRET_MODE)
+            .open(&path);
         Ok(Self {
             name: safe_file_name(name),
             file: file.map_err(|error| io_failure(&path, &error))?,
             path,
             size: 0,
-            size_max: REQUEST_BYTES_MAX.saturating_sub(earlier.iter().map(|it| it.size).sum()),
+            size_max: REQUEST_BYTES_MAX
+                .saturating_sub(earlier.iter().map(|other| other.size).sum()),
             quota,
         })
     }
@@ -103,7 +111,7 @@ impl ReceivedFile {
         let name = &self.name;
         let (stem, extension) = name.split_at(name.rfind('.').unwrap_or(name.len()));
         let mut numbered = (2..u32::MAX).map(|number| format!("{stem}-{number}{extension}"));
-        self.name = numbered.find(|it| !is_taken(it)).unwrap_or_default();
+        self.name = numbered.find(|name| !is_taken(name)).unwrap_or_default();
     }
 
     /// Appends `bytes`. Blocking.
@@ -124,7 +132,9 @@ impl ReceivedFile {
         {
             return Err(storage_full());
         }
-        (self.file.write_all(bytes)).map_err(|error| io_failure(&self.path, &error))
+        self.file
+            .write_all(bytes)
+            .map_err(|error| io_failure(&self.path, &error))
     }
 
     /// Moves the file into `folder` durably.
@@ -134,7 +144,8 @@ impl ReceivedFile {
             return Ok(());
         }
         let target = folder.join(&self.name);
-        (self.file.sync_all())
+        self.file
+            .sync_all()
             .and_then(|()| fs::rename(&self.path, &target))
             .map_err(|error| io_failure(&target, &error))?;
         sync_parent(&target)

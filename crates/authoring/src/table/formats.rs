@@ -29,15 +29,9 @@ pub(super) fn decode(
 ) -> Result<(String, Option<&'static str>), ReadError> {
     let with = |name: &str| match Encoding::for_label(name.as_bytes()) {
         Some(encoding) => encoding.decode(bytes).0.into_owned(),
-        None => bytes
-            .iter()
-            .map(|byte| {
-                byte.checked_sub(0x80)
-                    .and_then(|at| CP850.chars().nth(at.into()))
-                    .unwrap_or(char::from(*byte))
-            })
-            .collect(),
+        None => bytes.iter().copied().map(cp850_char).collect(),
     };
+
     let is_unicode = Encoding::for_bom(bytes).is_some() || str::from_utf8(bytes).is_ok();
     let (text, assumed) = match chosen.or(is_unicode.then_some("utf-8")) {
         Some(name) => (with(name), None),
@@ -47,17 +41,25 @@ pub(super) fn decode(
                     .chars()
                     .all(|c| c.is_ascii() || EXPECTED.contains(c))
             };
-            match Vec::from_iter(ENCODINGS.into_iter().filter(is_plausible))[..] {
+            let plausible: Vec<_> = ENCODINGS.into_iter().filter(is_plausible).collect();
+            match plausible[..] {
                 [only] => (with(only), None),
                 _ => (with(ENCODINGS[0]), Some(ENCODINGS[0])),
             }
         }
     };
+
     if text.contains('\0') {
         Err(ReadError::Format)
     } else {
         Ok((text, assumed))
     }
+}
+
+fn cp850_char(byte: u8) -> char {
+    byte.checked_sub(0x80)
+        .and_then(|at| CP850.chars().nth(at.into()))
+        .unwrap_or(char::from(byte))
 }
 
 /// Parses a workbook, or returns `None` if `bytes` are not one.
@@ -84,13 +86,16 @@ pub(super) fn read_text<S: Ord>(
     {
         return Ok(vec![read_csv(rest, *separator)?]);
     }
+
     // Keep only one sheet in memory at a time.
     let scores = SEPARATORS
         .iter()
         .rev()
         .map(|byte| Ok((score(&read_csv(&text, *byte)?), *byte)));
     let scores = scores.collect::<Result<Vec<_>, ReadError>>()?;
-    let best = scores.into_iter().max_by(|a, b| a.0.cmp(&b.0));
+    let best = scores
+        .into_iter()
+        .max_by(|(one, _), (other, _)| one.cmp(other));
     best.into_iter()
         .map(|(_, byte)| read_csv(&text, byte))
         .collect()
@@ -99,7 +104,9 @@ pub(super) fn read_text<S: Ord>(
 /// Unpacks a zip archive without trusting its declared file sizes.
 fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
     let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).map_err(|_| ReadError::Format)?;
-    let (mut remaining, mut packed, mut parts) = (UNPACKED_MAX, bytes.len() as u64, Parts::new());
+    let mut remaining = UNPACKED_MAX;
+    let mut packed = bytes.len() as u64;
+    let mut parts = Parts::new();
     for index in 0..archive.len() {
         let member = archive.by_index(index).map_err(|_| ReadError::Format)?;
         let name = String::from_utf8_lossy(member.name_raw());
@@ -108,16 +115,13 @@ fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
         packed = packed
             .checked_sub(member.compressed_size())
             .ok_or(ReadError::Format)?;
+
         let mut content = Vec::new();
         let size = member.take(remaining + 1).read_to_end(&mut content);
         let size = size.map_err(|_| ReadError::Format)? as u64;
         remaining = remaining.checked_sub(size).ok_or(ReadError::TooLarge)?;
-        if content
-            .iter()
-            .filter(|byte| **byte == b'<')
-            .nth(TAGS_MAX)
-            .is_some()
-        {
+        let mut tags = content.iter().filter(|byte| **byte == b'<');
+        if tags.nth(TAGS_MAX).is_some() {
             return Err(ReadError::TooLarge);
         }
         parts.insert(name, content);
@@ -126,26 +130,31 @@ fn unpack(bytes: &[u8]) -> Result<Parts, ReadError> {
 }
 
 fn read_csv(text: &str, separator: u8) -> Result<Sheet, ReadError> {
-    if text
-        .matches(char::from(separator))
-        .nth(FIELDS_MAX)
-        .is_some()
-    {
+    let mut separators = text.matches(char::from(separator));
+    if separators.nth(FIELDS_MAX).is_some() {
         return Err(ReadError::TooLarge);
     }
+
     let mut reader = csv::ReaderBuilder::new()
         .has_headers(false)
         .flexible(true)
         .delimiter(separator)
         .from_reader(text.as_bytes());
-    let (mut sheet, mut budget) = (Sheet::default(), Budget::default());
-    let (mut record, mut index, mut start) = (csv::StringRecord::new(), 0, 0);
-    while (reader.read_record(&mut record)).map_err(|_| ReadError::Format)? {
+    let mut sheet = Sheet::default();
+    let mut budget = Budget::default();
+    let mut record = csv::StringRecord::new();
+    let mut index = 0;
+    let mut start = 0;
+    while reader
+        .read_record(&mut record)
+        .map_err(|_| ReadError::Format)?
+    {
         let end = reader.position().byte() as usize;
         let with_blank_lines = text.get(start..end).unwrap_or_default();
         let raw = with_blank_lines.trim_start_matches('\n');
         // The reader skips blank lines, but a spreadsheet numbers them.
         index += (with_blank_lines.len() - raw.len()) as u32;
+
         for (column, field) in (0..).zip(&record) {
             let is_error = field.starts_with('=')
                 || field.starts_with('#') && field.ends_with(['!', '?'])
@@ -161,7 +170,8 @@ fn read_csv(text: &str, separator: u8) -> Result<Sheet, ReadError> {
             row.fields = record.len();
             row.has_open_quote = raw.trim_end().contains('\n') && raw.matches('"').count() % 2 == 1;
         }
-        (index, start) = (index + 1, end);
+        index += 1;
+        start = end;
     }
     Ok(sheet)
 }

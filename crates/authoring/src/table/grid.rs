@@ -152,16 +152,23 @@ impl Sheet {
         last: (u32, u32),
         budget: &mut Budget,
     ) -> Result<(), ReadError> {
-        let Some(cell) = self.cell_mut(first).filter(|_| last > first) else {
+        if last <= first {
+            return Ok(());
+        }
+        let Some(cell) = self.cell_mut(first) else {
             return Ok(());
         };
+
+        let (first_row, first_column) = first;
+        let (last_row, last_column) = last;
         budget.charge(cell.size())?;
-        cell.spans_rows = last.0 > first.0;
-        cell.spans_columns = last.1.saturating_sub(first.1);
+        cell.spans_rows = last_row > first_row;
+        cell.spans_columns = last_column.saturating_sub(first_column);
+
         let cell = cell.clone();
-        let covered = self.rows.range(first.0..=last.0).skip(1);
+        let covered = self.rows.range(first_row..=last_row).skip(1);
         for row in covered.map(|(row, _)| *row).collect::<Vec<_>>() {
-            self.insert((row, first.1), cell.clone(), budget)?;
+            self.insert((row, first_column), cell.clone(), budget)?;
         }
         Ok(())
     }

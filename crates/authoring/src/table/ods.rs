@@ -22,8 +22,12 @@ impl From<quick_xml::Error> for ReadError {
 pub(super) fn read(content: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let mut reader = Reader::from_reader(content);
     reader.config_mut().expand_empty_elements = true;
-    let (mut sheets, mut budget) = (Vec::new(), Budget::default());
-    let (mut style, mut hidden_styles, mut fonts) = (None, BTreeSet::new(), Fonts::new());
+
+    let mut sheets = Vec::new();
+    let mut budget = Budget::default();
+    let mut style = None;
+    let mut hidden_styles = BTreeSet::new();
+    let mut fonts = Fonts::new();
     loop {
         let element = match reader.read_event()? {
             Event::Start(element) => element,
@@ -41,11 +45,11 @@ pub(super) fn read(content: &[u8]) -> Result<Vec<Sheet>, ReadError> {
                 let font = fonts.entry(style.clone().unwrap_or_default()).or_default();
                 font.is_bold |= get("fo:font-weight").as_deref() == Some("bold");
                 font.is_struck |=
-                    get("style:text-line-through-style").is_some_and(|it| it != "none");
+                    get("style:text-line-through-style").is_some_and(|line| line != "none");
                 font.is_coloured |= ["fo:color", "fo:background-color"]
                     .into_iter()
                     .filter_map(get)
-                    .any(|it| !["#000000", "#ffffff", "transparent"].contains(&&*it));
+                    .any(|colour| !["#000000", "#ffffff", "transparent"].contains(&&*colour));
             }
             b"table:table" if sheets.len() == SHEETS_MAX => return Err(ReadError::TooLarge),
             b"table:table" => {
@@ -65,9 +69,13 @@ fn read_table(
     fonts: &Fonts,
     budget: &mut Budget,
 ) -> Result<Sheet, ReadError> {
-    let (mut sheet, mut merged) = (Sheet::default(), Vec::new());
-    let (mut rows, mut column) = (0..0_u32, 0_u32);
-    let (mut declared_columns, mut is_hidden, mut row_style) = (0_u32, false, None);
+    let mut sheet = Sheet::default();
+    let mut merged = Vec::new();
+    let mut rows = 0..0_u32;
+    let mut column = 0_u32;
+    let mut declared_columns = 0_u32;
+    let mut is_hidden = false;
+    let mut row_style = None;
     loop {
         let element = match reader.read_event()? {
             Event::Start(element) => element,
@@ -79,11 +87,14 @@ fn read_table(
             let count = attribute(&element, name).and_then(|count| count.parse::<u32>().ok());
             count.unwrap_or(1).max(1)
         };
+
         match element.name().as_ref() {
             b"table:table-column" => {
                 let first = declared_columns;
                 declared_columns = first.saturating_add(count("table:number-columns-repeated"));
-                if attribute(&element, "table:visibility").is_some_and(|it| it != "visible") {
+                if attribute(&element, "table:visibility")
+                    .is_some_and(|visibility| visibility != "visible")
+                {
                     budget.charge(0)?;
                     sheet.hidden_columns.insert(first, declared_columns - 1);
                 }
@@ -91,8 +102,8 @@ fn read_table(
             b"table:table-row" => {
                 rows = rows.end..rows.end.saturating_add(count("table:number-rows-repeated"));
                 column = 0;
-                is_hidden =
-                    attribute(&element, "table:visibility").is_some_and(|it| it != "visible");
+                is_hidden = attribute(&element, "table:visibility")
+                    .is_some_and(|visibility| visibility != "visible");
                 row_style = attribute(&element, "table:default-cell-style-name");
             }
             // The content of a covered cell is invisible.
@@ -105,13 +116,14 @@ fn read_table(
                 column = columns.end;
                 let style = attribute(&element, "table:style-name").or(row_style.clone());
                 let mut font = style
-                    .and_then(|it| fonts.get(&it).copied())
+                    .and_then(|name| fonts.get(&name).copied())
                     .unwrap_or_default();
                 let cell = read_cell(reader, &element, fonts, &mut font)?;
                 let cell = Cell { font, ..cell };
                 if cell.is_empty() || columns.is_empty() {
                     continue;
                 }
+
                 for row in rows.clone() {
                     for column in columns.clone() {
                         sheet.insert((row, column), cell.clone(), budget)?;
@@ -121,18 +133,20 @@ fn read_table(
                         .entry(row)
                         .and_modify(|row| row.is_hidden = is_hidden);
                 }
+
                 let first = (rows.start, columns.start);
-                let last_row = first
-                    .0
+                let last_row = rows
+                    .start
                     .saturating_add(count("table:number-rows-spanned") - 1);
-                let last_column = first
-                    .1
+                let last_column = columns
+                    .start
                     .saturating_add(count("table:number-columns-spanned") - 1);
                 merged.push((first, (last_row, last_column)));
             }
             _ => {}
         }
     }
+
     for (first, last) in merged {
         sheet.merge(first, last, budget)?;
     }
@@ -152,8 +166,9 @@ fn read_cell(
                 b"text:p" | b"text:line-break" => cell.text.push('\n'),
                 b"text:s" | b"text:tab" => cell.text.push(' '),
                 b"text:span" => {
-                    let span = attribute(&element, "text:style-name").and_then(|it| fonts.get(&it));
-                    font.is_struck |= span.is_some_and(|it| it.is_struck);
+                    let span =
+                        attribute(&element, "text:style-name").and_then(|name| fonts.get(&name));
+                    font.is_struck |= span.is_some_and(|span| span.is_struck);
                 }
                 name if name.starts_with(b"text:") => {}
                 // Comments and drawings are not part of the value.
@@ -165,11 +180,13 @@ fn read_cell(
             _ => {}
         }
     }
+
     let get = |name| attribute(start, name);
     let is_error = |name| get(name).as_deref() == Some("error");
     if is_error("calcext:value-type") || is_error("office:value-type") {
         return Ok(Cell::error());
     }
+
     if let Some(number) = get("office:value").and_then(|value| value.parse().ok()) {
         // A text such as `12 T€` states more than the number.
         let is_plain = |c: char| c.is_ascii_digit() || c.is_whitespace() || ".,-€".contains(c);

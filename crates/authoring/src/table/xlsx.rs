@@ -48,6 +48,7 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
     let path = find(&relationships(&mut parts, "")?, "", "/officeDocument");
     let path = path.ok_or(ReadError::Format)?;
     let related = relationships(&mut parts, &path)?;
+
     let mut workbook = Workbook::default();
     let mut listed: Vec<(Sheet, &Relationship)> = Vec::new();
     visit(parts.remove(&path), |_, element| {
@@ -63,20 +64,23 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
                     is_hidden: get("state").is_some_and(|state| state != "visible"),
                     ..Sheet::default()
                 };
-                listed.extend(part.map(|part| (sheet, part)));
+                if let Some(part) = part {
+                    listed.push((sheet, part));
+                }
             }
             _ => {}
         }
         Ok(())
     })?;
+
     let mut take = |kind| parts.remove(&find(&related, &path, kind)?);
     workbook.read_strings(take("/sharedStrings"))?;
     workbook.read_styles(take("/styles"))?;
+
     let mut budget = Budget::default();
     for (sheet, part) in listed.iter_mut().filter(|(sheet, _)| !sheet.is_hidden) {
         // Resolved one at a time, because all sheets may refer to the same huge target.
         let path = resolve(&path, &part.target);
-
         let xml = parts.remove(path.as_str()).ok_or(ReadError::Format)?;
         workbook.read_sheet(xml, sheet, &mut budget)?;
     }
@@ -124,20 +128,22 @@ impl Workbook {
                     budget.charge(0)?;
                     self.fonts.push(Font::default());
                 }
-                b"color" => self.fonts.last_mut().into_iter().for_each(|it| {
-                    it.is_coloured |=
-                        attribute(element, "rgb").is_some_and(|rgb| !rgb.ends_with("000000"))
-                }),
-                b"b" => self
-                    .fonts
-                    .last_mut()
-                    .into_iter()
-                    .for_each(|it| it.is_bold = is_set(element)),
-                b"strike" => self
-                    .fonts
-                    .last_mut()
-                    .into_iter()
-                    .for_each(|it| it.is_struck = is_set(element)),
+                b"color" => {
+                    if let Some(font) = self.fonts.last_mut() {
+                        font.is_coloured |=
+                            attribute(element, "rgb").is_some_and(|rgb| !rgb.ends_with("000000"));
+                    }
+                }
+                b"b" => {
+                    if let Some(font) = self.fonts.last_mut() {
+                        font.is_bold = is_set(element);
+                    }
+                }
+                b"strike" => {
+                    if let Some(font) = self.fonts.last_mut() {
+                        font.is_struck = is_set(element);
+                    }
+                }
                 _ => {}
             }
             Ok(())
@@ -147,12 +153,15 @@ impl Workbook {
     fn read_sheet(
         &self,
         xml: Vec<u8>,
-
         sheet: &mut Sheet,
         budget: &mut Budget,
     ) -> Result<(), ReadError> {
         // Rows and cells may omit their position. `row` starts at 1 and `column` at 0.
-        let (mut row, mut column, mut merged, mut is_hidden) = (0_u32, 0_u32, Vec::new(), false);
+        let mut row = 0_u32;
+        let mut column = 0_u32;
+        let mut merged = Vec::new();
+        let mut is_hidden = false;
+
         visit(Some(xml), |reader, element| {
             let get = |name| attribute(element, name);
             match element.local_name().as_ref() {
@@ -162,32 +171,37 @@ impl Workbook {
                     sheet.hidden_columns.extend(index("min").zip(index("max")));
                 }
                 b"row" => {
-                    (row, column) = (number(element, "r").unwrap_or(row.saturating_add(1)), 0);
+                    row = number(element, "r").unwrap_or(row.saturating_add(1));
+                    column = 0;
                     is_hidden = is_true(get("hidden"))
-                        || get("ht").and_then(|it| it.parse().ok()) == Some(0.0);
+                        || get("ht").and_then(|height| height.parse().ok()) == Some(0.0);
                 }
                 b"c" => {
                     let at = match get("r") {
                         Some(name) => position(&name).ok_or(ReadError::Format)?,
                         None => (row.saturating_sub(1), column),
                     };
-                    column = at.1.saturating_add(1);
+                    let (cell_row, cell_column) = at;
+                    column = cell_column.saturating_add(1);
                     sheet.insert(at, self.read_cell(reader, element)?, budget)?;
                     sheet
                         .rows
-                        .entry(at.0)
+                        .entry(cell_row)
                         .and_modify(|row| row.is_hidden |= is_hidden);
                 }
                 b"mergeCell" => {
                     budget.charge(0)?;
                     merged.extend(get("ref").and_then(|name| area(&name)));
                 }
-
                 _ => {}
             }
             Ok(())
         })?;
-        (merged.into_iter()).try_for_each(|(first, last)| sheet.merge(first, last, budget))
+
+        for (first, last) in merged {
+            sheet.merge(first, last, budget)?;
+        }
+        Ok(())
     }
 
     fn read_cell(
@@ -220,13 +234,10 @@ impl Workbook {
             is_struck: cell.font.is_struck || font.is_struck || styled.is_struck,
             ..styled
         };
-        Ok(
-            if matches!(self.formats.get(&format), Some(Format::Blank)) {
-                Cell::default()
-            } else {
-                cell
-            },
-        )
+        if matches!(self.formats.get(&format), Some(Format::Blank)) {
+            return Ok(Cell::default());
+        }
+        Ok(cell)
     }
 
     fn format(&self, value: f64, id: u32) -> Cell {
@@ -260,8 +271,10 @@ impl Format {
         if code.starts_with(';') {
             return Self::Blank;
         }
+
         let code = code.replace("General", "0");
-        let (mut unit, mut chars) = (String::new(), code.chars().peekable());
+        let mut unit = String::new();
+        let mut chars = code.chars().peekable();
         while let Some(c) = chars.next() {
             match c {
                 ';' => break,
@@ -272,7 +285,11 @@ impl Format {
                 // A currency such as `[$€-407]`, a colour or a condition.
                 '[' => {
                     let inner: String = chars.by_ref().take_while(|c| *c != ']').collect();
-                    unit.extend(inner.strip_prefix('$').and_then(|it| it.split('-').next()));
+                    unit.extend(
+                        inner
+                            .strip_prefix('$')
+                            .and_then(|currency| currency.split('-').next()),
+                    );
                 }
                 // A comma after the digits scales the display, so the unit does not fit the value.
                 ',' if !matches!(chars.peek(), Some('0' | '#' | '?' | '-')) => unit += "÷1000 ",
@@ -305,7 +322,9 @@ fn visit(
 /// Returns the text of a cell or shared string, and whether it has a formula.
 fn content(reader: &mut Reader<'_>, start: &BytesStart<'_>) -> Result<(Cell, bool), ReadError> {
     let mut font = Font::default();
-    let (mut text, mut has_formula, mut is_value) = (String::new(), false, false);
+    let mut text = String::new();
+    let mut has_formula = false;
+    let mut is_value = false;
     loop {
         match reader.read_event()? {
             Event::Start(element) => match element.local_name().as_ref() {
@@ -325,18 +344,17 @@ fn content(reader: &mut Reader<'_>, start: &BytesStart<'_>) -> Result<(Cell, boo
             _ => {}
         }
     }
+
     // Excel escapes the characters of a line break.
     let text = text
         .replace("_x000D_", "")
         .replace("_x000A_", "\n")
         .replace("_x000B_", "\n");
-    Ok((
-        Cell {
-            font,
-            ..Cell::from_text(text)
-        },
-        has_formula,
-    ))
+    let cell = Cell {
+        font,
+        ..Cell::from_text(text)
+    };
+    Ok((cell, has_formula))
 }
 
 /// Reads the relationships (links to other workbook parts) of the part at `path`, keyed by ID.
@@ -346,7 +364,8 @@ fn relationships(
 ) -> Result<BTreeMap<String, Relationship>, ReadError> {
     let name = path.rsplit('/').next().unwrap_or_default();
     let xml = parts.remove(&resolve(path, &format!("_rels/{name}.rels")));
-    let (mut found, mut budget) = (BTreeMap::new(), Budget::default());
+    let mut found = BTreeMap::new();
+    let mut budget = Budget::default();
     visit(xml, |_, element| {
         let get = |name| attribute(element, name);
         if let (Some(id), Some(kind), Some(target)) = (get("Id"), get("Type"), get("Target")) {
@@ -360,7 +379,9 @@ fn relationships(
 
 /// Returns the path of the file that the first relationship of type `kind` points to.
 fn find(related: &BTreeMap<String, Relationship>, path: &str, kind: &str) -> Option<String> {
-    let found = related.values().find(|it| it.kind.ends_with(kind))?;
+    let found = related
+        .values()
+        .find(|relationship| relationship.kind.ends_with(kind))?;
     Some(resolve(path, &found.target))
 }
 
@@ -377,7 +398,9 @@ fn resolve(path: &str, target: &str) -> String {
 fn position(name: &str) -> Option<(u32, u32)> {
     let (letters, digits) = name.split_at(name.find(|c: char| !c.is_ascii_uppercase())?);
     let column = letters.bytes().try_fold(0_u32, |column, letter| {
-        (column.checked_mul(26)?).checked_add(u32::from(letter - b'A') + 1)
+        column
+            .checked_mul(26)?
+            .checked_add(u32::from(letter - b'A') + 1)
     })?;
     let row = digits.parse::<u32>().ok()?;
     Some((row.checked_sub(1)?, column.checked_sub(1)?))
@@ -393,7 +416,8 @@ fn area(name: &str) -> Option<((u32, u32), (u32, u32))> {
 fn attribute(element: &BytesStart<'_>, name: &str) -> Option<String> {
     let mut attributes = element.attributes();
     let mut attributes = attributes.with_checks(false).map_while(Result::ok);
-    let found = attributes.find(|it| it.key.local_name().as_ref() == name.as_bytes())?;
+    let found =
+        attributes.find(|attribute| attribute.key.local_name().as_ref() == name.as_bytes())?;
     let value = quick_xml::escape::unescape(std::str::from_utf8(&found.value).ok()?).ok()?;
     Some(value.into_owned())
 }
