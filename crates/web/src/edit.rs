@@ -11,7 +11,6 @@ mod form;
 mod input;
 mod layout;
 mod overview;
-
 mod prefill;
 mod preview;
 mod references;
@@ -81,6 +80,7 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
     let new = |kind: Kind| Action::New {
         kind: kind.name().to_owned(),
     };
+
     let action = match *segments {
         [] => return overview::start(editor),
         ["proposals"] => return overview::proposals(editor),
@@ -111,6 +111,7 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         ["undo"] => Action::Undo,
         _ => return Err(not_found()),
     };
+
     let is_short = matches!(segments, ["entries", _, "release"])
         || segments == ["answer"] && reference.is_some();
     form::blank(editor, &action, is_short)
@@ -139,7 +140,12 @@ fn rejection(ui: &Ui<'_>, why: Rejection, form: &Submission) -> Result<Response,
         Rejection::Login => (403, "login"),
         Rejection::Role { name, groups } => {
             let quote = |text: &String| quoted(ui.language, &text.as_str().into(), NAME_CHARS_MAX);
-            let values = args!["name" => quote(&name), "count" => groups.len(), "groups" => Vec::from_iter(groups.iter().map(quote)).join(", ")];
+            let group_names: Vec<_> = groups.iter().map(quote).collect();
+            let values = args![
+                "name" => quote(&name),
+                "count" => groups.len(),
+                "groups" => group_names.join(", "),
+            ];
             return message(ui, 403, ui.text("edit-refused-role", &values), Some(form));
         }
         Rejection::Link => (403, "link"),
@@ -149,12 +155,9 @@ fn rejection(ui: &Ui<'_>, why: Rejection, form: &Submission) -> Result<Response,
         Rejection::Size => (413, "size"),
         Rejection::Method => (405, "method"),
     };
-    message(
-        ui,
-        status,
-        ui.say(&format!("edit-refused-{code}")),
-        Some(form),
-    )
+
+    let text = ui.say(&format!("edit-refused-{code}"));
+    message(ui, status, text, Some(form))
 }
 
 #[derive(Template)]
@@ -182,6 +185,7 @@ fn message(
         fields.map(|(_, value)| terminal::block(value.trim())),
         "\n\n",
     );
+
     let mailbox = ui.feedback().map(|to| Link::new(&to, mailto(&to)));
     Ok(Response {
         status,

@@ -18,8 +18,10 @@ const NAME_BYTES_MAX: usize = 64;
 
 /// Whether an attachment may be a file of its own. The others are only in their entry's archive.
 pub(crate) fn is_harmless(path: &str) -> bool {
-    let extension = path.rsplit_once('.').unwrap_or_default().1;
-    HARMLESS.iter().any(|it| extension.eq_ignore_ascii_case(it))
+    let (_, extension) = path.rsplit_once('.').unwrap_or_default();
+    HARMLESS
+        .iter()
+        .any(|harmless| extension.eq_ignore_ascii_case(harmless))
 }
 
 /// Returns the link from the page at the URL path `from` to the file for the URL path `to`.
@@ -34,38 +36,41 @@ pub(crate) fn file_of(path: &str) -> String {
     let is_file = |last: &mut String| {
         let is_ours = [".atom", ".bundle", ".css", ".svg", ".woff2"]
             .iter()
-            .any(|it| last.ends_with(it));
+            .any(|extension| last.ends_with(extension));
         (is_ours || is_harmless(last)) && !path.starts_with("/product/")
     };
-    let name = match folders
-        .pop_if(is_file)
-        .as_ref()
-        .and_then(|it| it.rsplit_once('.'))
-    {
+    let file = folders.pop_if(is_file);
+
+    let name = match file.as_ref().and_then(|file| file.rsplit_once('.')) {
         Some((stem, extension)) => format!("{}.{extension}", plain_name(stem)),
         // `connect` asks for this path.
         None if path == "/invitation" => return "invitation".to_owned(),
         None => "index.html".to_owned(),
     };
-    Vec::from_iter(folders.iter().map(|it| plain_name(it)).chain([name])).join("/")
+
+    let mut parts: Vec<_> = folders.iter().map(|folder| plain_name(folder)).collect();
+    parts.push(name);
+    parts.join("/")
 }
 
 /// Returns `text` if it is a plain name, and otherwise a similar name that no other text has.
 fn plain_name(text: &str) -> String {
     let is_plain = text
         .bytes()
-        .all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it));
+        .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     if is_plain && (1..=NAME_BYTES_MAX).contains(&text.len()) {
         return text.to_owned();
     }
-    let (slug, digest) = (slugify(text), Digest::of(text.as_bytes()).to_string());
+
+    let slug = slugify(text);
+    let digest = Digest::of(text.as_bytes()).to_string();
     format!("{slug:.NAME_BYTES_MAX$}~{digest:.16}")
 }
 
 pub(crate) fn segments(path: &str) -> Vec<String> {
-    let segments = path.split('/').filter(|it| !it.is_empty());
-    segments
-        .map(|it| percent_decode_str(it).decode_utf8_lossy().into_owned())
+    path.split('/')
+        .filter(|segment| !segment.is_empty())
+        .map(|segment| percent_decode_str(segment).decode_utf8_lossy().into_owned())
         .collect()
 }
 

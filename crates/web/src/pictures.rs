@@ -65,7 +65,9 @@ impl Logo {
 
 fn initial(title: &str) -> char {
     let letter = title.chars().find(|letter| letter.is_alphanumeric());
-    (letter.and_then(|letter| letter.to_uppercase().next())).unwrap_or('·')
+    letter
+        .and_then(|letter| letter.to_uppercase().next())
+        .unwrap_or('·')
 }
 
 /// The logo and screenshots of an entry. Rendering this template shows only the screenshots.
@@ -80,7 +82,8 @@ pub(crate) struct Pictures {
 
 impl Pictures {
     pub(crate) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
-        let (entry, gallery) = (&data.entry, gallery(ui, &data.entry));
+        let entry = &data.entry;
+        let gallery = gallery(ui, entry);
         let screenshot = |(number, picture): (u64, &Picture)| {
             let values = args!["number" => number, "title" => &entry.title];
             Image {
@@ -88,6 +91,7 @@ impl Pictures {
                 ..Image::new(ui, entry, picture, ui.text("web-screenshot", &values))
             }
         };
+
         let note = if gallery.is_pending {
             Some(ui.say("web-screenshots-pending"))
         } else {
@@ -96,6 +100,7 @@ impl Pictures {
             let paths = terminal::line(&gallery.skipped.join(", "));
             (is_own && !paths.is_empty()).then(|| ui.fill("web-pictures-skipped", paths))
         };
+
         Self {
             logo: Logo::new(ui, entry, &gallery),
             heading: ui.say("web-screenshots"),

@@ -48,6 +48,7 @@ pub(crate) fn blocks(markdown: &str) -> Vec<Block> {
         if kind == Kind::Heading {
             line.iter_mut().for_each(|span| span.is_strong = true);
         }
+
         let is_list = kind == Kind::Item;
         match blocks.last_mut().filter(|block| block.is_list == is_list) {
             Some(block) => block.lines.push(line),
@@ -72,7 +73,9 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
     let lines = || markdown.lines().map(str::trim);
     // A lone line starting with `*` is a footnote, not a list.
     let has_star_list = lines().filter(|line| line.starts_with("* ")).count() > 1;
-    let (mut paragraphs, mut is_open) = (Vec::<(Kind, String)>::new(), false);
+
+    let mut paragraphs: Vec<(Kind, String)> = Vec::new();
+    let mut is_open = false;
     for line in lines() {
         let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
         let (kind, text) = match first {
@@ -86,6 +89,7 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
             .strip_suffix(['.', ')'])
             .is_some_and(|number| number.parse::<u32>().is_ok())
             || matches!(first, "*" | "+");
+
         match paragraphs.last_mut() {
             _ if line.is_empty() => {}
             Some((_, open)) if is_open && kind == Kind::Text && !is_label => {
@@ -101,7 +105,8 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
 
 /// Splits a line into plain, bold and link spans.
 fn spans(text: &str) -> Vec<Span> {
-    let (mut spans, mut consumed) = (Vec::new(), 0);
+    let mut spans = Vec::new();
+    let mut consumed = 0;
     for (event, range) in Parser::new(text).into_offset_iter() {
         if let Event::Start(tag) = event
             && range.start >= consumed
@@ -141,6 +146,7 @@ fn styled_spans(tag: &Tag<'_>, source: &str) -> Option<Vec<Span>> {
             if source == format!("<{url}>") {
                 return Some(vec![link]);
             }
+
             let label = source
                 .strip_prefix('[')?
                 .strip_suffix(&format!("]({url})"))?;

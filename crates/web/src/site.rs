@@ -49,28 +49,32 @@ pub fn export(
     waiting.extend(assets::paths());
     for member in source.overview(&OverviewRequest::default())?.data.members {
         let references = source.references(&member.id)?;
-        waiting.extend(references.iter().map(|it| format!("/entries/{it}")));
+        waiting.extend(
+            references
+                .iter()
+                .map(|reference| format!("/entries/{reference}")),
+        );
     }
+
     let mut written = BTreeSet::new();
     while let Some(path) = waiting.pop() {
         let file = file_of(&path);
         if !written.insert(file.clone()) {
             continue;
         }
+
         let content = match stored(&path) {
             Some(content) => content,
             None => {
-                let ui = Ui::new(
-                    source,
-                    settings,
-                    &Request {
-                        path,
-                        ..Request::default()
-                    },
-                )?;
+                let request = Request {
+                    path,
+                    ..Request::default()
+                };
+                let ui = Ui::new(source, settings, &request)?;
                 let page = public_response(&ui, source)?;
+
                 // A page builds some links that it does not show.
-                let shown = BTreeSet::from_iter(page.body.split(|byte| b"\"#".contains(byte)));
+                let shown: BTreeSet<_> = page.body.split(|byte| b"\"#".contains(byte)).collect();
                 let linked = ui.linked.take().into_iter().filter(|to| {
                     !written.contains(&file_of(to))
                         && shown.contains(relative_link(&ui.path, to).as_bytes())

@@ -32,7 +32,6 @@ pub(crate) struct Cell {
     pub(crate) note: String,
     /// Badge for the best value in a row, such as "die meisten".
     pub(crate) badge: String,
-
     /// Whether this heading cell belongs to a numeric column.
     pub(crate) is_numeric: bool,
 }
@@ -53,15 +52,16 @@ pub(crate) struct Detail {
 impl Table {
     pub(crate) fn without_empty_columns(mut self) -> Self {
         for column in (1..self.headings.len()).rev() {
-            if self
+            let is_empty = self
                 .rows
                 .iter()
-                .all(|row| row.cells[column].text.is_empty() && row.cells[column].note.is_empty())
-            {
+                .map(|row| &row.cells[column])
+                .all(|cell| cell.text.is_empty() && cell.note.is_empty());
+            if is_empty {
                 self.headings.remove(column);
-                self.rows
-                    .iter_mut()
-                    .for_each(|row| drop(row.cells.remove(column)));
+                for row in &mut self.rows {
+                    row.cells.remove(column);
+                }
             }
         }
         self

@@ -18,7 +18,6 @@ pub(crate) struct Teaser {
     pub(crate) summary: String,
     /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
-
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,
     pub(crate) is_picked: bool,
@@ -34,7 +33,9 @@ impl Teaser {
     }
 
     fn new(ui: &Ui<'_>, hit: &SearchHit, logo: Logo) -> Self {
-        let (entry, language) = (&hit.entry, ui.language);
+        let entry = &hit.entry;
+        let language = ui.language;
+
         let strong = |text: String| Span {
             is_strong: true,
             ..Span::plain(&text)
@@ -47,6 +48,7 @@ impl Teaser {
         facts.push(Span::plain(&costs::brief(language, hit)));
         facts.push(Span::plain(&labels::mirror(language, entry)));
         facts.retain(|fact| !fact.text.is_empty());
+
         Self {
             reference: entry.reference.clone(),
             href: ui.entry_href(&entry.reference),
@@ -55,7 +57,6 @@ impl Teaser {
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),
             passage: passage(hit).unwrap_or_default(),
-
             facts,
             is_comparable: entry.is_adoptable() || ui.all("kind") == [entry.kind.as_str()],
             is_picked: ui.all("ref").contains(&entry.reference),
@@ -68,7 +69,9 @@ fn passage(hit: &SearchHit) -> Option<Vec<Span>> {
         return None;
     }
     let text = hit.snippet.as_ref()?.as_untrusted();
-    let (mut spans, mut consumed) = (Vec::new(), 0);
+
+    let mut spans = Vec::new();
+    let mut consumed = 0;
     for mark in &hit.marks {
         spans.push(Span::plain(text.get(consumed..mark.start)?));
         spans.push(Span {

@@ -65,10 +65,12 @@ impl<'a> Ui<'a> {
                 .map(|(name, value)| (sanitise(&name), sanitise(&value)))
                 .filter(|(_, value)| !value.is_empty())
                 .partition(|(name, _)| name == "lang");
+
         let chosen = chosen.first().and_then(|(_, tag)| tag.parse().ok());
         let language = chosen
             .or(settings.language)
             .unwrap_or_else(|| negotiate_language(&request.accept_language));
+
         let overview = source.overview(&OverviewRequest {
             lang: Some(language.tag().to_owned()),
         })?;
@@ -181,11 +183,13 @@ impl<'a> Ui<'a> {
         path: &str,
         parameters: impl IntoIterator<Item = (&'p str, &'p str)>,
     ) -> String {
-        build_href(
-            &self.path_below_base(path),
-            parameters.into_iter().filter(|_| !self.is_static()),
-            self.is_language_chosen.then_some(self.language),
-        )
+        let path = self.path_below_base(path);
+        let language = self.is_language_chosen.then_some(self.language);
+        if self.is_static() {
+            build_href(&path, [], language)
+        } else {
+            build_href(&path, parameters, language)
+        }
     }
 
     /// Returns a link to the first page of the current list, with one parameter changed or removed.
@@ -250,7 +254,10 @@ impl<'a> Ui<'a> {
     pub(crate) fn picked(&self) -> Vec<(String, String)> {
         let references = self.all("ref").into_iter();
         references
-            .filter_map(|reference| self.entry_link(&reference).map(|it| (reference, it.text)))
+            .filter_map(|reference| {
+                self.entry_link(&reference)
+                    .map(|link| (reference, link.text))
+            })
             .collect()
     }
 
@@ -266,9 +273,12 @@ impl<'a> Ui<'a> {
     /// Like [`Self::file_name`], with the subject taken from the titles of the entries in the URL's
     /// `ref` parameters.
     pub(crate) fn file_name_by_titles(&self, key: &str) -> String {
-        let links = self.all("ref").into_iter();
-        let titles = links.filter_map(|reference| Some(self.entry_link(&reference)?.text));
-        self.file_name(key, &Vec::from_iter(titles).join(" "))
+        let titles: Vec<_> = self
+            .all("ref")
+            .into_iter()
+            .filter_map(|reference| Some(self.entry_link(&reference)?.text))
+            .collect();
+        self.file_name(key, &titles.join(" "))
     }
 
     /// Explains in plain language what the entry's licence permits.
@@ -293,7 +303,9 @@ impl<'a> Ui<'a> {
     pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
         let kinds = schema::names(|schema| schema.listing >= Listing::Search);
         SearchRequest {
-            kind: (kinds.into_iter().chain([OTHER_KINDS]))
+            kind: kinds
+                .into_iter()
+                .chain([OTHER_KINDS])
                 .map(str::to_owned)
                 .collect(),
             limit: Some(limit),
@@ -332,10 +344,11 @@ impl<'a> Ui<'a> {
 
     /// Returns the email address of the node's operators.
     pub(crate) fn feedback(&self) -> Option<String> {
-        let from_profile = || Some(line(&self.profile(self.operator()?)?.contact?.email));
-        Some(self.settings.feedback.clone())
-            .filter(|address| !address.is_empty())
-            .or_else(from_profile)
+        if !self.settings.feedback.is_empty() {
+            return Some(self.settings.feedback.clone());
+        }
+        let contact = self.profile(self.operator()?)?.contact?;
+        Some(line(&contact.email))
     }
 
     fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -386,27 +399,31 @@ impl Ui<'_> {
 
     pub(crate) fn menu(&self) -> Vec<Link> {
         let item = |key, path| Link::new(self.say(key), self.to(path)).current(self.path == path);
-        let news = Some(self.overview.news.len() as u64).filter(|count| *count > 0);
         if !self.has_county() {
+            let entries_key = if self.is_static() {
+                "web-index"
+            } else {
+                "web-search"
+            };
             let mut menu = vec![
-                item(
-                    if self.is_static() {
-                        "web-index"
-                    } else {
-                        "web-search"
-                    },
-                    "/entries",
-                ),
+                item(entries_key, "/entries"),
                 item("tasks-title", "/tasks"),
                 item("web-counties", "/map"),
             ];
-            menu.extend(self.is_public().then(|| item("web-join", "/join")));
+            if self.is_public() {
+                menu.push(item("web-join", "/join"));
+            }
             return menu;
         }
+
+        let news_count = match self.overview.news.len() {
+            0 => String::new(),
+            count => self.number(count as u64),
+        };
         vec![
             item("web-search", "/entries"),
             item("tasks-title", "/tasks"),
-            item("web-news", "/new").note(news.map(|count| self.number(count)).unwrap_or_default()),
+            item("web-news", "/new").note(news_count),
             item("ours-title", "/ours"),
             item("web-counties", "/map"),
             if self.can_edit() {
@@ -448,6 +465,7 @@ impl Ui<'_> {
                 &args!["held" => catalogs, "all" => expected_catalogs],
             ));
         }
+
         let days = u64::try_from((self.now.unix() - compared_at?.unix()) / DAY_SECONDS)
             .ok()
             .filter(|days| *days > 0)?;
@@ -485,7 +503,12 @@ impl Ui<'_> {
             self.overview.compared_at.unwrap_or(self.now),
             self.now,
         );
-        self.text("web-foot", &args!["when" => when, "entries" => self.overview.entries, "catalogs" => self.overview.catalogs])
+        let args = args![
+            "when" => when,
+            "entries" => self.overview.entries,
+            "catalogs" => self.overview.catalogs,
+        ];
+        self.text("web-foot", &args)
     }
 }
 
@@ -511,9 +534,10 @@ fn negotiate_language(accept_language: &str) -> Language {
     let weighted = accept_language.rsplit(',').filter_map(|range| {
         let (tag, weight) = range.split_once(';').unwrap_or((range, "q=1"));
         let weight: f32 = weight.trim().strip_prefix("q=")?.parse().ok()?;
-        Some((Language::from_locale(tag.trim())?, weight)).filter(|_| weight > 0.0)
+        let language = Language::from_locale(tag.trim())?;
+        (weight > 0.0).then_some((language, weight))
     });
     weighted
-        .max_by(|a, b| a.1.total_cmp(&b.1))
+        .max_by(|(_, a), (_, b)| a.total_cmp(b))
         .map_or(Language::German, |(language, _)| language)
 }

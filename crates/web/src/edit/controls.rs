@@ -149,6 +149,7 @@ impl<'a> Builder<'a> {
             let Some(control) = self.controls.get_mut(start) else {
                 continue;
             };
+
             if marks_optional
                 && field.presence == Presence::Optional
                 && control.widget != Widget::Flag
@@ -186,6 +187,7 @@ impl<'a> Builder<'a> {
 
     fn shape(&mut self, control: Control, shape: &Shape) {
         let value = self.value(&control.name);
+
         match *shape {
             Shape::LangLine { .. } | Shape::Role { .. } => self.languages(control, Widget::Text),
             Shape::LangText { .. } => self.languages(control, Widget::TextArea),
@@ -267,12 +269,14 @@ impl<'a> Builder<'a> {
 
     /// Adds one text control per language.
     fn languages(&mut self, control: Control, widget: Widget) {
-        let (name, label) = (control.name.clone(), control.label.clone());
+        let name = control.name.clone();
+        let label = control.label.clone();
         let german = Control {
             name: format!("{name}.de"),
             ..control
         };
         self.input(german, widget);
+
         for (tag, _) in parts(&self.proposal.values, &name).filter(|(tag, _)| *tag != "de") {
             let label = format!("{label} ({})", self.wording.language_name(tag));
             self.input(part(format!("{name}.{tag}"), label), widget);
@@ -290,13 +294,14 @@ impl<'a> Builder<'a> {
     }
 
     fn tasks(&mut self, mut control: Control) {
-        let (ui, values) = (self.wording.ui, &self.proposal.values);
-        let stored = Vec::from_iter(
-            rows(values, "tasks")
-                .into_iter()
-                .map(|row| format!("tasks[{row}]")),
-        );
-        let chosen = Vec::from_iter(stored.iter().map(|name| self.value(name)));
+        let ui = self.wording.ui;
+        let values = &self.proposal.values;
+        let stored: Vec<_> = rows(values, "tasks")
+            .into_iter()
+            .map(|row| format!("tasks[{row}]"))
+            .collect();
+        let chosen: Vec<_> = stored.iter().map(|name| self.value(name)).collect();
+
         let offered = match ui.parameter(tasks::FILTER) {
             Some(words) => {
                 let found = tasks::matching(words);
@@ -310,10 +315,10 @@ impl<'a> Builder<'a> {
             }
             None if chosen.is_empty() => {
                 let suggested = tasks::suggestion(ui, values);
-                control
-                    .note
-                    .extend(suggested.map(|_| ui.say("edit-task-suggested")));
-                Vec::from_iter(suggested)
+                if suggested.is_some() {
+                    control.note.push_str(&ui.say("edit-task-suggested"));
+                }
+                suggested.into_iter().collect()
             }
             None => Vec::new(),
         };
@@ -321,6 +326,7 @@ impl<'a> Builder<'a> {
             .into_iter()
             .map(|task| task.id())
             .filter(|id| !chosen.contains(id));
+
         for (row, id) in chosen.iter().copied().chain(offered).enumerate() {
             control.choices.push(Choice {
                 name: format!("tasks[{row}]"),
@@ -329,6 +335,7 @@ impl<'a> Builder<'a> {
                 is_chosen: row < chosen.len(),
             });
         }
+
         control.name = format!("tasks[{}]", control.choices.len());
         self.shown.extend(stored);
         self.push(control, Widget::Tasks);
@@ -359,6 +366,7 @@ impl<'a> Builder<'a> {
         if !chosen.is_empty() && !options.iter().any(|(value, _)| value == chosen) {
             options.push((chosen.to_owned(), self.wording.choice(name, shape, chosen)));
         }
+
         let choice = |(value, label): (String, String)| Choice {
             name: name.to_owned(),
             is_chosen: value == chosen,
@@ -378,6 +386,7 @@ impl<'a> Builder<'a> {
             self.shown.insert(control.name.clone());
             return self.push(control, Widget::Text);
         }
+
         let options = LICENCES.map(|(value, text)| {
             let label = ui.text(&format!("edit-licence-{text}"), &args!["value" => value]);
             (value.to_owned(), label)
@@ -389,19 +398,22 @@ impl<'a> Builder<'a> {
 
     /// Adds a group of checkboxes for a list field.
     fn any_of(&mut self, mut control: Control, element: &Shape) {
-        let (values, name) = (&self.proposal.values, control.name.clone());
-        let ticked = rows(values, &name).into_iter();
-        let ticked = Vec::from_iter(ticked.map(|row| format!("{name}[{row}]")));
+        let values = &self.proposal.values;
+        let name = control.name.clone();
+        let ticked: Vec<_> = rows(values, &name)
+            .into_iter()
+            .map(|row| format!("{name}[{row}]"))
+            .collect();
+
         let mut options = self.options(&name, element);
         for value in ticked.iter().map(|row| self.value(row)) {
             if !options.iter().any(|(known, _)| known == value) {
                 options.push((value.to_owned(), self.wording.choice(&name, element, value)));
             }
         }
-        for ((value, label), free) in options
-            .into_iter()
-            .zip(u32::from(next_row(values, &name))..)
-        {
+
+        let free_rows = u32::from(next_row(values, &name))..;
+        for ((value, label), free) in options.into_iter().zip(free_rows) {
             let stored = ticked.iter().find(|row| self.value(row) == value);
             control.choices.push(Choice {
                 name: stored.cloned().unwrap_or_else(|| format!("{name}[{free}]")),
@@ -410,16 +422,19 @@ impl<'a> Builder<'a> {
                 label,
             });
         }
+
         self.shown.extend(ticked);
         self.push(control, Widget::Checkboxes);
     }
 
     fn reference(&mut self, mut control: Control, targets: Targets) {
-        let (ui, value) = (self.wording.ui, self.value(&control.name));
+        let ui = self.wording.ui;
+        let value = self.value(&control.name);
         if let Some(chosen) = references::describe(ui, value) {
             control.note = chosen;
             return self.input(control, Widget::Fixed);
         }
+
         let is_requested = ui.parameter("find") == Some(control.name.as_str());
         let is_pending = !value.is_empty() && self.searches < SEARCHES_MAX;
         if !value.contains("://") && (is_requested || is_pending) {
@@ -438,6 +453,7 @@ impl<'a> Builder<'a> {
             };
             control.choices = hits.into_iter().map(choice).collect();
         }
+
         if control.hint.is_empty() {
             control.hint = ui.say("edit-search-hint");
         }
@@ -495,7 +511,8 @@ impl<'a> Builder<'a> {
     }
 
     fn list(&mut self, control: Control, element: &Shape, max: usize) {
-        let (name, is_required) = (control.name.clone(), control.is_required);
+        let name = control.name.clone();
+        let is_required = control.is_required;
         let label = self.wording.item(&name, element);
         let is_files = name == "files";
         let shown = if is_files {
@@ -504,6 +521,7 @@ impl<'a> Builder<'a> {
             self.rows_of(&name, self.open_groups.is_empty())
         };
         let stored = rows(&self.proposal.values, &name);
+
         self.group(control, |this| {
             // One row beyond the limit is enough to show the error.
             for &row in shown.iter().take(max + 1) {
@@ -517,6 +535,7 @@ impl<'a> Builder<'a> {
                     _ => this.shape(control, element),
                 }
             }
+
             if is_files {
                 let ui = this.wording.ui;
                 let control = Control {

@@ -50,12 +50,16 @@ impl Description<'_> {
     /// Compares a top-level field between `self` and `after`. Returns `None` if it is unchanged.
     pub(super) fn difference(&self, after: &Self, field: &Field) -> Option<Difference> {
         let raw = [self, after].map(|version| {
-            let values = version.values.iter();
-            Vec::from_iter(values.filter(|(name, _)| is_within(name, field.name)))
+            version
+                .values
+                .iter()
+                .filter(|(name, _)| is_within(name, field.name))
+                .collect::<Vec<_>>()
         });
         if raw[0] == raw[1] {
             return None;
         }
+
         let mut texts = [self, after].map(|version| version.lines(field).join("\n"));
         // Different values can read the same, for example two entries with one title.
         if texts[0] == texts[1] {
@@ -63,6 +67,7 @@ impl Description<'_> {
                 join_nonempty(values.iter().map(|(_, text)| terminal::line(text)), "\n")
             });
         }
+
         let [before, after] = excerpts(&texts);
         Some(Difference {
             label: self.wording.label(field.name, field),
@@ -74,35 +79,39 @@ impl Description<'_> {
     fn describe(&self, name: &str, shape: &Shape) -> Vec<String> {
         match shape {
             Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
-                let texts = parts(self.values, name).flat_map(|(tag, text)| {
-                    let text = match tag {
-                        "de" => text.to_owned(),
-                        _ => format!("{}: {text}", self.wording.language_name(tag)),
-                    };
-                    Vec::from_iter(text.lines().map(terminal::line))
-                });
-                texts.collect()
+                self.translations(name)
             }
             Shape::Table(fields) => self.table(name, fields),
-            Shape::List { element, .. } if is_multiline(element) => {
-                let lines = self
-                    .values
-                    .get(name)
-                    .map(|text| text.lines().map(terminal::line));
-                Vec::from_iter(lines.map(|lines| join_nonempty(lines, "; ")))
-            }
-            Shape::List { element, .. } => {
-                let items = rows(self.values, name).into_iter();
-                let items = items.map(|row| self.describe(&format!("{name}[{row}]"), element));
-                let items: Vec<String> = items.map(|lines| lines.join(" · ")).collect();
-                match element {
-                    Shape::Term(_) | Shape::Task if !items.is_empty() => {
-                        vec![items.join("; ")]
-                    }
-                    _ => items,
-                }
-            }
-            _ => Vec::from_iter(self.scalar(name, shape)),
+            Shape::List { element, .. } if is_multiline(element) => match self.values.get(name) {
+                Some(text) => vec![join_nonempty(text.lines().map(terminal::line), "; ")],
+                None => Vec::new(),
+            },
+            Shape::List { element, .. } => self.list(name, element),
+            _ => self.scalar(name, shape).into_iter().collect(),
+        }
+    }
+
+    fn translations(&self, name: &str) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (tag, text) in parts(self.values, name) {
+            let text = match tag {
+                "de" => text.to_owned(),
+                _ => format!("{}: {text}", self.wording.language_name(tag)),
+            };
+            lines.extend(text.lines().map(terminal::line));
+        }
+        lines
+    }
+
+    fn list(&self, name: &str, element: &Shape) -> Vec<String> {
+        let items: Vec<String> = rows(self.values, name)
+            .into_iter()
+            .map(|row| self.describe(&format!("{name}[{row}]"), element))
+            .map(|lines| lines.join(" · "))
+            .collect();
+        match element {
+            Shape::Term(_) | Shape::Task if !items.is_empty() => vec![items.join("; ")],
+            _ => items,
         }
     }
 
@@ -116,7 +125,8 @@ impl Description<'_> {
     }
 
     fn scalar(&self, name: &str, shape: &Shape) -> Option<String> {
-        let (ui, value) = (self.wording.ui, self.values.get(name)?);
+        let ui = self.wording.ui;
+        let value = self.values.get(name)?;
         let formatted = match shape {
             Shape::Digest | Shape::Signature => return None,
             Shape::Euro => lenient::cents(value).map(|cents| labels::euros(ui.language, cents)),
@@ -124,7 +134,6 @@ impl Description<'_> {
                 value.parse::<Day>().ok().map(|date| day(ui.language, date))
             }
             Shape::Ref(_) => references::describe(ui, value),
-
             _ => Some(self.wording.choice(name, shape, value)),
         };
         Some(terminal::line(formatted.as_ref().unwrap_or(value)))
@@ -133,18 +142,19 @@ impl Description<'_> {
 
 /// Returns the differing part of each of the two texts.
 fn excerpts(texts: &[String; 2]) -> [Excerpt; 2] {
-    let [before, after] =
-        (texts.each_ref()).map(|text| Vec::from_iter(text.split_inclusive([' ', '\n'])));
+    let [before, after] = texts
+        .each_ref()
+        .map(|text| text.split_inclusive([' ', '\n']).collect::<Vec<_>>());
+
     let is_same = |(a, b): &(&&str, &&str)| a == b;
     let head = before.iter().zip(&after).take_while(is_same).count();
     let rests = before[head..].iter().rev().zip(after[head..].iter().rev());
     let tail = rests.take_while(is_same).count();
+
     [before, after].map(|words| {
         let end = words.len() - tail;
-        let (from, to) = (
-            head.saturating_sub(CONTEXT_WORDS),
-            end + tail.min(CONTEXT_WORDS),
-        );
+        let from = head.saturating_sub(CONTEXT_WORDS);
+        let to = end + tail.min(CONTEXT_WORDS);
         let ellipsis = |is_cut| if is_cut { "… " } else { "" };
         Excerpt {
             start: ellipsis(from > 0).to_owned() + &words[from..head].concat(),

@@ -67,6 +67,7 @@ pub(super) fn blank(
     let mut proposal = editor.desk.start(action)?;
     let kind = writable(&proposal.summary.kind);
     let is_short = is_short && matches!(kind, Some(Kind::Asset | Kind::Offer));
+
     match (&proposal.summary.action, kind) {
         (Action::New { .. }, Some(kind)) => prefill::new_entry(ui, kind, &mut proposal.values),
         (Action::Use { reference }, _) if proposal.slug.is_none() => {
@@ -81,6 +82,7 @@ pub(super) fn blank(
         _ if is_short => prefill::release(&mut proposal.values),
         _ => {}
     }
+
     prefill::same_product(ui, &mut proposal.values);
     page(editor, &proposal, is_short, &[], 200)
 }
@@ -93,23 +95,31 @@ pub(super) fn stored(editor: &Editor<'_>, id: &str) -> Result<Outcome, Failure> 
 
 /// Returns the errors that keep a proposal from being published.
 pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Mistake> {
-    let errors = preview.problems.iter();
-    let errors = errors.filter(|problem| problem.level == ProblemLevel::Error);
-    let errors = errors.map(|problem| Mistake {
-        key: problem.key.clone().unwrap_or_default(),
-        text: wording::problem(ui, problem),
-    });
-    let failure = preview.failure.iter().map(|(key, failure)| Mistake {
-        key: key.clone().unwrap_or_default(),
-        text: wording::failure(ui, failure),
-    });
+    let mut mistakes: Vec<_> = preview
+        .problems
+        .iter()
+        .filter(|problem| problem.level == ProblemLevel::Error)
+        .map(|problem| Mistake {
+            key: problem.key.clone().unwrap_or_default(),
+            text: wording::problem(ui, problem),
+        })
+        .collect();
+    if let Some((key, failure)) = &preview.failure {
+        mistakes.push(Mistake {
+            key: key.clone().unwrap_or_default(),
+            text: wording::failure(ui, failure),
+        });
+    }
+
     let needs_task =
         proposal.slug.is_none() && writable(&proposal.summary.kind).is_some_and(requires_task);
-    let task = (needs_task && rows(&proposal.values, "tasks").is_empty()).then(|| Mistake {
-        key: "tasks".to_owned(),
-        text: ui.say("edit-problem-task"),
-    });
-    errors.chain(failure).chain(task).collect()
+    if needs_task && rows(&proposal.values, "tasks").is_empty() {
+        mistakes.push(Mistake {
+            key: "tasks".to_owned(),
+            text: ui.say("edit-problem-task"),
+        });
+    }
+    mistakes
 }
 
 pub(super) fn page(
@@ -119,24 +129,37 @@ pub(super) fn page(
     mistakes: &[Mistake],
     status: u16,
 ) -> Result<Outcome, Failure> {
-    let (ui, summary) = (editor.ui, &proposal.summary);
+    let ui = editor.ui;
+    let summary = &proposal.summary;
     let action = &summary.action;
     let (mut layout, is_short) = layout(proposal, is_short, mistakes)?;
     let fields = layout.names();
-    let question = proposal
-        .values
-        .get("about[0]")
-        .filter(|_| is_short)
-        .and_then(|it| it.split('@').next());
-    let subject = editor.subject(action).or(question.map(str::to_owned));
-    let subject = subject.filter(|it| ui.source.title(it, ui.language).is_some());
-    let subject = subject.and_then(|it| Some(ui.show(&it).ok()?.data));
-    let (has_version, is_recalled) = subject.as_ref().map_or((false, false), |data| {
-        (data.entry.version.is_some(), is_recalled(data))
-    });
+
+    let question = match proposal.values.get("about[0]") {
+        Some(about) if is_short => about.split('@').next(),
+        _ => None,
+    };
+    let subject = editor
+        .subject(action)
+        .or(question.map(str::to_owned))
+        .filter(|reference| ui.source.title(reference, ui.language).is_some())
+        .and_then(|reference| Some(ui.show(&reference).ok()?.data));
+    let question_text = match &subject {
+        Some(data) if question.is_some() => data
+            .description
+            .iter()
+            .flat_map(|text| rich_text::blocks(text.as_untrusted()))
+            .collect(),
+        _ => Vec::new(),
+    };
+
+    let has_version = subject
+        .as_ref()
+        .is_some_and(|data| data.entry.version.is_some());
+    let is_recalled = subject.as_ref().is_some_and(is_recalled);
     layout.first.retain(|field| match field.name {
         "update" => has_version && proposal.slug.is_some(),
-        "despite_recall" => is_recalled || mistakes.iter().any(|it| it.key == field.name),
+        "despite_recall" => is_recalled || mistakes.iter().any(|mistake| mistake.key == field.name),
         _ => true,
     });
 
@@ -160,22 +183,20 @@ pub(super) fn page(
 
     let mut controls: Vec<&mut Control> = first.iter_mut().chain(&mut more).collect();
     let errors = assign(ui, &mut controls, mistakes);
-    let focus = ui.parameter("at").filter(|_| errors.is_empty());
-    if let Some(control) = (controls.iter_mut()).find(|it| Some(it.key.as_str()) == focus) {
+    if errors.is_empty()
+        && let Some(focus) = ui.parameter("at")
+        && let Some(control) = controls.iter_mut().find(|control| control.key == focus)
+    {
         control.has_focus = true;
     }
+
     let id = &summary.id;
     let page = Page {
         ui,
         user: editor.user_name(),
         title: wording::title(ui, action, is_short),
         intro: wording::intro(ui, action, is_short),
-        question: subject
-            .iter()
-            .filter(|_| question.is_some())
-            .flat_map(|it| &it.description)
-            .flat_map(|it| rich_text::blocks(it.as_untrusted()))
-            .collect(),
+        question: question_text,
         subject: subject.as_ref().map(|data| subject_link(ui, data)),
         pointers: pointers(editor, proposal, is_recalled),
         comment: editor.comment(summary),
@@ -189,11 +210,13 @@ pub(super) fn page(
         target: editor.form_href(id, is_short, &[]),
         hidden,
         more_title: wording.more(),
-        is_more_open: (more.iter()).any(|it| it.has_focus || !it.error.is_empty()),
+        is_more_open: more
+            .iter()
+            .any(|control| control.has_focus || !control.error.is_empty()),
         has_upload: first
             .iter()
             .chain(&more)
-            .any(|it| it.widget == Widget::Upload),
+            .any(|control| control.widget == Widget::Upload),
         first,
         more,
         discard: proposal.is_saved.then(|| editor.preview_href(id, false)),
@@ -213,7 +236,12 @@ fn layout(
     };
     let names = layout(is_short)?.names();
     let keys = mistakes.iter().map(|mistake| field_of(&mistake.key));
-    let mut keys = keys.chain(proposal.conflicts.iter().map(|it| it.field.as_str()));
+    let mut keys = keys.chain(
+        proposal
+            .conflicts
+            .iter()
+            .map(|conflict| conflict.field.as_str()),
+    );
     let is_short =
         is_short && keys.all(|key| key.is_empty() || key.starts_with('_') || names.contains(key));
     Ok((layout(is_short)?, is_short))
@@ -227,22 +255,29 @@ fn is_recalled(data: &ShowData) -> bool {
 fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
     let entry = &data.entry;
     let text = references::describe(ui, &entry.reference).unwrap_or_else(|| line(&entry.title));
-    let version = (entry.version.as_ref()).map(|version| ui.fill("edit-version", version));
+    let version = entry
+        .version
+        .as_ref()
+        .map(|version| ui.fill("edit-version", version));
     Link::new(text, ui.entry_href(&entry.reference)).note(version.unwrap_or_default())
 }
 
 fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<Link> {
-    let (ui, action) = (editor.ui, &proposal.summary.action);
+    if proposal.is_saved {
+        return Vec::new();
+    }
+
+    let ui = editor.ui;
+    let action = &proposal.summary.action;
     let pointer = |key: &str, href| {
         let note = ui.say(&format!("edit-pointer-{key}"));
         Link::new(ui.say(&format!("edit-pointer-{key}-link")), href).note(note)
     };
     let task = |slug: &str, task: &str| ui.to(&format!("/edit/entries/{slug}/{task}"));
-    let is_adoptable = schema::by_name(&proposal.summary.kind).is_some_and(|it| it.adoptable);
+    let is_adoptable =
+        schema::by_name(&proposal.summary.kind).is_some_and(|schema| schema.adoptable);
+
     let mut pointers = Vec::new();
-    if proposal.is_saved {
-        return pointers;
-    }
     match action {
         Action::New { kind } if kind == Kind::Asset.name() => {
             pointers.push(pointer("service", ui.to("/edit/new/service")));
@@ -261,6 +296,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
         }
         _ => {}
     }
+
     if editor.subject(action).is_some() {
         let mut open = editor.desk.list().unwrap_or_default().into_iter();
         if let Some(other) = open.find(|other| other.action == *action) {
@@ -275,7 +311,8 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
     let mut links = Vec::new();
     for mistake in mistakes {
         let is_visible = |control: &Control| !control.label.is_empty() && !control.key.is_empty();
-        let innermost = (controls.iter_mut())
+        let innermost = controls
+            .iter_mut()
             .filter(|control| is_visible(control) && is_within(&mistake.key, &control.key))
             .max_by_key(|control| control.key.len());
         match innermost {
@@ -287,6 +324,7 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
             None => links.push(Link::new(&mistake.text, String::new())),
         }
     }
+
     let invalid = controls.iter().filter(|control| !control.error.is_empty());
     links.extend(invalid.map(|control| {
         let label = ui.fill("edit-error-label", &control.full_label);
@@ -298,11 +336,10 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
 /// Describes the conflicting edits to a proposal.
 fn conflicts(wording: Wording<'_>, proposal: &Proposal, layout: &Layout) -> Vec<Detail> {
     let mut fields = [layout.first.as_slice(), layout.more.as_slice()].concat();
-    fields.extend(
-        writable(&proposal.summary.kind)
-            .map(draft_fields)
-            .unwrap_or_default(),
-    );
+    if let Some(kind) = writable(&proposal.summary.kind) {
+        fields.extend(draft_fields(kind));
+    }
+
     let conflicts = proposal.conflicts.iter().filter_map(|conflict| {
         let field = fields.iter().find(|field| field.name == conflict.field)?;
         let theirs = Description {

@@ -28,7 +28,8 @@ pub(super) fn text<'f>(form: &'f Submission, name: &str) -> &'f str {
 }
 
 pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
-    let (ui, is_short) = (editor.ui, editor.is_short());
+    let ui = editor.ui;
+    let is_short = editor.is_short();
     let usage = || Failure::new(ErrorCode::Usage);
     let action: Action = serde_json::from_str(text(form, "_action")).map_err(|_| usage())?;
     let kind = text(form, "_kind");
@@ -47,6 +48,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let mut tasks = BTreeSet::new();
     values.retain(|name, id| field_of(name) != "tasks" || tasks.insert(id.clone()));
     let mut values = renumber(&values);
+
     let mut mistakes = attach(ui, &action, form, &mut values);
     let edit = Edit {
         id: id.to_owned(),
@@ -61,6 +63,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         Ok(proposal) => proposal,
         Err(failure) => return unsaved(editor, edit, &failure),
     };
+
     if proposal.was_closed {
         mistakes.push(Mistake {
             key: String::new(),
@@ -68,10 +71,9 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         });
     }
     // A short form has one field that its kind of entry does not require.
-    if let Some(main) = layout
-        .first
-        .first()
-        .filter(|_| is_short && verb == "preview")
+    if is_short
+        && verb == "preview"
+        && let Some(main) = layout.first.first()
         && !proposal
             .values
             .keys()
@@ -85,6 +87,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     if !mistakes.is_empty() {
         return form::page(editor, &proposal, is_short, &mistakes, 422);
     }
+
     let id = &proposal.summary.id;
     let back = |parameters: &[(&str, &str)]| editor.form_href(id, is_short, parameters);
     Ok(Outcome::SeeOther(match verb {
@@ -114,16 +117,24 @@ fn read(form: &Submission) -> Values {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.[]".contains(&byte);
         name.len() <= NAME_BYTES_MAX && name.bytes().all(is_allowed)
     };
+    let typed = form
+        .fields
+        .iter()
+        .map(|(name, value)| (name.as_str(), value));
+    let picked = form
+        .fields
+        .iter()
+        .filter_map(|(name, value)| Some((name.strip_prefix(PICK)?, value)));
+
     let mut values = Values::new();
-    let typed = (form.fields.iter()).map(|(name, value)| (name.as_str(), value));
-    let picked =
-        (form.fields.iter()).filter_map(|(name, value)| Some((name.strip_prefix(PICK)?, value)));
     for (name, value) in typed.chain(picked).filter(|(name, _)| is_plain(name)) {
         let value = clean(value).text;
         if !value.is_empty() {
             values.insert(name.to_owned(), value);
         }
-    } // The address of an entry's page is accepted in place of its title.
+    }
+
+    // The address of an entry's page is accepted in place of its title.
     for (_, name) in form.fields.iter().filter(|(key, _)| key == "_search") {
         if let Some(value) = values.get_mut(name)
             && let Some(reference) = from_page_url(value)
@@ -140,15 +151,14 @@ fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) 
     let is_table = *action == Action::Table;
     let mut mistakes = Vec::new();
     for upload in &form.uploads {
-        let value = |row: u16, part: &str| values.get(&format!("files[{row}].{part}"));
-        let files = rows(values, "files");
-        if let Some(original) = upload.renamed_from.as_ref().filter(|_| !is_table) {
+        if !is_table && let Some(original) = &upload.renamed_from {
             let args = args!["name" => original, "stored" => &upload.name];
             mistakes.push(Mistake {
                 key: "_upload".to_owned(),
                 text: ui.text("edit-upload-renamed", &args),
             });
         }
+
         if let Some(refusal) = &upload.refusal {
             let args = args!["name" => &upload.name, "why" => wording::failure(ui, refusal)];
             mistakes.push(Mistake {
@@ -157,16 +167,30 @@ fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) 
             });
         } else if is_table {
             values.insert("table".to_owned(), upload.name.clone());
-        } else if !(files.iter()).any(|row| value(*row, "path") == Some(&upload.name)) {
-            let has_main =
-                (files.iter()).any(|row| value(*row, "role").is_some_and(|it| it == "main"));
-            let row = next_row(values, "files");
-            values.insert(format!("files[{row}].path"), upload.name.clone());
-            let role = guess_role(&upload.name, has_main);
-            values.insert(format!("files[{row}].role"), role.to_owned());
+        } else {
+            add_file(values, &upload.name);
         }
     }
     mistakes
+}
+
+/// Adds a row for the file `name` to the list `files`, unless it already has one.
+fn add_file(values: &mut Values, name: &str) {
+    let files = rows(values, "files");
+    let any_file_has = |part: &str, wanted: &str| {
+        files
+            .iter()
+            .filter_map(|row| values.get(&format!("files[{row}].{part}")))
+            .any(|value| value == wanted)
+    };
+    if any_file_has("path", name) {
+        return;
+    }
+
+    let role = guess_role(name, any_file_has("role", "main"));
+    let row = next_row(values, "files");
+    values.insert(format!("files[{row}].path"), name.to_owned());
+    values.insert(format!("files[{row}].role"), role.to_owned());
 }
 
 fn guess_role(name: &str, has_main: bool) -> &'static str {
@@ -206,6 +230,7 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
         files: Vec::new(),
         conflicts: Vec::new(),
     };
+
     let mistakes = [Mistake {
         key: String::new(),
         text: ui.fill("edit-unsaved-text", wording::failure(ui, failure)),

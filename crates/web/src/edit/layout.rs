@@ -50,7 +50,6 @@ impl Layout {
                 return Some(match writable(kind)? {
                     Kind::Asset if is_short => Self::release(),
                     Kind::Offer if is_short => Self::answer(),
-
                     kind => Self::entry(kind, is_new),
                 });
             }
@@ -97,12 +96,14 @@ impl Layout {
                 "title summary contact population funding"
             }
         };
+
         let mut more = editable(kind);
         more.retain(|field| kind != Kind::Adoption || field.name != "about");
         let mut first = take(&mut more, names);
         if is_new && requires_task(kind) {
             require(&mut first, "tasks");
         }
+
         Self {
             form: kind.name(),
             first,
@@ -152,14 +153,13 @@ impl Layout {
     /// Returns the names of all top-level fields.
     pub(super) fn names(&self) -> BTreeSet<String> {
         let fields = self.first.iter().chain(&self.more);
-        let hidden = ["title", "about"]
-            .into_iter()
-            .filter(|_| self.form == ANSWER);
-        fields
-            .map(|field| field_of(field.name))
-            .chain(hidden)
-            .map(str::to_owned)
-            .collect()
+        let mut names: BTreeSet<_> = fields
+            .map(|field| field_of(field.name).to_owned())
+            .collect();
+        if self.form == ANSWER {
+            names.extend(["title", "about"].map(str::to_owned));
+        }
+        names
     }
 }
 
@@ -169,26 +169,29 @@ pub(super) const fn requires_task(kind: Kind) -> bool {
 }
 
 fn editable(kind: Kind) -> Vec<Field> {
-    let mut fields = Vec::from_iter(draft_fields(kind).into_iter().flat_map(|field| {
-        let paths = PARTS
-            .into_iter()
-            .filter(|path| field_of(path) == field.name);
-        match field.shape {
-            Shape::Table(parts) if paths.clone().next().is_some() => {
-                let part = |name: &'static str| {
-                    Some(Field {
-                        name,
-                        ..*parts.iter().find(|it| name.ends_with(it.name))?
-                    })
-                };
-                paths.filter_map(part).collect()
-            }
-            _ => vec![field],
-        }
-    }));
+    let mut fields: Vec<_> = draft_fields(kind)
+        .into_iter()
+        .flat_map(split_into_parts)
+        .collect();
     // Few authors need these, so they come last.
     fields.sort_by_key(|field| ["contact", "keywords", "links", "funding"].contains(&field.name));
     fields
+}
+
+/// Returns the [`PARTS`] of a table that has any, and otherwise the field itself.
+fn split_into_parts(field: Field) -> Vec<Field> {
+    let paths = PARTS
+        .into_iter()
+        .filter(|path| field_of(path) == field.name);
+    match field.shape {
+        Shape::Table(parts) if paths.clone().next().is_some() => paths
+            .filter_map(|name| {
+                let part = parts.iter().find(|part| name.ends_with(part.name))?;
+                Some(Field { name, ..*part })
+            })
+            .collect(),
+        _ => vec![field],
+    }
 }
 
 /// Removes the fields in the space-separated list `names`, and returns them in that order.

@@ -20,6 +20,13 @@ use kreisnetz_authoring::desk::{Action, LogEvent, LogRecord, State, Summary};
 /// Maximum number of proposals on the start page.
 const LISTED_MAX: usize = 20;
 
+/// For each main task: the kind of entry that it creates, its name in message keys, and its path.
+const MAIN_TASKS: [(Kind, &str, &str); 3] = [
+    (Kind::Asset, "solution", "/edit/new/asset"),
+    (Kind::Adoption, "use", "/edit/use"),
+    (Kind::Request, "need", "/edit/new/request"),
+];
+
 #[derive(Template)]
 #[template(path = "edit/start.html")]
 struct Start<'a> {
@@ -47,46 +54,20 @@ struct Proposals<'a> {
 }
 
 pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
-    let (ui, user) = (editor.ui, editor.desk.user());
+    let ui = editor.ui;
+    let user = editor.desk.user();
     let class = match ui.overview.own.as_ref().map(|own| own.kind) {
         Some(PublisherKind::Partner) => Class::Partner,
         Some(PublisherKind::Municipality) => Class::Municipality,
         Some(PublisherKind::County) | None => Class::County,
     };
-    let may_write = |kind: Kind| schema::of(kind).writers.contains(&class);
-    let tasks = [
-        (Kind::Asset, "solution", "/edit/new/asset"),
-        (Kind::Adoption, "use", "/edit/use"),
-        (Kind::Request, "need", "/edit/new/request"),
-    ];
-    let kinds = Kind::ALL.iter().copied().filter(|kind| {
-        let is_listed = tasks.iter().any(|(listed, ..)| listed == kind);
-        may_write(*kind) && !is_listed && !schema::of(*kind).singleton
-    });
-    let kinds = kinds.filter_map(|kind| writable(kind.name())).map(|kind| {
-        let href = ui.to(&format!("/edit/new/{}", kind.name()));
-        Link::new(capitalize(kind.label(ui.language.tag())), href)
-    });
-    let may_adopt = may_write(Kind::Adoption);
-    let slug = Kind::County.name().to_owned();
-    let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
-    let others = [
-        (may_adopt, "edit-title-adoption", "/edit/new/adoption"),
-        (may_adopt, "edit-title-table", "/edit/table"),
-        (true, "edit-ours", "/ours"),
-        (has_profile, "edit-profile", "/edit/entries/county"),
-        (class == Class::County, "edit-title-vouch", "/edit/vouch"),
-        (true, "edit-title-undo", "/edit/undo"),
-        (true, "edit-proposals", "/edit/proposals"),
-        (ui.can_save_searches(), "searches-title", "/edit/searches"),
-    ];
-    let others = others.into_iter().filter(|(is_offered, ..)| *is_offered);
 
     let mut proposals = editor.desk.list()?;
-    let is_waiting = |it: &Summary| user.is_approver && it.state == State::Submitted;
-    proposals.retain(|it| is_waiting(it) || it.editors.contains(&user.name));
-    proposals.sort_by_key(|it| !is_waiting(it));
+    let is_waiting = |summary: &Summary| user.is_approver && summary.state == State::Submitted;
+    proposals.retain(|summary| is_waiting(summary) || summary.editors.contains(&user.name));
+    proposals.sort_by_key(|summary| !is_waiting(summary));
     proposals.truncate(LISTED_MAX);
+
     let done = ui.parameter("done");
     let published = ui.all("ref").into_iter();
     let page = Start {
@@ -98,22 +79,72 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         published: published
             .filter_map(|entry| published_link(ui, &entry))
             .collect(),
-        tasks: (tasks.iter().filter(|(kind, ..)| may_write(*kind)))
-            .map(|(_, task, path)| {
-                let note = ui.say(&format!("edit-task-{task}-text"));
-                Link::new(ui.say(&format!("edit-task-{task}")), ui.to(path)).note(note)
-            })
-            .collect(),
+        tasks: main_tasks(ui, class),
         proposals: proposal_table(editor, &proposals),
-        others: Vec::from_iter(others.map(|(_, key, path)| Link::new(ui.say(key), ui.to(path)))),
-        kinds: kinds
-            .chain([Link::new(
-                ui.say("edit-strategy"),
-                ui.href("/edit/new/asset", [("type", "strategy")]),
-            )])
-            .collect(),
+        others: other_tasks(editor, class),
+        kinds: other_kinds(ui, class),
     };
     Outcome::html(200, &page)
+}
+
+fn may_write(class: Class, kind: Kind) -> bool {
+    schema::of(kind).writers.contains(&class)
+}
+
+fn main_tasks(ui: &Ui<'_>, class: Class) -> Vec<Link> {
+    MAIN_TASKS
+        .iter()
+        .filter(|(kind, ..)| may_write(class, *kind))
+        .map(|(_, task, path)| {
+            let note = ui.say(&format!("edit-task-{task}-text"));
+            Link::new(ui.say(&format!("edit-task-{task}")), ui.to(path)).note(note)
+        })
+        .collect()
+}
+
+fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
+    let ui = editor.ui;
+    let link = |key: &str, path: &str| Link::new(ui.say(key), ui.to(path));
+    let slug = Kind::County.name().to_owned();
+    let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
+
+    let mut links = Vec::new();
+    if may_write(class, Kind::Adoption) {
+        links.push(link("edit-title-adoption", "/edit/new/adoption"));
+        links.push(link("edit-title-table", "/edit/table"));
+    }
+    links.push(link("edit-ours", "/ours"));
+    if has_profile {
+        links.push(link("edit-profile", "/edit/entries/county"));
+    }
+    if class == Class::County {
+        links.push(link("edit-title-vouch", "/edit/vouch"));
+    }
+    links.push(link("edit-title-undo", "/edit/undo"));
+    links.push(link("edit-proposals", "/edit/proposals"));
+    if ui.can_save_searches() {
+        links.push(link("searches-title", "/edit/searches"));
+    }
+    links
+}
+
+/// Returns links to the forms for the new entries that the main tasks do not cover.
+fn other_kinds(ui: &Ui<'_>, class: Class) -> Vec<Link> {
+    let kinds = Kind::ALL.iter().copied().filter(|kind| {
+        let is_listed = MAIN_TASKS.iter().any(|(listed, ..)| listed == kind);
+        may_write(class, *kind) && !is_listed && !schema::of(*kind).singleton
+    });
+
+    let mut links = Vec::new();
+    for kind in kinds.filter_map(|kind| writable(kind.name())) {
+        let href = ui.to(&format!("/edit/new/{}", kind.name()));
+        links.push(Link::new(capitalize(kind.label(ui.language.tag())), href));
+    }
+    links.push(Link::new(
+        ui.say("edit-strategy"),
+        ui.href("/edit/new/asset", [("type", "strategy")]),
+    ));
+    links
 }
 
 /// Returns a link to an entry that was just published.
@@ -128,8 +159,13 @@ fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
 }
 
 pub(super) fn proposals(editor: &Editor<'_>) -> Result<Outcome, Failure> {
-    let (ui, desk) = (editor.ui, editor.desk);
-    let log = desk.user().is_approver.then(|| desk.log()).transpose()?;
+    let ui = editor.ui;
+    let desk = editor.desk;
+    let log = if desk.user().is_approver {
+        Some(desk.log()?)
+    } else {
+        None
+    };
     let page = Proposals {
         ui,
         proposals: proposal_table(editor, &desk.list()?),
@@ -155,7 +191,10 @@ fn table(ui: &Ui<'_>, caption: &str, columns: &[&str], rows: Vec<Vec<Cell>>) -> 
     Table {
         caption: ui.say(caption),
         headings: columns.iter().map(heading).collect(),
-        rows: Vec::from_iter(rows.into_iter().map(|cells| Row::new(cells, false))),
+        rows: rows
+            .into_iter()
+            .map(|cells| Row::new(cells, false))
+            .collect(),
     }
 }
 
@@ -183,17 +222,19 @@ fn log_table(ui: &Ui<'_>, records: &[LogRecord]) -> Table {
             LogEvent::Discarded => "edit-event-discarded",
             LogEvent::Erased => "edit-event-erased",
         };
-        let comment = record.proposal.comment.as_ref();
-        let comment = comment.filter(|_| record.event == LogEvent::Returned);
-        let comment = comment.map(|comment| terminal::line(&comment.text));
+        let comment = match &record.proposal.comment {
+            Some(comment) if record.event == LogEvent::Returned => terminal::line(&comment.text),
+            _ => String::new(),
+        };
         let user = wording::user(ui, &record.user);
         vec![
             subject_cell(ui, &record.proposal),
-            Cell::new(ui.fill(event, user)).note(comment.unwrap_or_default()),
+            Cell::new(ui.fill(event, user)).note(comment),
             Cell::new(wording::editors(ui, &record.proposal)),
             Cell::new(instant(ui.language, record.at, ui.now)),
         ]
     });
+
     let columns = ["proposal", "event", "editors", "time"];
     table(ui, "edit-log-text", &columns, rows.collect())
 }

@@ -1,5 +1,7 @@
 //! Initial values of new forms.
 
+use std::collections::BTreeSet;
+
 use jiff::ToSpan as _;
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Admission, TaskRequest};
@@ -18,14 +20,12 @@ const REQUEST_MONTHS: i64 = 3;
 pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     let mut set = |name: &str, value: &str| values.insert(name.to_owned(), value.to_owned());
     if let Some(title) = ui.parameter("title") {
-        set(
-            if kind == Kind::Adoption {
-                "product.name"
-            } else {
-                "title.de"
-            },
-            title,
-        );
+        let name = if kind == Kind::Adoption {
+            "product.name"
+        } else {
+            "title.de"
+        };
+        set(name, title);
     }
     if let Some(subtype) = ui.parameter("type") {
         set("type", subtype);
@@ -36,6 +36,7 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     {
         set("tasks[0]", task.id());
     }
+
     if kind == Kind::Adoption {
         set("stage", Stage::Operation.value());
     } else if kind == Kind::Request {
@@ -60,60 +61,56 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
 /// Names what we use for the tasks of the question `reference`, if anything.
 fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
     let question = ui.show(reference).ok()?.data.entry;
-    let mut names = std::collections::BTreeSet::new();
-    for task in question
-        .tasks
-        .into_iter()
-        .filter(|_| question.kind == Kind::Request.name())
-    {
+    if question.kind != Kind::Request.name() {
+        return None;
+    }
+
+    let mut names = BTreeSet::new();
+    for task in question.tasks {
         let request = TaskRequest {
             task,
             like: None,
             lang: Some(Language::German.tag().to_owned()),
         };
-        for solution in ui
-            .source
-            .task(&request)
-            .map(|it| it.data.used)
-            .unwrap_or_default()
-        {
+        let Ok(response) = ui.source.task(&request) else {
+            continue;
+        };
+        for solution in response.data.used {
             let is_ours = solution
                 .users
                 .iter()
-                .any(|it| it.publisher.admission == Admission::Own);
-            names.extend(is_ours.then(|| line(&solution.entry.title)));
+                .any(|user| user.publisher.admission == Admission::Own);
+            if is_ours {
+                names.insert(line(&solution.entry.title));
+            }
         }
     }
+
     (!names.is_empty()).then(|| format_list(Language::German, names, usize::MAX))
 }
 
 /// Chooses the first task of the solution `reference`.
 pub(super) fn task(ui: &Ui<'_>, reference: &str, values: &mut Values) {
-    let tasks = ui
-        .show(reference)
-        .map(|it| it.data.entry.tasks)
-        .unwrap_or_default();
-    values.extend(
-        tasks
-            .into_iter()
-            .next()
-            .map(|id| ("tasks[0]".to_owned(), id)),
-    );
+    if let Ok(response) = ui.show(reference)
+        && let Some(id) = response.data.entry.tasks.into_iter().next()
+    {
+        values.insert("tasks[0]".to_owned(), id);
+    }
 }
 
 /// Copies the name and the vendor of the product in the parameter `same`.
 pub(super) fn same_product(ui: &Ui<'_>, values: &mut Values) {
     let product = ui
         .parameter("same")
-        .and_then(|it| ui.show(it).ok()?.data.entry.product);
-    if let Some(product) = product.filter(|_| values.contains_key("product.name")) {
+        .and_then(|reference| ui.show(reference).ok()?.data.entry.product);
+    if let Some(product) = product
+        && values.contains_key("product.name")
+    {
         values.insert("product.name".into(), line(&product.name));
         values.remove("product.vendor");
-        values.extend(
-            product
-                .vendor
-                .map(|it| ("product.vendor".into(), line(&it))),
-        );
+        if let Some(vendor) = &product.vendor {
+            values.insert("product.vendor".into(), line(vendor));
+        }
     }
 }
 

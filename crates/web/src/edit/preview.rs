@@ -97,7 +97,8 @@ pub(super) struct Refusal<'a> {
 }
 
 pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
-    let (ui, desk) = (editor.ui, editor.desk);
+    let ui = editor.ui;
+    let desk = editor.desk;
     let comment = input::text(form, "comment").trim();
     let refuse = |status, text| {
         let refusal = Refusal {
@@ -107,6 +108,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
         };
         page(editor, id, Some(refusal))
     };
+
     // A changed choice needs a new preview, whichever button was pressed.
     let choices = table::choices(form);
     if input::text(form, "_op") == "choose" || !choices.is_empty() {
@@ -115,6 +117,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
             Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
         };
     }
+
     let none = |()| Vec::new();
     let (done, result) = match input::text(form, "_op") {
         "approve" => {
@@ -135,35 +138,40 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
         "discard" => ("discarded", desk.discard(id).map(none)),
         _ => return Err(Failure::new(ErrorCode::Usage)),
     };
+
     match result {
-        Ok(entries) => {
-            // The first use also publishes the county's profile.
-            let shown = Vec::from_iter(
-                entries
-                    .iter()
-                    .filter(|it| entries.len() == 1 || !it.ends_with("/county")),
-            );
-            if let [entry] = shown[..]
-                && matches!(done, "created" | "released" | "reported" | "published")
-                && ui.show(entry).is_ok_and(|it| {
-                    !matches!(it.data.entry.kind.parse(), Ok(Kind::Recall | Kind::Vouch))
-                })
-            {
-                return Ok(Outcome::SeeOther(ui.href(
-                    &format!("/entries/{}", encode_segments(entry)),
-                    [("done", done)],
-                )));
-            }
-            let linked = entries.iter().take(LINKED_MAX);
-            let linked = linked.map(|entry| ("ref", entry.as_str()));
-            let href = ui.href("/edit/", [("done", done)].into_iter().chain(linked));
-            Ok(Outcome::SeeOther(href))
-        }
+        Ok(entries) => Ok(Outcome::SeeOther(confirmation_href(ui, done, &entries))),
         Err(failure) if failure.code() == ErrorCode::ExpectationFailed => {
             refuse(409, ui.say("edit-changed-meanwhile"))
         }
         Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
     }
+}
+
+/// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
+fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> String {
+    // The first use also publishes the county's profile.
+    let shown: Vec<_> = entries
+        .iter()
+        .filter(|entry| entries.len() == 1 || !entry.ends_with("/county"))
+        .collect();
+    if let [entry] = shown[..]
+        && matches!(done, "created" | "released" | "reported" | "published")
+        && let Ok(response) = ui.show(entry)
+        && !matches!(
+            response.data.entry.kind.parse(),
+            Ok(Kind::Recall | Kind::Vouch)
+        )
+    {
+        let path = format!("/entries/{}", encode_segments(entry));
+        return ui.href(&path, [("done", done)]);
+    }
+
+    let linked = entries
+        .iter()
+        .take(LINKED_MAX)
+        .map(|entry| ("ref", entry.as_str()));
+    ui.href("/edit/", [("done", done)].into_iter().chain(linked))
 }
 
 /// Renders the preview of a proposal, or its form if the draft has errors.
@@ -172,11 +180,14 @@ pub(super) fn page(
     id: &str,
     refusal: Option<Refusal<'_>>,
 ) -> Result<Outcome, Failure> {
-    let (ui, user, is_short) = (editor.ui, editor.desk.user(), editor.is_short());
+    let ui = editor.ui;
+    let user = editor.desk.user();
+    let is_short = editor.is_short();
     let proposal = editor.desk.load(id)?;
     let preview = editor.desk.preview(id)?;
     let summary = &proposal.summary;
     let is_submitted = summary.state == State::Submitted;
+
     let mistakes = form::mistakes(ui, &proposal, &preview);
     let is_invalid = !mistakes.is_empty() || !proposal.conflicts.is_empty();
     if is_invalid && !is_submitted && refusal.is_none() {
@@ -193,28 +204,39 @@ pub(super) fn page(
         (false, true) => "edit-lead-submit",
     };
     let is_editor = summary.editors.contains(&user.name);
+
     // The links between the pages carry the digest, so that all pages show the same state.
     let digest = preview.digest.as_deref().unwrap_or_default();
-    let wanted = ui.parameter("page").and_then(|page| page.parse().ok());
+    let wanted: Option<usize> = ui.parameter("page").and_then(|page| page.parse().ok());
     let is_outdated = ui.parameter("of").is_some_and(|of| of != digest);
+
     // A table shows the changes of its rows itself.
     let rows = preview.table.as_ref().map_or(&[][..], |table| &table.rows);
-    let in_rows = BTreeSet::from_iter(rows.iter().filter_map(|row| row.slug.as_deref()));
-    let changes = Vec::from_iter(
-        preview
-            .changes
-            .iter()
-            .filter(|it| !in_rows.contains(table::slug(it))),
-    );
+    let in_rows: BTreeSet<_> = rows.iter().filter_map(|row| row.slug.as_deref()).collect();
+    let changes: Vec<_> = preview
+        .changes
+        .iter()
+        .filter(|change| !in_rows.contains(table::slug(change)))
+        .collect();
+
     let pages = rows.len().max(changes.len()).div_ceil(PAGE_ITEMS).max(1);
-    let number = wanted.filter(|_| !is_outdated).unwrap_or(1).clamp(1, pages);
+    let number = if is_outdated {
+        1
+    } else {
+        wanted.unwrap_or(1).clamp(1, pages)
+    };
     let shown = (number - 1) * PAGE_ITEMS..number * PAGE_ITEMS;
-    let outdated = is_outdated.then(|| ui.say("edit-changed-while-paging"));
-    let errors = refusal.iter().map(|refusal| refusal.text.clone());
-    let errors = errors
-        .chain(outdated)
-        .chain(mistakes.into_iter().map(|it| it.text));
     let changes = changes.into_iter().skip(shown.start).take(PAGE_ITEMS);
+
+    let mut errors = Vec::new();
+    if let Some(refusal) = &refusal {
+        errors.push(refusal.text.clone());
+    }
+    if is_outdated {
+        errors.push(ui.say("edit-changed-while-paging"));
+    }
+    errors.extend(mistakes.into_iter().map(|mistake| mistake.text));
+
     let page = Page {
         ui,
         user: editor.user_name(),
@@ -226,7 +248,7 @@ pub(super) fn page(
             super::overview::state(ui, &summary.state),
         ],
         lead: ui.say(lead),
-        errors: errors.collect(),
+        errors,
         warnings: warnings(ui, &proposal, &preview),
         suggestions: suggestions(editor, &proposal),
         comment: editor.comment(summary),
@@ -235,8 +257,10 @@ pub(super) fn page(
         table: preview
             .table
             .as_ref()
-            .map(|it| table::View::new(ui, it, &preview.changes, shown, number)),
-        changes: changes.map(|it| change(ui, &proposal, it)).collect(),
+            .map(|data| table::View::new(ui, data, &preview.changes, shown, number)),
+        changes: changes
+            .map(|entry_change| change(ui, &proposal, entry_change))
+            .collect(),
         position: (pages > 1).then(|| {
             let args =
                 args!["page" => number, "pages" => pages, "entries" => preview.changes.len()];
@@ -244,7 +268,11 @@ pub(super) fn page(
         }),
         neighbours: neighbours(ui, number, pages, digest),
         target: editor.preview_href(id, is_short),
-        digest: preview.digest.clone().filter(|_| may_approve),
+        digest: if may_approve {
+            preview.digest.clone()
+        } else {
+            None
+        },
         approve: ui.say(match summary.action {
             Action::Withdraw { .. } => "edit-approve-withdraw",
             _ if is_editor => "edit-approve-own",
@@ -253,7 +281,7 @@ pub(super) fn page(
         may_submit: preview.digest.is_some() && !may_approve && !is_submitted,
         may_return: user.is_approver && is_submitted,
         may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
-        typed_comment: terminal::block(refusal.as_ref().map_or("", |it| it.comment)),
+        typed_comment: terminal::block(refusal.as_ref().map_or("", |refusal| refusal.comment)),
         form: (!matches!(summary.action, Action::Confirm { .. } | Action::Undo))
             .then(|| editor.form_href(id, is_short, &[])),
     };
@@ -261,16 +289,19 @@ pub(super) fn page(
 }
 
 fn suggestions(editor: &Editor<'_>, proposal: &Proposal) -> Vec<Link> {
-    let (ui, request) = (editor.ui, tasks::product(&proposal.values));
+    let ui = editor.ui;
+    let request = tasks::product(&proposal.values);
     let known = request.and_then(|request| ui.source.known(&request).ok());
     let solutions = known.into_iter().flat_map(|known| known.data.solutions);
-    let links = solutions.map(|it| {
-        let href = match ProductKey::from_address(&it.reference) {
-            Some(_) => editor.form_href(&proposal.summary.id, false, &[("same", &it.reference)]),
-            None => ui.href("/edit/use", [("ref", it.reference.as_str())]),
+
+    let links = solutions.map(|candidate| {
+        let reference = candidate.reference.as_str();
+        let href = match ProductKey::from_address(reference) {
+            Some(_) => editor.form_href(&proposal.summary.id, false, &[("same", reference)]),
+            None => ui.href("/edit/use", [("ref", reference)]),
         };
-        Link::new(ui.say("edit-same-accept"), href)
-            .note(ui.fill("edit-same", solution::known(ui.language, &it)))
+        let note = ui.fill("edit-same", solution::known(ui.language, &candidate));
+        Link::new(ui.say("edit-same-accept"), href).note(note)
     });
     links.collect()
 }
@@ -289,23 +320,38 @@ fn neighbours(ui: &Ui<'_>, page: usize, pages: usize, digest: &str) -> Vec<Link>
 fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {
     let kind = proposal.summary.kind.as_str();
     let fields = kind.parse().map(public_fields).unwrap_or_default();
-    let problems = preview.problems.iter();
-    let problems = problems.filter(|problem| problem.level == ProblemLevel::Warning);
+    let mut warnings = Vec::new();
 
-    let problems = problems.map(|problem| {
+    let problems = preview
+        .problems
+        .iter()
+        .filter(|problem| problem.level == ProblemLevel::Warning);
+    for problem in problems {
         let name = kreisnetz_authoring::desk::field_of(problem.key.as_deref().unwrap_or_default());
         let field = fields.iter().find(|field| field.name == name);
         let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
-        join_nonempty([label, Some(wording::problem(ui, problem))], ": ")
-    });
+        warnings.push(join_nonempty(
+            [label, Some(wording::problem(ui, problem))],
+            ": ",
+        ));
+    }
+
     // Ending a use is the right response to a recall, so it needs no warning.
-    let is_ended =
-        (proposal.values.get("stage")).is_some_and(|stage| stage == Stage::Ended.value());
-    let others = (preview.warnings.iter()).filter(|it| !(is_ended && it.slug == "recalled"));
-    let others = others.map(|it| wording::warning(ui, it));
+    let is_ended = proposal
+        .values
+        .get("stage")
+        .is_some_and(|stage| stage == Stage::Ended.value());
+    for warning in &preview.warnings {
+        if !(is_ended && warning.slug == "recalled") {
+            warnings.push(wording::warning(ui, warning));
+        }
+    }
+
     let lapsing = join_nonempty(preview.lapsing.iter().map(full_name), ", ");
-    let lapsing = (!lapsing.is_empty()).then(|| ui.fill("edit-lapsing", lapsing));
-    problems.chain(others).chain(lapsing).collect()
+    if !lapsing.is_empty() {
+        warnings.push(ui.fill("edit-lapsing", lapsing));
+    }
+    warnings
 }
 
 fn details(description: Description<'_>, fields: &[Field]) -> Vec<Detail> {
@@ -318,7 +364,8 @@ fn details(description: Description<'_>, fields: &[Field]) -> Vec<Detail> {
 }
 
 fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
-    let (summary, mut facts) = (&proposal.summary, Vec::new());
+    let summary = &proposal.summary;
+    let mut facts = Vec::new();
     if matches!(summary.action, Action::Withdraw { .. } | Action::Vouch)
         && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
     {
@@ -331,6 +378,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
         };
         facts = details(description, &layout.first);
     }
+
     let names_versions = |change: &EntryChange| change.values_after.contains_key("versions");
     if matches!(summary.action, Action::Recall { .. })
         && !preview.changes.iter().any(names_versions)
@@ -338,18 +386,16 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
         let all = ui.say("recall-all-versions");
         facts.push(Detail::new(ui.say("edit-affected"), [all]));
     }
+
     if let Some(version) = &preview.version_in_use {
         facts.push(Detail::new(
             ui.say("edit-version-in-use"),
             [version.clone()],
         ));
     }
-    facts.extend(
-        preview
-            .profile_contact
-            .iter()
-            .map(|it| Detail::contact(ui.say("edit-profile-contact"), it)),
-    );
+    if let Some(contact) = &preview.profile_contact {
+        facts.push(Detail::contact(ui.say("edit-profile-contact"), contact));
+    }
     facts
 }
 
@@ -361,6 +407,7 @@ fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
     let [before, after] =
         [&change.values_before, &change.values_after].map(|values| Description { wording, values });
     let fields = change.kind.parse().map(public_fields).unwrap_or_default();
+
     let named = match change.op {
         Operation::Withdraw => &change.values_before,
         Operation::Add | Operation::Change => &change.values_after,
@@ -373,13 +420,21 @@ fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
         Operation::Change => "edit-change-change",
         Operation::Withdraw => "edit-change-withdraw",
     };
-    let differences = fields.iter().filter(|_| change.op == Operation::Change);
-    let differences = differences.filter_map(|field| before.difference(&after, field));
+
+    let differences = if change.op == Operation::Change {
+        fields
+            .iter()
+            .filter_map(|field| before.difference(&after, field))
+            .collect()
+    } else {
+        Vec::new()
+    };
+
     // The content of a vouch is keys and signatures. The facts of the page state its meaning.
     let has_card = change.op != Operation::Withdraw && change.kind != Kind::Vouch.name();
     Change {
         heading: ui.text(key, &args!["kind" => &kind, "title" => &title]),
-        differences: differences.collect(),
+        differences,
         files: files(ui, proposal, change),
         pictures: pictures(ui, proposal, change),
         card: has_card.then(|| card(after, kind, title, &fields)),
@@ -408,6 +463,7 @@ fn card(description: Description<'_>, kind: String, title: String, fields: &[Fie
         wording: description.wording,
         values: &rest,
     };
+
     Card {
         kicker: format!("{kind} · {}", description.wording.ui.own_name()),
         title,

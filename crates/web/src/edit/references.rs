@@ -14,18 +14,22 @@ const HITS_MAX: u64 = 8;
 /// Returns the title and publisher of the referenced entry, or `None` if `value` is not a
 /// reference.
 pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
-    let reference: Reference = value.parse().ok().filter(|_| !value.contains("://"))?;
+    if value.contains("://") {
+        return None;
+    }
+
+    let reference: Reference = value.parse().ok()?;
     let is_slug = |name: &&str| !name.contains(|c: char| c.is_uppercase() || c == ' ');
     let publisher = reference.publisher().filter(is_slug)?;
     let entry = format!("{publisher}/{}", reference.slug());
     let Some(title) = ui.source.title(&entry, ui.language) else {
         return Some(ui.fill("edit-unavailable", value));
     };
+
     let mut text = line(&title);
     if let Some(member) = ui.member(publisher) {
         text = format!("{text} ({})", line(&member.name));
     }
-
     Some(text)
 }
 
@@ -41,6 +45,7 @@ pub(super) fn search(ui: &Ui<'_>, targets: Targets, words: &str) -> Vec<(String,
     let Ok(response) = ui.source.search(&request) else {
         return Vec::new();
     };
+
     let entries = response.data.items.into_iter().map(|hit| hit.entry);
     let choices = entries.map(|entry| {
         let kind = labels::kind(ui.language, &entry.kind);

@@ -19,7 +19,8 @@ struct Page<'a> {
 }
 
 pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
-    let (ui, saved) = (editor.ui, editor.desk.searches()?);
+    let ui = editor.ui;
+    let saved = editor.desk.searches()?;
     let link = |words: &String| Link::new(words, ui.href("/entries", [("q", words.as_str())]));
     let page = Page {
         ui,

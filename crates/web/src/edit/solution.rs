@@ -28,6 +28,7 @@ struct Page<'a> {
 pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let words = ui.parameter("q").unwrap_or_default();
+
     let mut request = ui.search_request(HITS_MAX);
     // A product is found through an adoption of it.
     let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
@@ -40,6 +41,7 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         Err(failure) if failure.http_status() < 500 => Vec::new(),
         Err(failure) => return Err(failure),
     };
+
     let entries = hits.into_iter().map(|hit| hit.entry);
     let solutions = entries
         .filter(|entry| entry.is_adoptable() && (!is_own(ui, entry) || entry.product.is_some()))
@@ -51,6 +53,7 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
             };
             (Link::new(line(&entry.title), href).note(source), entry.lang)
         });
+
     let page = Page {
         ui,
         words,
@@ -62,10 +65,13 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
 
 /// Returns the action that creates or updates our adoption of `reference`.
 pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
-    let entry = ui.show(reference).ok().map(|it| it.data.entry);
+    let entry = ui.show(reference).ok().map(|response| response.data.entry);
     let own =
         entry.filter(|entry| is_own(ui, entry) && entry.product.is_some() && !entry.is_product());
-    match own.as_ref().and_then(|it| it.reference.split_once('/')) {
+    match own
+        .as_ref()
+        .and_then(|entry| entry.reference.split_once('/'))
+    {
         Some((_, slug)) => Action::Change {
             slug: slug.to_owned(),
         },

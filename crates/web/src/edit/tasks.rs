@@ -37,10 +37,13 @@ pub(super) fn suggestion(ui: &Ui<'_>, values: &Values) -> Option<&'static Task> 
 
 /// Returns the task that `words` suggest, and those that have them in a label or a word.
 pub(super) fn matching(words: &str) -> Vec<&'static Task> {
-    let (best, wanted) = (suggest_task(words), slugify(words));
+    let best = suggest_task(words);
+    let wanted = slugify(words);
     let contains = |task: &&Task| {
         let mut texts = task.term.words().chain(task.words());
-        !wanted.is_empty() && Some(*task) != best && texts.any(|it| slugify(it).contains(&wanted))
+        !wanted.is_empty()
+            && Some(*task) != best
+            && texts.any(|text| slugify(text).contains(&wanted))
     };
     let others = task::all().iter().filter(contains);
     best.into_iter().chain(others).take(MATCHES_MAX).collect()

@@ -53,13 +53,13 @@ impl Wording<'_> {
 
     pub(super) fn hint(&self, name: &str, field: &Field) -> String {
         let ui = self.ui;
-        let own = self.find("hint", name, "");
+        if let Some(own) = self.find("hint", name, "") {
+            return own;
+        }
+
+        let is_table_part = name.contains('.');
         let generic = match field.shape {
-            _ if own.is_some()
-                || name.contains('.') && !matches!(field.shape, Shape::List { .. }) =>
-            {
-                None
-            }
+            _ if is_table_part && !matches!(field.shape, Shape::List { .. }) => None,
             Shape::Ags => Some(ui.say("edit-place")),
             Shape::List {
                 element: Shape::Ags | Shape::CountyAgs,
@@ -68,8 +68,7 @@ impl Wording<'_> {
             Shape::List { element, .. } if is_multiline(element) => Some(ui.say("edit-lines")),
             _ => None,
         };
-
-        join_nonempty([own, generic], " ")
+        generic.unwrap_or_default()
     }
 
     /// Returns the label for the option `value` of the field `name`.
@@ -172,7 +171,6 @@ pub(super) fn editors(ui: &Ui<'_>, summary: &Summary) -> String {
 pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
     let slug = match problem.slug.as_str() {
         "missing" | "empty" => "missing",
-
         "unknown_value" | "unknown_value_nearest" | "unknown_value_label" => "choice",
         "bad_ref" | "ref_not_found" | "ref_nearest" | "ref_publisher" | "ref_ambiguous"
         | "ref_version" | "ref_withdrawn" | "ref_kind" => "reference",
@@ -180,6 +178,7 @@ pub(super) fn problem(ui: &Ui<'_>, problem: &Problem) -> String {
         "bad_spdx" | "bad_spdx_nearest" => "licence",
         other => other,
     };
+
     let mut args = Args::default();
     for (name, value) in &problem.args {
         args.set(name, value);

@@ -55,15 +55,20 @@ struct Page<'a> {
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let (data, language) = (&load_comparison(ui)?, ui.language);
+    let data = &load_comparison(ui)?;
+    let language = ui.language;
     let are_solutions = data.items.iter().all(Entry::is_adoptable);
+
     let mut sorted = comparison::rows(language, data);
     sorted.retain(|row| !["title", "publisher"].contains(&row.key));
     if are_solutions {
         sorted.retain(|row| row.key != "updated");
         sorted.sort_by_key(|row| position(row.key));
     }
-    let (mut rows, mut common, mut last_group) = (Vec::new(), Vec::new(), None);
+
+    let mut rows = Vec::new();
+    let mut common = Vec::new();
+    let mut last_group = None;
     for row in sorted {
         if let Some(text) = row.common {
             common.push(text);
@@ -76,39 +81,22 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         }
         rows.push(table_row);
     }
+
     let mut headings = vec![ui.heading("web-compare-property")];
-    headings.extend(data.items.iter().map(|item| {
-        let origin = join_nonempty(
-            [
-                (!item.is_outside()).then(|| line(&item.publisher.name)),
-                item.version.as_ref().map(line),
-            ],
-            ", ",
-        );
-        Cell::new(line(&item.title))
-            .link(ui.entry_href(&item.reference))
-            .note(origin)
-    }));
-    let removals = data
+    headings.extend(data.items.iter().map(|item| column_heading(ui, item)));
+    let sources = data
         .items
         .iter()
-        .filter(|_| data.items.len() > 2)
+        .filter(|item| !item.is_outside())
         .map(|item| {
-            let others = data
-                .items
-                .iter()
-                .filter(|other| other.reference != item.reference);
-            Link::new(
-                line(&item.title),
-                ui.href(
-                    "/compare",
-                    others.map(|other| ("ref", other.reference.as_str())),
-                ),
-            )
+            let args = args![
+                "ref" => &item.title,
+                "name" => &item.publisher.name,
+                "day" => utc_day(language, item.updated),
+            ];
+            ui.text("web-compare-source", &args)
         });
-    let sources = data.items.iter().filter(|item| !item.is_outside()).map(|item| {
-        ui.text("web-compare-source", &args!["ref" => &item.title, "name" => &item.publisher.name, "day" => utc_day(language, item.updated)])
-    });
+
     Response::html(&Page {
         ui,
         names: join_nonempty(data.items.iter().map(|item| line(&item.title)), ", "),
@@ -126,7 +114,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             rows,
         },
         common: common.join("; "),
-        removals: removals.collect(),
+        removals: removals(ui, &data.items),
         add_href: (data.items.len() < COLUMNS_MAX).then(|| search_href(ui, data)),
         sources: sources.collect(),
     })
@@ -136,6 +124,32 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let sheet = sheet::comparison::sheet(&load_comparison(ui)?, ui.language);
     let name = ui.file_name_by_titles("web-file-comparison");
     Response::xlsx(&name, &[sheet], ui.language)
+}
+
+fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
+    let publisher = (!item.is_outside()).then(|| line(&item.publisher.name));
+    let version = item.version.as_ref().map(line);
+    Cell::new(line(&item.title))
+        .link(ui.entry_href(&item.reference))
+        .note(join_nonempty([publisher, version], ", "))
+}
+
+/// Returns, for each entry, a link to the comparison without it. At least two entries must remain.
+fn removals(ui: &Ui<'_>, items: &[Entry]) -> Vec<Link> {
+    if items.len() <= 2 {
+        return Vec::new();
+    }
+
+    items
+        .iter()
+        .map(|item| {
+            let others = items
+                .iter()
+                .filter(|other| other.reference != item.reference)
+                .map(|other| ("ref", other.reference.as_str()));
+            Link::new(line(&item.title), ui.href("/compare", others))
+        })
+        .collect()
 }
 
 fn search_href(ui: &Ui<'_>, data: &CompareData) -> String {
@@ -153,15 +167,15 @@ fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     if references.len() > COLUMNS_MAX {
         return Err(Failure::new(ErrorCode::Usage));
     }
-    let mut data = ui
-        .source
-        .compare(&CompareRequest {
-            references,
-            only_diff: false,
-            lang: ui.lang(),
-        })?
-        .data;
-    (data.rows).retain(|row| row.key != "like_mine" || ui.has_county());
+
+    let request = CompareRequest {
+        references,
+        only_diff: false,
+        lang: ui.lang(),
+    };
+    let mut data = ui.source.compare(&request)?.data;
+    data.rows
+        .retain(|row| row.key != "like_mine" || ui.has_county());
     Ok(data)
 }
 
@@ -169,7 +183,9 @@ fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
 fn position(key: &str) -> (usize, usize) {
     let mut groups = GROUPS.iter().enumerate();
     groups
-        .find_map(|(group, (_, keys))| Some((group, keys.iter().position(|it| *it == key)?)))
+        .find_map(|(group, (_, keys))| {
+            Some((group, keys.iter().position(|listed| *listed == key)?))
+        })
         .unwrap_or((GROUPS.len() - 1, 0))
 }
 

@@ -62,9 +62,11 @@ enum Token {
 
 pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
     let data = ui.show(&file.reference)?.data;
-    let (entry, path) = (&data.entry, terminal::line(&file.path));
+    let entry = &data.entry;
+    let path = terminal::line(&file.path);
     let text = file.text.as_deref().unwrap_or_default();
     let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
+
     let _guard = RENDERING.lock().unwrap_or_else(PoisonError::into_inner);
     let mut writer = Writer::default();
     if TextFile::is_markdown(&file.path) {
@@ -74,6 +76,7 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
         writer.text(shown);
         writer.push(Token::Markup("</pre>"));
     }
+
     let note = match file.text {
         None => Some("web-read-unreadable"),
         Some(_) => (shown.len() < text.len() || writer.is_cut).then_some("web-read-cut"),
@@ -122,6 +125,7 @@ impl Writer {
         let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
         let mut options = Options::empty();
         options.set(Options::ENABLE_TABLES, cells <= CELLS_MAX);
+
         for event in Parser::new_ext(source, options) {
             if self.bytes > OUTPUT_BYTES_MAX {
                 self.is_cut = true;
@@ -143,6 +147,7 @@ impl Writer {
                 _ => {}
             }
         }
+
         while !self.open.is_empty() {
             self.end();
         }
@@ -186,6 +191,7 @@ impl Writer {
             }
             _ => ("", ""),
         };
+
         self.push(Token::Markup(start));
         self.open.push(Open {
             end,
@@ -210,6 +216,7 @@ impl Writer {
         if open.visible == Some(self.visible) {
             self.text("–");
         }
+
         if let Some(url) = open
             .url
             .filter(|url| !url.is_empty() && !url.starts_with('#'))
@@ -224,11 +231,14 @@ impl Writer {
             }));
             self.text(if is_bare { "" } else { ")" });
         }
+
         self.push(Token::Markup(open.end));
     }
 
     fn text(&mut self, text: &str) {
-        self.visible += usize::from(!terminal::is_blank(text));
+        if !terminal::is_blank(text) {
+            self.visible += 1;
+        }
         self.push(Token::Span(Span {
             text: terminal::block(&text.replace('\t', "    ")),
             ..Span::default()

@@ -37,7 +37,6 @@ struct Page<'a> {
     grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     figures: Vec<Figure>,
-
     description: Vec<Block>,
     fields: fields::Fields,
     /// Details on how to obtain the solution.
@@ -103,7 +102,8 @@ impl Page<'_> {
 
 pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let response = ui.show(reference)?;
-    let (data, language) = (&response.data, ui.language);
+    let data = &response.data;
+    let language = ui.language;
     let entry = &data.entry;
     let kicker = [
         Some(labels::kind(language, &entry.kind)),
@@ -126,15 +126,12 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 
     let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
     let is_grave = |link: &Link| {
-        ["/recall", "/withdraw"].iter().any(|end| {
-            link.href
-                .split('?')
-                .next()
-                .is_some_and(|path| path.ends_with(end))
-        })
+        let path = link.href.split('?').next().unwrap_or_default();
+        path.ends_with("/recall") || path.ends_with("/withdraw")
     };
     let (grave_actions, writing_actions) =
         actions::writing(ui, data).into_iter().partition(is_grave);
+
     Response::html(&Page {
         ui,
         data,
@@ -175,20 +172,22 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 }
 
 fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
-    let (data, entry) = (&response.data, &response.data.entry);
+    let data = &response.data;
+    let entry = &data.entry;
     let mut notices = Vec::new();
     let mut add = |level, text, link| notices.push(Notice { level, text, link });
-    let done = ui
-        .parameter("done")
-        .filter(|_| ui.can_edit() && entry.publisher.admission == Admission::Own);
-    if let Some(text) =
-        done.filter(|it| matches!(*it, "created" | "released" | "reported" | "published"))
+
+    if ui.can_edit()
+        && entry.publisher.admission == Admission::Own
+        && let Some(done @ ("created" | "released" | "reported" | "published")) =
+            ui.parameter("done")
     {
-        add("plain", ui.say(&format!("edit-done-{text}")), None);
+        add("plain", ui.say(&format!("edit-done-{done}")), None);
         if let Some(warning) = ui.no_peers_warning() {
             add("warn", warning, None);
         }
     }
+
     if entry.freshness == Freshness::Withdrawn {
         add("bad", ui.say("web-recalled"), None);
     }
@@ -198,6 +197,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     for text in age_warnings(ui.language, entry) {
         add("warn", capitalize(&text), None);
     }
+
     for warning in response.warnings.iter().take(3) {
         match (warning.slug.as_str(), &warning.place) {
             ("recalled", _) => {}
@@ -208,6 +208,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
             _ => add("warn", warning.text(ui.language), None),
         }
     }
+
     let mut news = ui.overview.news.iter();
     if let Some(item) =
         news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)
@@ -225,6 +226,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
             Some(Link::new(ui.say("web-changes"), ui.to("/new"))),
         );
     }
+
     if let Some(asset) = data
         .body
         .get("uses")
@@ -287,6 +289,7 @@ fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
             )],
         })
     });
+
     // Every county is quoted once before any county is quoted again.
     let (first, further) = data.findings();
     let first = first.into_iter().map(report);
@@ -299,23 +302,22 @@ fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
 /// Returns the contact details of the adopter most similar to our county. Falls back to those of
 /// the entry's publisher.
 fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
-    let closest = data.closest_adopter().filter(|_| ui.has_county());
-    let adopter = closest.and_then(|adopter| {
+    if ui.has_county()
+        && let Some(adopter) = data.closest_adopter()
+        && let Some(contact) = &adopter.contact
+    {
         let key = match adopter.distance {
             Some(_) => "web-step-closest",
             None => "web-step-adopter",
         };
-        Some(Detail::contact(
+        return Some(Detail::contact(
             ui.fill(key, &adopter.publisher.name),
-            adopter.contact.as_ref()?,
-        ))
-    });
-    adopter.or_else(|| {
-        Some(Detail::contact(
-            full_name(&data.entry.publisher),
-            data.contact.as_ref()?,
-        ))
-    })
+            contact,
+        ));
+    }
+
+    let contact = data.contact.as_ref()?;
+    Some(Detail::contact(full_name(&data.entry.publisher), contact))
 }
 
 fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {

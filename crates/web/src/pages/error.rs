@@ -45,27 +45,31 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
         _ if context("detail").starts_with("query_") => "query",
         _ => "address",
     };
+
     let mut text = ui.say(&format!("web-error-text-{case}"));
     if status(failure) == 410 {
         text = format!("{}. {text}", failure.message(ui.language));
     }
+
+    let suggestions = failure
+        .suggestions()
+        .iter()
+        .filter_map(|reference| {
+            let mut link = ui.entry_link(reference)?;
+            if case == "products" {
+                let entry = ui.show(reference).ok()?.data.entry;
+                let vendor = solution::vendor(ui.language, &entry);
+                link.text = join_nonempty([link.text, vendor], ", ");
+            }
+            Some(link)
+        })
+        .collect();
+
     Response::html(&Page {
         ui,
         title: ui.say(&format!("web-error-title-{case}")),
         text,
         words: ui.parameter("q").unwrap_or(context("words")),
-        suggestions: failure
-            .suggestions()
-            .iter()
-            .filter_map(|reference| {
-                let mut link = ui.entry_link(reference)?;
-                if case == "products" {
-                    let vendor =
-                        solution::vendor(ui.language, &ui.show(reference).ok()?.data.entry);
-                    link.text = join_nonempty([link.text, vendor], ", ");
-                }
-                Some(link)
-            })
-            .collect(),
+        suggestions,
     })
 }

@@ -41,14 +41,17 @@ impl<'a> FileList<'a> {
                     encode_segments(path)
                 ))
             };
-            let link = match ui.is_static() && !file_names::is_harmless(path) {
-                true => Link::new(line(&file.path), String::new()),
-                false => Link::new(line(&file.path), href("files")),
+            let download = if ui.is_static() && !file_names::is_harmless(path) {
+                String::new()
+            } else {
+                href("files")
             };
+            let link = Link::new(line(&file.path), download);
             let read = (TextFile::is_offered(path, file.size_bytes) && !ui.is_static())
                 .then(|| href("read"));
             (link.note(size(ui.language, file.size_bytes)), read)
         };
+
         Self {
             ui,
             files: files.iter().map(item).collect(),
@@ -56,7 +59,9 @@ impl<'a> FileList<'a> {
     }
 
     fn complete(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
-        let bytes = (files.iter()).fold(0, |sum: u64, file| sum.saturating_add(file.size_bytes));
+        let bytes = files
+            .iter()
+            .fold(0, |sum: u64, file| sum.saturating_add(file.size_bytes));
         Self::new(ui, reference, files).with_archive(reference, files.len() as u64, bytes)
     }
 
@@ -67,6 +72,7 @@ impl<'a> FileList<'a> {
         let mut listed = data.files.clone();
         listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
         let listed = &listed[..listed.len().min(limit)];
+
         // An exported site cannot take back the files of a recalled version.
         if ui.is_static() && data.entry.recalled {
             return Self::new(ui, reference, &[]);
@@ -76,12 +82,14 @@ impl<'a> FileList<'a> {
             list.files.push((elsewhere(ui, &data.entry), None));
             return list;
         }
+
         for ((link, _), file) in list.files.iter_mut().zip(listed) {
             if let Some(label) = file_label(ui, data, file.path.as_untrusted()) {
                 link.note = format!("{}, {}", link.text, link.note);
                 link.text = label;
             }
         }
+
         if listed.is_empty() || listed.len() < data.files.len() {
             let path = format!("/entries/{reference}/files");
             list.push("web-download-all", &path, String::new());
@@ -107,21 +115,18 @@ impl<'a> FileList<'a> {
 /// Returns a link to where the files are that this page does not offer.
 fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
     let page = ui.source.page_of(&entry.publisher.id);
-    let there = page
-        .as_ref()
-        .map(UntrustedText::as_untrusted)
-        .and_then(|page| {
-            let href = format!(
-                "{}/entries/{}#files",
-                page.trim_end_matches('/'),
-                encode_segments(&entry.reference)
-            );
-            Some(
-                Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href)
-                    .note(external_host(page)?),
-            )
-        });
-    there.unwrap_or_else(|| Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join")))
+    if let Some(page) = page.as_ref().map(UntrustedText::as_untrusted)
+        && let Some(host) = external_host(page)
+    {
+        let href = format!(
+            "{}/entries/{}#files",
+            page.trim_end_matches('/'),
+            encode_segments(&entry.reference)
+        );
+        return Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href).note(host);
+    }
+
+    Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join"))
 }
 
 pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {
@@ -132,6 +137,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         .take(2)
         .collect::<Vec<_>>()
         .join("/");
+
     let (status, case) = match &list {
         Ok(list) if list.files.is_empty() => (404, "none"),
         Ok(_) => (200, "list"),
@@ -148,6 +154,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
             }
         },
     };
+
     let entry = ui.entry_link(&reference);
     let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
     let page = Page {
@@ -155,7 +162,9 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         title: ui.fill(&format!("web-download-title-{case}"), name),
         text: ui.say(&format!("web-download-text-{case}")),
         entry,
-        files: (list.ok().filter(|list| !list.files.is_empty()))
+        files: list
+            .ok()
+            .filter(|list| !list.files.is_empty())
             .map(|list| FileList::complete(ui, &list.reference, &list.files)),
     };
     Ok(Response {

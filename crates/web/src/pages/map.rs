@@ -86,41 +86,26 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let drawn: Vec<_> = (1..)
         .zip(&view.places)
         .filter_map(|(number, place)| {
-            Some((
-                number,
-                place,
-                view.geometry.shape(place.publisher.ags.as_ref()?)?,
-            ))
+            let shape = view.geometry.shape(place.publisher.ags.as_ref()?)?;
+            Some((number, place, shape))
         })
         .collect();
     let marked: BTreeSet<_> = drawn.iter().map(|(.., shape)| shape.ags).collect();
     let roles: BTreeSet<_> = drawn.iter().map(|(_, place, _)| place.role).collect();
-    let is_numbered = |place: &MapItem| {
-        view.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
+
+    let zoom = if view.geometry.land.is_empty() {
+        let laender: BTreeSet<_> = marked.iter().map(|ags| &ags[..2]).collect();
+        laender
+            .into_iter()
+            .map(|land| Link::new(labels::land(land), ui.with_parameter("land", land)))
+            .collect()
+    } else {
+        vec![Link::new(
+            ui.say("web-map-germany"),
+            ui.with_parameter("land", ""),
+        )]
     };
-    // Distances are measured from the own county.
-    let count = 2 + usize::from(ui.has_county());
-    let columns = |cells: [Cell; 3]| cells.into_iter().take(count).collect();
-    let rows = (1..).zip(&view.places).map(|(number, place)| {
-        let [name, land, fact, distance] = place.texts(ui);
-        let name = if is_numbered(place) {
-            format!("{number}. {name}")
-        } else {
-            name
-        };
-        Row::new(
-            columns([
-                Cell::new(name)
-                    .link(ui.publisher_href(&place.publisher))
-                    .note(land),
-                Cell::new(fact),
-                Cell::new(distance),
-            ]),
-            place.publisher.admission == Admission::Own,
-        )
-    });
-    let [name, _, fact, distance] = view.headings(ui).map(Cell::new);
-    let laender: BTreeSet<_> = marked.iter().map(|ags| &ags[..2]).collect();
+
     Response::html(&Page {
         ui,
         view,
@@ -138,29 +123,43 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .collect(),
         numbers: drawn
             .iter()
-            .filter(|(_, place, _)| is_numbered(place))
+            .filter(|(_, place, _)| view.is_numbered(place))
             .map(|(number, _, shape)| (*number, *shape))
             .collect(),
         key: roles
             .into_iter()
             .map(|role| (role.name(), ui.say(&format!("web-map-{}", role.name()))))
             .collect(),
-        table: Table {
-            caption: ui.say_ours("web-map-caption", "web-counties"),
-            headings: columns([name, fact, distance.numeric()]),
-            rows: rows.collect(),
-        },
-        zoom: match view.geometry.land {
-            "" => laender
-                .into_iter()
-                .map(|land| Link::new(labels::land(land), ui.with_parameter("land", land)))
-                .collect(),
-            _ => vec![Link::new(
-                ui.say("web-map-germany"),
-                ui.with_parameter("land", ""),
-            )],
-        },
+        table: table(ui, view),
+        zoom,
     })
+}
+
+fn table(ui: &Ui<'_>, view: &View) -> Table {
+    // Distances are measured from the own county.
+    let count = if ui.has_county() { 3 } else { 2 };
+    let columns = |cells: [Cell; 3]| -> Vec<Cell> { cells.into_iter().take(count).collect() };
+
+    let rows = view.places.iter().enumerate().map(|(index, place)| {
+        let [name, land, fact, distance] = place.texts(ui);
+        let name = if view.is_numbered(place) {
+            format!("{}. {name}", index + 1)
+        } else {
+            name
+        };
+        let name = Cell::new(name)
+            .link(ui.publisher_href(&place.publisher))
+            .note(land);
+        let cells = columns([name, Cell::new(fact), Cell::new(distance)]);
+        Row::new(cells, place.publisher.admission == Admission::Own)
+    });
+
+    let [name, _, fact, distance] = view.headings(ui).map(Cell::new);
+    Table {
+        caption: ui.say_ours("web-map-caption", "web-counties"),
+        headings: columns([name, fact, distance.numeric()]),
+        rows: rows.collect(),
+    }
 }
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -168,10 +167,13 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let rows = view.places.iter().map(|place| {
         let [name, land, fact, _] = place.texts(ui).map(sheet::Cell::text);
         let fact = place.fact.parse().map_or(fact, sheet::Cell::Number);
-        let distance = (place.kilometres).map_or(sheet::Cell::Empty, sheet::Cell::Number);
+        let distance = place
+            .kilometres
+            .map_or(sheet::Cell::Empty, sheet::Cell::Number);
         let ags = sheet::Cell::text(place.publisher.ags.as_deref().unwrap_or_default());
         vec![name, ags, land, fact, distance]
     });
+
     let [name, land, fact, distance] = view.headings(ui);
     let distance = format!("{distance} (km)");
     let sheet = Sheet {
@@ -194,6 +196,7 @@ impl View {
             } else {
                 "publishers"
             });
+
         let tab = |key, value| {
             Link::new(
                 ui.say(key),
@@ -212,12 +215,14 @@ impl View {
             entry: None,
             places: Vec::new(),
         };
+
         match (show, ui.parameter("ref")) {
             ("publishers", _) => view.add_members(ui, None)?,
             ("topic", topic) => view.add_topic(ui, topic)?,
             ("adopters", Some(reference)) => view.add_adopters(ui, reference)?,
             _ => return Err(Failure::new(ErrorCode::Usage)),
         }
+
         if !land.is_empty() {
             view.title = format!("{}: {}", labels::land(&land), view.title);
             view.places
@@ -244,6 +249,7 @@ impl View {
             .into_iter()
             .map(|facet_value| (facet_value.value, facet_value.count))
             .collect();
+
         for member in ui.distinct_members() {
             let count = counts
                 .get(member.stable_slug())
@@ -274,6 +280,7 @@ impl View {
             return Ok(());
         };
         let selected = parse_facet_value("topic", selected)?;
+
         self.title = ui.fill(
             "web-map-topic",
             labels::term(&TOPIC, ui.language, &selected),
@@ -300,6 +307,7 @@ impl View {
             line(&entry_data.entry.title),
             ui.entry_href(&entry_data.entry.reference),
         ));
+
         if !entry_data.entry.is_product() {
             self.places.push(MapItem::new(
                 ui,
@@ -321,13 +329,18 @@ impl View {
                 adopters::stage(ui.language, adopter.stage, adopter.since),
             ));
         }
+
         if let Some(own) = &ui.overview.own
-            && (self.places.iter()).all(|place| place.publisher.id != own.id)
+            && self.places.iter().all(|place| place.publisher.id != own.id)
         {
             self.places
                 .push(MapItem::new(ui, own, Role::Own, ui.say("web-map-unused")));
         }
         Ok(())
+    }
+
+    fn is_numbered(&self, place: &MapItem) -> bool {
+        self.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
     }
 
     fn headings(&self, ui: &Ui<'_>) -> [String; 4] {
@@ -346,7 +359,11 @@ impl MapItem {
             publisher: publisher.clone(),
             role,
             fact,
-            kilometres: (ui.overview.own.as_ref()).and_then(|own| distance_km(own, publisher)),
+            kilometres: ui
+                .overview
+                .own
+                .as_ref()
+                .and_then(|own| distance_km(own, publisher)),
         }
     }
 

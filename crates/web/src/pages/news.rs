@@ -63,6 +63,7 @@ impl Message {
             title: title.clone(),
             ..item.clone()
         };
+
         Self {
             id: item.id.clone(),
             at: item.at,
@@ -86,9 +87,17 @@ impl Message {
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let (mut urgent, mut other) = (Vec::new(), Vec::new());
-    let mut items = Vec::from_iter(ui.overview.news.iter().take(MESSAGES_MAX).cloned());
+    let mut items: Vec<_> = ui
+        .overview
+        .news
+        .iter()
+        .take(MESSAGES_MAX)
+        .cloned()
+        .collect();
     ui.source.add_details(&mut items, ui.language)?;
+
+    let mut urgent = Vec::new();
+    let mut other = Vec::new();
     for item in &items {
         let mut message = Message::new(ui, item);
         if !item.what.needs_decision() {
@@ -103,6 +112,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         }
         urgent.push(message);
     }
+
     Response::html(&Page {
         ui,
         urgent,
@@ -126,7 +136,11 @@ pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
 
 /// Returns a link to the form with which we respond to `item`.
 fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
-    if item.what == InboxKind::Request && ui.can_edit() {
+    if !ui.can_edit() {
+        return None;
+    }
+
+    if item.what == InboxKind::Request {
         return Some(Link::new(
             ui.say("web-action-answer"),
             ui.href("/edit/answer", [("ref", item.reference.as_str())]),
@@ -134,18 +148,18 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
     }
     if let Some(successor) = &item.successor
         && item.next.ends_with(&successor.reference)
-        && ui.can_edit()
     {
         return Some(Link::new(
             ui.say("web-action-follow"),
             ui.href("/edit/use", [("ref", successor.reference.as_str())]),
         ));
     }
+
     let is_about_use = match item.what {
         InboxKind::Refused => false,
         what => what.needs_decision(),
     };
-    (is_about_use && ui.can_edit()).then(|| {
+    is_about_use.then(|| {
         let href = ui.href("/edit/use", [("ref", item.reference.as_str())]);
         Link::new(ui.say("web-action-update"), href)
     })
@@ -156,6 +170,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
         let line = (!ui.can_edit()).then(|| ui.fill(key, &item.reference));
         Detail::new(ui.say("web-news-command"), line)
     };
+
     match item.what {
         InboxKind::Recall | InboxKind::FilesChanged => {
             let contact = ui.show(&item.reference).ok()?.data.contact?;
@@ -168,12 +183,16 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
                 lang: ui.lang(),
             };
             let entry_data = ui.source.show(&request).ok()?.data;
+
             // The message already has the release notes and the date.
-            let changes = (entry_data.diff.iter().flatten())
-                .filter(|change| !change.field.starts_with("release"));
-            let changes = changes.filter_map(|change| {
-                difference::change_text(&entry_data.entry.kind, change, ui.language)
-            });
+            let changes = entry_data
+                .diff
+                .iter()
+                .flatten()
+                .filter(|change| !change.field.starts_with("release"))
+                .filter_map(|change| {
+                    difference::change_text(&entry_data.entry.kind, change, ui.language)
+                });
             Some(vec![
                 Detail::new(ui.say("web-changes"), changes),
                 command("web-command-update"),

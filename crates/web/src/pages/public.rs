@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use askama::Template;
 use kreisnetz_api::TasksRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Moment, SearchHit, SearchRequest};
+use kreisnetz_api::{Entry, Moment, SearchHit, SearchRequest};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{labels, solution};
@@ -90,46 +90,48 @@ pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
         limit: Some(INDEX_PAGE_HITS),
         ..search::request(ui)
     };
-    let (mut links, mut omitted) = (Vec::new(), 1);
-    while omitted > 0 && request.offset < INDEX_HITS_MAX {
+    let mut links = Vec::new();
+    let omitted = loop {
         let results = ui.source.search(&request)?.data;
-        links.extend(results.items.iter().map(|SearchHit { entry, .. }| {
-            let origin = solution::origin(ui.language, entry);
-            let summary = entry
-                .summary
-                .as_ref()
-                .map_or_else(|| labels::tasks(ui.language, entry), line);
-            Link::new(line(&entry.title), ui.entry_href(&entry.reference)).note(join_nonempty(
-                [labels::kind(ui.language, &entry.kind), origin, summary],
-                " · ",
-            ))
-        }));
+        links.extend(results.items.iter().map(|hit| index_link(ui, &hit.entry)));
         request.offset += INDEX_PAGE_HITS;
-        omitted = results.total.saturating_sub(request.offset);
+        let remaining = results.total.saturating_sub(request.offset);
+        if remaining == 0 || request.offset >= INDEX_HITS_MAX {
+            break remaining;
+        }
+    };
+
+    for item in &ui.source.tasks(&TasksRequest::default())?.data.items {
+        links.push(task::link(ui, item).note(ui.say("heading-task")));
     }
-    let tasks = ui.source.tasks(&TasksRequest::default())?.data.items;
-    links.extend(
-        tasks
-            .iter()
-            .map(|it| task::link(ui, it).note(ui.say("heading-task"))),
-    );
     links.sort_by_cached_key(|link| slugify(&link.text));
+
     let mut letters = BTreeMap::<_, Vec<_>>::new();
     for link in links {
         let first = slugify(&link.text)
             .chars()
             .next()
             .filter(char::is_ascii_alphabetic);
-        letters
-            .entry(first.unwrap_or('0').to_ascii_uppercase())
-            .or_default()
-            .push(link);
+        let letter = first.unwrap_or('0').to_ascii_uppercase();
+        letters.entry(letter).or_default().push(link);
     }
+
     Response::html(&Index {
         ui,
         letters,
         omitted,
     })
+}
+
+fn index_link(ui: &Ui<'_>, entry: &Entry) -> Link {
+    let kind = labels::kind(ui.language, &entry.kind);
+    let origin = solution::origin(ui.language, entry);
+    let summary = entry
+        .summary
+        .as_ref()
+        .map_or_else(|| labels::tasks(ui.language, entry), line);
+    let note = join_nonempty([kind, origin, summary], " · ");
+    Link::new(line(&entry.title), ui.entry_href(&entry.reference)).note(note)
 }
 
 pub(crate) fn invitation(source: &dyn PublicSource) -> Result<Response, Failure> {
@@ -148,6 +150,7 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
     };
     let hits = ui.source.search(&request)?.data.items;
     let newest = hits.iter().map(|hit| hit.entry.updated).max();
+
     let id = match ui.public().and_then(|public| public.operator.as_ref()) {
         // An exported site does not know its URL.
         Some(operator) if ui.is_static() => {
@@ -155,6 +158,7 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
         }
         _ => format!("{}{}", ui.origin(), ui.same_at(&ui.path)),
     };
+
     let tasks = task.map(|id| labels::task(ui.language, id));
     let feed = Feed {
         ui,
@@ -173,7 +177,8 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
 
 /// Renders `robots.txt`, which keeps crawlers away from the endless filter combinations.
 pub(crate) fn robots(ui: &Ui<'_>) -> Response {
-    let (base, sitemap) = (&ui.settings.base_path, ui.url("/sitemap.xml"));
+    let base = &ui.settings.base_path;
+    let sitemap = ui.url("/sitemap.xml");
     let rules = [
         "/entries?",
         "/entries.",
@@ -210,6 +215,7 @@ pub(crate) fn sitemap(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response
         let paths = slugs.map(|slug| format!("/sitemap.xml?publisher={}", encode_segments(slug)));
         (("sitemapindex", "sitemap"), paths.collect())
     };
+
     let urls = paths.iter().take(SITEMAP_URLS_MAX).map(|path| ui.url(path));
     let sitemap = Sitemap {
         elements,

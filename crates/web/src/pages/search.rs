@@ -54,12 +54,13 @@ struct Page<'a> {
 
 impl Page<'_> {
     fn no_hits_key(&self) -> &'static str {
-        match self
+        let has_solutions = self
             .task
-            .is_some_and(|it| !it.used.is_empty() || it.offered().next().is_some())
-        {
-            true => "web-nothing-else",
-            false => "web-nothing",
+            .is_some_and(|task| !task.used.is_empty() || task.offered().next().is_some());
+        if has_solutions {
+            "web-nothing-else"
+        } else {
+            "web-nothing"
         }
     }
 }
@@ -67,45 +68,50 @@ impl Page<'_> {
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let request = request(ui);
     let response = ui.source.search(&request)?;
-    let (data, words) = (&response.data, request.q.as_str());
+    let data = &response.data;
+    let words = request.q.as_str();
+
     let mut notes: Vec<_> = response
         .warnings
         .iter()
         .map(|warning| warning.text(ui.language))
         .collect();
     if !data.corrections.is_empty() {
+        let corrections = data.corrections.iter().map(|word| word.as_untrusted());
         notes.push(ui.fill(
             "web-search-corrected",
-            quoted_words(
-                ui.language,
-                data.corrections.iter().map(|it| it.as_untrusted()),
-            ),
+            quoted_words(ui.language, corrections),
         ));
     }
-    let orders = ["relevance", "adopters", "similar", "fresh"].into_iter();
-    let orders = orders.filter(|order| *order != "similar" || ui.has_county());
-    let orders = orders.map(|order| {
-        Link::new(
-            ui.say(&format!("web-order-{order}")),
-            ui.with_parameter("sort", order),
-        )
-        .current(ui.parameter("sort").unwrap_or("relevance") == order)
-    });
-    let above = data
-        .task
-        .iter()
-        .flat_map(|it| it.used.iter().take(TASK_SOLUTIONS_MAX));
+
     let mut related = data.related.clone();
-    related.retain(|hit| {
-        above
-            .clone()
-            .all(|it| it.entry.reference != hit.entry.reference)
-    });
-    let (count, chosen) = (ui.fill("web-hits", data.total), facets::active_filters(ui));
-    let title = [count.clone(), words.to_owned()]
-        .into_iter()
-        .chain(chosen.iter().map(|filter| filter.text.clone()))
-        .chain((page_number(ui) > 1).then(|| ui.fill("web-page-number", page_number(ui))));
+    if let Some(task) = &data.task {
+        // These are already shown with the task.
+        for solution in task.used.iter().take(TASK_SOLUTIONS_MAX) {
+            related.retain(|hit| hit.entry.reference != solution.entry.reference);
+        }
+    }
+
+    let count = ui.fill("web-hits", data.total);
+    let chosen = facets::active_filters(ui);
+    let mut title = vec![count.clone(), words.to_owned()];
+    title.extend(chosen.iter().map(|filter| filter.text.clone()));
+    if page_number(ui) > 1 {
+        title.push(ui.fill("web-page-number", page_number(ui)));
+    }
+
+    let table_label = if data.total > TABLE_ROWS_MAX {
+        ui.fill("web-table-first", TABLE_ROWS_MAX)
+    } else {
+        ui.say("web-table")
+    };
+    let request_href = if ui.can_edit() {
+        let task = data.task.as_ref().map_or("", |task| &task.id);
+        ui.href("/edit/new/request", [("title", words), ("task", task)])
+    } else {
+        ui.to("/contribute")
+    };
+
     Response::html(&Page {
         ui,
         words,
@@ -114,32 +120,28 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         notes,
         places: place_shortcuts(ui, words),
         tabs: tabs(ui, &request, data)?,
-        orders: orders.collect(),
+        orders: orders(ui),
         chosen,
         hits: Teaser::list(ui, &data.items),
         more: pagination_links(ui, data),
-        table: Link::new(
-            if data.total > TABLE_ROWS_MAX {
-                ui.fill("web-table-first", TABLE_ROWS_MAX)
-            } else {
-                ui.say("web-table")
-            },
-            ui.same_at("/entries.xlsx"),
-        ),
+        table: Link::new(table_label, ui.same_at("/entries.xlsx")),
         facets: facets::groups(ui, data),
         task: data.task.as_ref(),
         related: Teaser::list(ui, &related),
-        request_href: match ui.can_edit() {
-            true => ui.href(
-                "/edit/new/request",
-                [
-                    ("title", words),
-                    ("task", data.task.as_ref().map_or("", |it| &it.id)),
-                ],
-            ),
-            false => ui.to("/contribute"),
-        },
+        request_href,
     })
+}
+
+fn orders(ui: &Ui<'_>) -> Vec<Link> {
+    let current = ui.parameter("sort").unwrap_or("relevance");
+    ["relevance", "adopters", "similar", "fresh"]
+        .into_iter()
+        .filter(|order| *order != "similar" || ui.has_county())
+        .map(|order| {
+            let label = ui.say(&format!("web-order-{order}"));
+            Link::new(label, ui.with_parameter("sort", order)).current(order == current)
+        })
+        .collect()
 }
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -166,7 +168,6 @@ pub(crate) fn request(ui: &Ui<'_>) -> SearchRequest {
         q: ui.parameter("q").unwrap_or_default().to_owned(),
         all: ui.parameter("all").is_some(),
         sort: ui.parameter("sort").map(str::to_owned),
-
         offset: (page_number(ui) - 1) * PAGE_SIZE,
         ..ui.search_request(PAGE_SIZE)
     };
@@ -181,13 +182,15 @@ fn page_number(ui: &Ui<'_>) -> u64 {
 }
 
 fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
-    let (chosen, listed) = (ui.parameter("kind"), ui.search_request(0).kind);
+    let chosen = ui.parameter("kind");
+    let listed = ui.search_request(0).kind;
     let solution_kinds = facets::solution_kinds();
     let kinds = data.facets.get("kind").into_iter().flatten();
     let others: Vec<_> = kinds
         .filter(|kind| listed.contains(&kind.value) && !solution_kinds.contains(&kind.value))
         .collect();
     let others_total: u64 = others.iter().map(|kind| kind.count).sum();
+
     let solutions = if chosen.is_none() {
         data.total.saturating_sub(others_total)
     } else if request.kind == solution_kinds {
@@ -201,13 +204,16 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
         };
         ui.source.search(&request)?.data.total
     };
+
     let tab = |label: String, kind: &str, count: u64| {
         Link::new(label, ui.with_parameter("kind", kind))
             .note(ui.number(count))
             .current(chosen.unwrap_or_default() == kind)
     };
     let mut tabs = vec![tab(ui.say("web-everything"), "", solutions + others_total)];
-    tabs.extend((solutions > 0).then(|| tab(ui.say("web-solutions"), SOLUTIONS, solutions)));
+    if solutions > 0 {
+        tabs.push(tab(ui.say("web-solutions"), SOLUTIONS, solutions));
+    }
     tabs.extend(others.into_iter().map(|kind| {
         let label = schema::by_name(&kind.value).map_or_else(
             || ui.say("web-kinds-other"),
@@ -219,22 +225,24 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
 }
 
 fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
-    let (page, last) = (
-        page_number(ui),
-        data.total.div_ceil(PAGE_SIZE).min(PAGES_MAX),
-    );
+    let page = page_number(ui);
+    let last = data.total.div_ceil(PAGE_SIZE).min(PAGES_MAX);
     let to = |key, page: u64| Link::new(ui.say(key), ui.with_parameter("page", &page.to_string()));
-    let links = [
-        (page > 1).then(|| to("web-previous", last.min(page - 1))),
-        (page < last).then(|| to("web-next", page + 1)),
-        (data.hidden_expired > 0).then(|| {
-            Link::new(
-                ui.fill("web-search-expired", data.hidden_expired),
-                ui.with_parameter("all", "yes"),
-            )
-        }),
-    ];
-    links.into_iter().flatten().collect()
+
+    let mut links = Vec::new();
+    if page > 1 {
+        links.push(to("web-previous", last.min(page - 1)));
+    }
+    if page < last {
+        links.push(to("web-next", page + 1));
+    }
+    if data.hidden_expired > 0 {
+        links.push(Link::new(
+            ui.fill("web-search-expired", data.hidden_expired),
+            ui.with_parameter("all", "yes"),
+        ));
+    }
+    links
 }
 
 fn place_shortcuts(ui: &Ui<'_>, words: &str) -> Vec<Link> {
@@ -242,6 +250,7 @@ fn place_shortcuts(ui: &Ui<'_>, words: &str) -> Vec<Link> {
     if words.is_empty() {
         return links;
     }
+
     if let Some(member) = county::find(words)
         .ok()
         .and_then(|county| ui.member(county.slug()))

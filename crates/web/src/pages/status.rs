@@ -29,6 +29,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         .filter(|check| check.level != Level::Ok)
         .map(|check| ui.say(&format!("web-health-{}", check.id)))
         .collect();
+
     let reconciled = status.replica.reconciled_at.map_or_else(
         || ui.say("web-status-never"),
         |at| ago(ui.language, at, ui.now),
@@ -39,11 +40,13 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         (ui.number(ui.overview.entries), "web-entries"),
         (reconciled, "web-status-compared"),
     ];
+
     let alarm = match (status.keys.moved, status.keys.foreign_heads.count) {
         (true, _) => Some(ui.say("web-status-moved")),
         (false, 1..) => Some(ui.say("web-status-foreign")),
         (false, 0) => None,
     };
+
     Response::html(&Page {
         ui,
         verdict: ui.fill("web-status-verdict", failed.len()),

@@ -13,17 +13,22 @@ use crate::ui::Ui;
 pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link> {
     let entry = &data.entry;
     let this = ("ref", entry.reference.as_str());
-    let paper = (entry.is_offered() && !ui.is_public())
-        .then(|| Link::new(ui.say("web-paper"), ui.href("/paper", [this])));
-    let files = has_files.then(|| Link::new(ui.say("web-action-files"), "#files".to_owned()));
+    let mut links = Vec::new();
+    if entry.is_offered() && !ui.is_public() {
+        links.push(Link::new(ui.say("web-paper"), ui.href("/paper", [this])));
+    }
+    if has_files {
+        links.push(Link::new(ui.say("web-action-files"), "#files".to_owned()));
+    }
+
     let is_comparable =
         entry.is_adoptable() && entry.freshness != Freshness::Withdrawn && !ui.is_static();
-    let compare = is_comparable.then(|| {
+    if is_comparable {
         let task = entry.tasks.first().map_or("", String::as_str);
         let href = ui.href("/entries", [this, ("kind", SOLUTIONS), ("task", task)]);
-        Link::new(ui.say("web-action-compare"), href)
-    });
-    [paper, files, compare].into_iter().flatten().collect()
+        links.push(Link::new(ui.say("web-action-compare"), href));
+    }
+    links
 }
 
 /// Returns the buttons that open an editing form, the most likely one first.
@@ -69,34 +74,41 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     if !ui.can_edit() || entry.freshness == Freshness::Withdrawn {
         return Vec::new();
     }
+
     let is_use = entry.kind == "adoption";
-    let is_recalled = (data.recalls.iter())
+    let is_recalled = data
+        .recalls
+        .iter()
         .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
     let is_ours = entry.mirror.is_none();
     let can_confirm = is_ours && !is_use || entry.stage == Some(Stage::Operation);
     // A recall of earlier versions must not prevent one of the current version.
     let can_recall = schema.adoptable && is_ours && !entry.recalled;
-    let actions = [
-        ("web-action-update", "", is_use),
-        ("web-action-change", "", !is_use),
-        (
-            "web-action-release",
-            "/release",
-            entry.kind == "asset" && is_ours,
-        ),
-        ("web-action-confirm", "/confirm", can_confirm),
-        ("web-action-recall", "/recall", can_recall),
-        (
-            "web-action-all-clear",
-            "/all-clear",
-            schema.adoptable && is_recalled,
-        ),
-        ("web-action-withdraw", "/withdraw", !schema.singleton),
-    ];
+
     let base = format!("/edit/entries/{}", encode_segments(slug));
-    actions
-        .into_iter()
-        .filter(|(.., applies)| *applies)
-        .map(|(key, path, _)| Link::new(ui.say(key), ui.to(&format!("{base}{path}"))))
-        .collect()
+    let mut links = Vec::new();
+    let mut add = |key: &str, path: &str| {
+        links.push(Link::new(ui.say(key), ui.to(&format!("{base}{path}"))));
+    };
+    if is_use {
+        add("web-action-update", "");
+    } else {
+        add("web-action-change", "");
+    }
+    if entry.kind == "asset" && is_ours {
+        add("web-action-release", "/release");
+    }
+    if can_confirm {
+        add("web-action-confirm", "/confirm");
+    }
+    if can_recall {
+        add("web-action-recall", "/recall");
+    }
+    if schema.adoptable && is_recalled {
+        add("web-action-all-clear", "/all-clear");
+    }
+    if !schema.singleton {
+        add("web-action-withdraw", "/withdraw");
+    }
+    links
 }

@@ -26,14 +26,17 @@ pub(super) struct Fields {
 
 impl Fields {
     pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
-        let (entry, language) = (&data.entry, ui.language);
+        let entry = &data.entry;
+        let language = ui.language;
         let mut body = fields::body(data);
         let [features, requirements] = ["features", "requirements"].map(|name| {
-            (entry.kind == "asset")
-                .then(|| body.remove(name))
-                .flatten()
-                .unwrap_or_default()
+            if entry.kind == "asset" {
+                body.remove(name).unwrap_or_default()
+            } else {
+                Value::Null
+            }
         });
+
         let own = fields::all(language, &entry.kind, &body);
         let (sidebar_facts, mut main_facts) = if entry.is_adoptable() {
             (own, Vec::new())
@@ -45,6 +48,7 @@ impl Fields {
             data,
             super::LISTED_MAX,
         ));
+
         let mut lookups = 0..LOOKUPS_MAX;
         let mut aside = details(ui, &sidebar_facts, &mut lookups);
         let licence = fields::field_fact(language, &entry.kind, "licence", &Value::Null)
@@ -56,11 +60,10 @@ impl Fields {
             let unstated = ui.say("web-licence-unstated");
             aside.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
         }
-        aside.extend(
-            data.contact
-                .iter()
-                .map(|contact| Detail::contact(ui.say("heading-contact"), contact)),
-        );
+        if let Some(contact) = &data.contact {
+            aside.push(Detail::contact(ui.say("heading-contact"), contact));
+        }
+
         let features = features
             .as_array()
             .into_iter()
@@ -87,16 +90,23 @@ fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detai
         if external_host(word).is_some() {
             return Some(Span::link(word, word.to_owned()));
         }
-        word.contains('/').then(|| lookups.next())??;
+        if !word.contains('/') {
+            return None;
+        }
+        lookups.next()?;
         let link = ui.entry_link(word)?;
         Some(Span::link(&link.text, link.href))
     };
+
     let mut linked = |fact: &Fact| {
         let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
         let target = see.map(|see| link_to(see).unwrap_or_else(|| Span::plain(see)));
         // If the text already has the title, link it there instead of repeating it.
-        let around = (target.as_ref()).and_then(|link| fact.text.split_once(&link.text));
+        let around = target
+            .as_ref()
+            .and_then(|link| fact.text.split_once(&link.text));
         let (before, after) = around.unwrap_or((&fact.text, ""));
+
         let mut words = |text: &str| -> Vec<Span> {
             let tokens = text.split_inclusive([' ', '(']).flat_map(|token| {
                 let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
@@ -106,11 +116,14 @@ fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detai
             tokens.collect()
         };
         let mut spans = words(before);
-        spans.extend((target.is_some() && around.is_none()).then(|| Span::plain(" → ")));
+        if target.is_some() && around.is_none() {
+            spans.push(Span::plain(" → "));
+        }
         spans.extend(target);
         spans.extend(words(after));
         spans
     };
+
     let groups = facts.chunk_by(|a, b| a.name == b.name);
     groups
         .map(|group| Detail {

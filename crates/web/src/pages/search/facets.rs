@@ -79,44 +79,53 @@ pub(super) fn active_filters(ui: &Ui<'_>) -> Vec<Link> {
 
 /// Returns the filter links to offer, grouped by facet.
 pub(super) fn groups(ui: &Ui<'_>, data: &SearchData) -> Vec<Group> {
-    let values = |facet| data.facets.get(facet).into_iter().flatten();
-    let unfiltered = FACETS
-        .into_iter()
-        .filter(|(parameter, _)| ui.parameter(parameter).is_none());
-    let kind = (ui.parameter("kind") == Some(SOLUTIONS)).then_some(("kind", "kind"));
-    kind.into_iter()
-        .chain(unfiltered)
-        .filter_map(|(parameter, facet)| {
-            let mut offered: Vec<&FacetValue> = values(facet).collect();
-            if parameter == "kind" {
-                let kinds = solution_kinds();
-                offered.retain(|kind| kinds.contains(&kind.value) || kind.value == PRODUCTS);
-            } else if parameter == PROVEN_PARAMETER {
-                offered
-                    .retain(|facet_value| ["1", "3", "10"].contains(&facet_value.value.as_str()));
-            }
-            let mut links = offered
-                .into_iter()
-                .filter(|facet_value| facet_value.count < data.total)
-                .map(|facet_value| {
-                    let link = Link::new(
-                        label(ui, facet, &facet_value.value),
-                        ui.with_parameter(parameter, &facet_value.value),
-                    );
-                    match parameter {
-                        // One hit can stand for several kinds, so these counts would not add up.
-                        "kind" => link,
-                        _ => link.note(ui.number(facet_value.count)),
-                    }
-                });
-            let first: Vec<_> = links.by_ref().take(VALUES_SHOWN).collect();
-            (data.total >= HITS_MIN && !first.is_empty()).then(|| Group {
-                name: ui.say(&format!("web-facet-{parameter}")),
-                first,
-                rest: links.collect(),
-            })
-        })
-        .collect()
+    if data.total < HITS_MIN {
+        return Vec::new();
+    }
+
+    let mut groups = Vec::new();
+    if ui.parameter("kind") == Some(SOLUTIONS) {
+        groups.extend(group(ui, data, "kind", "kind"));
+    }
+    for (parameter, facet) in FACETS {
+        if ui.parameter(parameter).is_none() {
+            groups.extend(group(ui, data, parameter, facet));
+        }
+    }
+    groups
+}
+
+/// Returns the links for one facet, or `None` if none of its values would narrow the search.
+fn group(ui: &Ui<'_>, data: &SearchData, parameter: &str, facet: &str) -> Option<Group> {
+    let mut offered: Vec<&FacetValue> = data.facets.get(facet)?.iter().collect();
+    offered.retain(|facet_value| facet_value.count < data.total);
+    if parameter == "kind" {
+        let kinds = solution_kinds();
+        offered.retain(|kind| kinds.contains(&kind.value) || kind.value == PRODUCTS);
+    } else if parameter == PROVEN_PARAMETER {
+        offered.retain(|facet_value| ["1", "3", "10"].contains(&facet_value.value.as_str()));
+    }
+    if offered.is_empty() {
+        return None;
+    }
+
+    let mut links = offered.into_iter().map(|facet_value| {
+        let link = Link::new(
+            label(ui, facet, &facet_value.value),
+            ui.with_parameter(parameter, &facet_value.value),
+        );
+        match parameter {
+            // One hit can stand for several kinds, so these counts would not add up.
+            "kind" => link,
+            _ => link.note(ui.number(facet_value.count)),
+        }
+    });
+    let first = links.by_ref().take(VALUES_SHOWN).collect();
+    Some(Group {
+        name: ui.say(&format!("web-facet-{parameter}")),
+        first,
+        rest: links.collect(),
+    })
 }
 
 fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
@@ -125,7 +134,6 @@ fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
         ("kind", SOLUTIONS) => Some(ui.say("web-solutions")),
         ("kind", PRODUCTS) => Some(ui.say("web-products")),
         ("kind", "asset") => Some(ui.say("web-kind-asset")),
-
         (MIN_ADOPTERS, _) => value
             .parse::<u64>()
             .ok()
