@@ -107,12 +107,14 @@ async fn serve(
     notifier: Notifier,
     starting: StartupGuard,
 ) -> Result<(), Failure> {
-    let (home, stop) = (&startup.home, startup.stop.clone());
+    let home = &startup.home;
+    let stop = startup.stop.clone();
     mark_service(home);
     let reload = match &host {
         Host::Process => signals::spawn(&stop)?,
         Host::Thread { reload, .. } => Arc::clone(reload),
     };
+
     let Some(opened) = open_after_readers(home, &stop, || startup.open_storage())? else {
         return Ok(());
     };
@@ -124,6 +126,7 @@ async fn serve(
     spawn_service_tasks(&node, started.addresses, &log, &notifier);
     drop(starting);
     notifier.ready();
+
     // A reload notifies systemd too, so it must not come before `ready`.
     let reloader = settings::Reloader {
         node: node.clone(),
@@ -146,16 +149,16 @@ async fn serve(
 /// Spawns the tasks of every node, including an [`Embedded`] one.
 fn spawn_common_tasks(node: &Node, parts: Tasks) {
     let tasks = &node.supervisor;
-    let (storage, book, net) = (
-        || node.storage.clone(),
-        || node.book.clone(),
-        || node.net.clone(),
-    );
+    let storage = || node.storage.clone();
+    let book = || node.book.clone();
+    let net = || node.net.clone();
     // The charter that the driver starts with. Read it before a task can replace it.
     let charter = Arc::clone(&node.store_view.membership().charter);
+
     tasks.spawn_critical("network", run_network(parts.driver, node.clone()));
     tasks.spawn_critical("storing", storing::run(parts.store_jobs, storage()));
     tasks.spawn_critical("announcing", parts.announcing);
+
     let handle = storage();
     tasks.spawn_until_stop("storage", async move { handle.stopped().await });
     tasks.spawn_until_stop("silence", forward_silent_peers(book(), net(), node.clock));
@@ -167,6 +170,7 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
     if let Some(isolation) = parts.isolation {
         tasks.spawn_until_stop("isolation", isolation.run());
     }
+
     tasks.spawn_restartable(Component::Admission, node, admission::run);
     tasks.spawn_restartable(Component::Addresses, node, move |node, stop| {
         forward_changes(
@@ -176,6 +180,7 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
             stop,
         )
     });
+
     parts.listeners.serve(node);
 }
 
@@ -186,7 +191,9 @@ fn spawn_service_tasks(
     log: &LogControl,
     notifier: &Notifier,
 ) {
-    let (tasks, is_steward) = (&node.supervisor, node.is_steward());
+    let tasks = &node.supervisor;
+    let is_steward = node.is_steward();
+
     tasks.spawn_restartable(Component::Files, &node.assets, move |assets, stop| {
         assets::run(assets, is_steward, stop)
     });
@@ -197,6 +204,7 @@ fn spawn_service_tasks(
     tasks.spawn_restartable(Component::Log, &log.limiter, LogLimiter::run);
     tasks.spawn_restartable(Component::Storage, node, disk::watch_storage);
     tasks.spawn_restartable(Component::Disk, node, disk::watch_space);
+
     if node.home.is_reader() {
         tasks.spawn_until_stop("sync", node.clone().keep_synced());
     } else {
@@ -207,6 +215,7 @@ fn spawn_service_tasks(
             advertise::run(node, addresses.clone(), stop)
         });
     }
+
     if let Some(limit) = notifier.watchdog() {
         let probes = watchdog::probes(node);
         tasks.spawn_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
@@ -248,7 +257,10 @@ async fn shut_down(node: Node, storage_thread: StorageThread) -> Result<(), Fail
         Ok(Ok(result)) => result?,
         _ => return Err(Failure::internal("the storage thread failed")),
     }
-    failure.map_or(Ok(()), Err)?;
+    if let Some(failure) = failure {
+        return Err(failure);
+    }
+
     tracing::info!(event = "stopped", "the node has stopped");
     Ok(())
 }

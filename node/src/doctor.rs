@@ -17,14 +17,13 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Check, ReachData};
+use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::{Home, charter_file, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, Timestamp};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::outbound;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
-
-use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{Home, charter_file, peer_id, read_key};
 
 const PORT_HTTPS: u16 = 443;
 
@@ -59,23 +58,21 @@ impl Target {
         if Path::new(text).is_file() {
             let charter = charter_file::read(Path::new(text))?;
             let trustees = charter.trustees.iter();
-            return Ok(parse_contacts(trustees.flat_map(|it| &it.addresses)));
+            return Ok(parse_contacts(
+                trustees.flat_map(|trustee| &trustee.addresses),
+            ));
         }
+
         let address = if text.starts_with('/') {
             Some(text.to_owned())
         } else if let Ok(socket) = text.parse::<SocketAddr>() {
-            let (ip, port) = (Multiaddr::from(socket.ip()), socket.port());
+            let ip = Multiaddr::from(socket.ip());
+            let port = socket.port();
             Some(format!("{ip}/tcp/{port}"))
         } else {
-            let host = text.strip_prefix("https://").unwrap_or(text);
-            let host = host.split('/').next().unwrap_or_default();
-            let (name, port) = match host.split_once(':') {
-                Some((name, port)) => (name, port.parse().ok()),
-                None => (host, Some(PORT_HTTPS)),
-            };
-            port.filter(|_| name.contains('.'))
-                .map(|port| format!("/dns/{name}/tcp/{port}/https"))
+            https_address(text)
         };
+
         let target = address.as_deref().and_then(Self::parse);
         target.map(|target| vec![target]).ok_or_else(|| {
             Failure::new(ErrorCode::Usage)
@@ -94,12 +91,27 @@ impl Target {
             let trustees = charter.trustees.iter();
             addresses.extend(trustees.flat_map(|trustee| trustee.addresses.clone()));
         }
+
         let own = read_key(&home.transport_key(), KeyRole::Transport);
         let own = own.ok().map(|key| peer_id(&key));
         let mut targets = parse_contacts(&addresses);
         targets.retain(|target| target.peer.map(|peer| peer.to_string()) != own);
         Ok(targets)
     }
+}
+
+/// Converts a host name or an HTTPS URL to the text of a multiaddress.
+fn https_address(text: &str) -> Option<String> {
+    let host = text.strip_prefix("https://").unwrap_or(text);
+    let host = host.split('/').next().unwrap_or_default();
+    let (name, port) = match host.split_once(':') {
+        Some((name, port)) => (name, port.parse().ok()?),
+        None => (host, PORT_HTTPS),
+    };
+    if !name.contains('.') {
+        return None;
+    }
+    Some(format!("/dns/{name}/tcp/{port}/https"))
 }
 
 /// Parses addresses that end in a peer id, and skips invalid ones.
@@ -140,6 +152,7 @@ pub async fn diagnose(
     let external: Vec<Target> = external
         .filter_map(|address| Target::parse(address))
         .collect();
+
     let (findings, own) = tokio::join!(
         trials::run(&distinct, rules),
         trials::probe_own_servers(&external, outbound::proxy(loaded)?)
@@ -148,6 +161,7 @@ pub async fn diagnose(
         own: own.map_err(Failure::internal)?,
         ..findings.map_err(Failure::internal)?
     };
+
     let is_uninitialised = !Home::new(loaded.home()).is_initialised();
     Ok(verdicts::checks(&findings, is_uninitialised, now, language))
 }

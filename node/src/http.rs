@@ -71,10 +71,9 @@ pub(crate) async fn serve(
     http.timer(TokioTimer::new())
         .header_read_timeout(HEADER_TIMEOUT)
         .max_buf_size(HEADER_BYTES_MAX);
-    let (graceful, permits) = (
-        GracefulShutdown::new(),
-        Arc::new(Semaphore::new(connections)),
-    );
+    let graceful = GracefulShutdown::new();
+    let permits = Arc::new(Semaphore::new(connections));
+
     loop {
         let accepted = async {
             let permit = Arc::clone(&permits).acquire_owned().await;
@@ -84,13 +83,16 @@ pub(crate) async fn serve(
             () = stop.cancelled() => break,
             accepted = accepted => accepted,
         };
+
         let mut stream = TimeoutStream::new(stream);
         stream.set_write_timeout(Some(WRITE_TIMEOUT));
-        let (peer, routes): (Peer, _) = (address.into(), TowerToHyperService::new(router.clone()));
+        let peer: Peer = address.into();
+        let routes = TowerToHyperService::new(router.clone());
         let service = service_fn(move |mut request: hyper::Request<Incoming>| {
             request.extensions_mut().insert(peer);
             routes.call(request)
         });
+
         let connection =
             graceful.watch(http.serve_connection(TokioIo::new(Box::pin(stream)), service));
         tokio::spawn(async move {
@@ -100,19 +102,21 @@ pub(crate) async fn serve(
             }
         });
     }
+
     graceful.shutdown().await;
 }
 
 /// Keeps `permit` alive until the response body is fully sent or dropped.
 pub(crate) fn with_permit(mut response: Response, permit: impl Send + 'static) -> Response {
-    if let (Some(length), false) = (
-        response.body().size_hint().exact(),
-        response.headers().contains_key(header::CONTENT_LENGTH),
-    ) {
+    // The wrapped body no longer knows its length.
+    if let Some(length) = response.body().size_hint().exact()
+        && !response.headers().contains_key(header::CONTENT_LENGTH)
+    {
         response
             .headers_mut()
             .insert(header::CONTENT_LENGTH, HeaderValue::from(length));
     }
+
     response.map(|body| {
         Body::new(body.map_frame(move |frame| {
             let _held = &permit;

@@ -60,18 +60,23 @@ const HITS_MAX: u64 = 200;
 
 /// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
 pub(crate) async fn run(node: Node, stop: CancellationToken) {
-    let (settings, store_view, net) = (&node.settings, &node.store_view, &node.net);
-    let (mut changes, mut reloads) = (store_view.changes(), settings.subscribe());
-    let (started, mut mailer) = (Instant::now(), None);
+    let net = &node.net;
+    let mut changes = node.store_view.changes();
+    let mut reloads = node.settings.subscribe();
+    let started = Instant::now();
+    let mut mailer = None;
+
     while !stop.is_cancelled() {
         let current = Arc::clone(&reloads.borrow_and_update());
-        let (home, config) = (Home::new(current.loaded.home()), &current.loaded.config);
+        let home = Home::new(current.loaded.home());
+        let config = &current.loaded.config;
         if config.mail.relay.is_empty() {
             mailer = None;
             node.mail_problem.send_replace(None);
             stop.run_until_cancelled(reloads.changed()).await;
             continue;
         }
+
         let mailer = mailer.get_or_insert_with(|| Mailer::open(&home, config, node.now()));
         let is_synced =
             started.elapsed() >= SYNC_TIMEOUT || net.caught_up().now_or_never().is_some();
@@ -82,13 +87,17 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         };
         let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);
         mailer.save().await;
+
         let relay = Relay::new(&home, config);
         if let Ok(relay) = &relay {
             mailer.deliver(relay, config, &stop).await;
         }
-        let unplanned = planned.err().map(|it| MailError::new("storage", it));
+        let unplanned = planned
+            .err()
+            .map(|failure| MailError::new("storage", failure));
         let problem = mailer.problem(relay.err().or(unplanned));
         node.mail_problem.send_replace(problem);
+
         let next_pass = mailer.next_pass(began);
         let waiting = async {
             sleep(pause).await;
@@ -117,8 +126,10 @@ pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language
     let mut mailboxes = Audience::Staff.mailboxes(config);
     mailboxes.extend(Audience::Admins.mailboxes(config));
     let message = Composer::new(config, now).test();
+
     let sending = async {
-        let (relay, mut refusal) = (Relay::new(&Home::new(loaded.home()), config)?, None);
+        let relay = Relay::new(&Home::new(loaded.home()), config)?;
+        let mut refusal = None;
         for mailbox in &mailboxes {
             match relay.send(&message, mailbox, TEST_TIMEOUT).await {
                 Err(error) if relay::is_refusal(&error) => refusal = Some(error),
@@ -132,7 +143,8 @@ pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language
         checks.report(CheckId::Mail, &MailProblem { waiting: 0, error }.args());
         return checks.finish(false).pop();
     }
-    let mailboxes = Vec::from_iter(mailboxes).join(", ");
+
+    let mailboxes = mailboxes.into_iter().collect::<Vec<_>>().join(", ");
     let is_sendmail = config.mail.relay.starts_with('/');
     Some(Check {
         id: CheckId::Mail.as_str().to_owned(),
@@ -157,9 +169,11 @@ impl Backoff {
             _ if relay::is_refusal(&error) => (60, 60 * 60),
             _ => (2, 5 * 60),
         };
-        let doubled = previous.map(|it| it.delay * 2).unwrap_or_default();
+        let doubled = previous
+            .map(|backoff| backoff.delay * 2)
+            .unwrap_or_default();
         let delay = doubled.clamp(Duration::from_secs(min), Duration::from_secs(max));
-        if previous.is_none_or(|it| it.error.cause != error.cause) {
+        if previous.is_none_or(|backoff| backoff.error.cause != error.cause) {
             let cause = error.cause;
             tracing::warn!(event = "mail_failed", cause, "mail is delayed; see status");
         }
@@ -216,24 +230,30 @@ impl Mailer {
         config: &Config,
         is_synced: bool,
     ) -> Result<(), Failure> {
-        let (composer, home) = (Composer::new(config, node.now()), home.clone());
+        let composer = Composer::new(config, node.now());
+        let home = home.clone();
         let lang = Some(composer.language.tag().to_owned());
         let mut status = node.query(StatusRequest { lang }).await?.data;
         if self.outage.is_some() || self.refusals.is_empty() {
             // A message about the outage would only arrive when it is over.
-            (status.checks).retain(|check| check.id != CheckId::Mail.as_str());
+            status
+                .checks
+                .retain(|check| check.id != CheckId::Mail.as_str());
         }
         let alarm = status.keys.foreign_heads.listed.first();
         let alarm = alarm.map(|head| head.digest.as_str());
-        (self.schedule).report_health(&composer, &status.checks, alarm);
+        self.schedule
+            .report_health(&composer, &status.checks, alarm);
 
-        let (mut schedule, is_weekly) = (self.schedule.clone(), config.mail.digest == "weekly");
+        let mut schedule = self.schedule.clone();
+        let is_weekly = config.mail.digest == "weekly";
         let planning = node.read(move |view| {
             let mut items = view.all_messages(composer.language.tag())?;
             view.add_details(&mut items, composer.language.tag())?;
             schedule.alert(&composer, &items);
             let proposals = kreisnetz_home::proposals::list(home.root());
             schedule.report_proposals(&composer, proposals.submitted, proposals.returned);
+
             let is_due = is_synced && schedule.is_digest_due(composer.now, is_weekly);
             // An unreadable list of searches must not hold up the rest.
             let saved = searches::read(&home);
@@ -241,8 +261,10 @@ impl Mailer {
             if let Ok(saved) = &saved {
                 schedule.retain_searches(saved);
                 for words in saved {
-                    if is_due || !schedule.has_search(words) {
-                        hits.extend(search(view, words, &composer).map(|it| (words.clone(), it)));
+                    if (is_due || !schedule.has_search(words))
+                        && let Some(found) = search(view, words, &composer)
+                    {
+                        hits.insert(words.clone(), found);
                     }
                 }
             }
@@ -250,16 +272,20 @@ impl Mailer {
             if is_due {
                 schedule.digest(&composer, &items, &hits, proposals.waiting.len() as u64);
             }
+
             schedule
                 .outbox
                 .redact(&composer.outdated(), |origin, details| match origin {
                     // An item can outlive its text, as the recall of an erased entry does.
-                    Origin::Inbox(id) => (items.iter().find(|item| item.id == *id))
+                    Origin::Inbox(id) => items
+                        .iter()
+                        .find(|item| item.id == *id)
                         .map(|item| composer.item(item).details),
                     Origin::Entry(reference) => view.find(reference).ok().map(|_| details.to_vec()),
                 });
             Ok((schedule, saved.map(drop)))
         });
+
         let (schedule, result) = planning.await?;
         self.schedule = schedule;
         result
@@ -267,8 +293,8 @@ impl Mailer {
 
     /// Writes the mail state to disk if it has changed. Errors are not fatal.
     async fn save(&mut self) {
-        let (path, schedule) = (self.path.clone(), &self.schedule);
-        let result = match serde_json::to_vec(schedule) {
+        let path = self.path.clone();
+        let result = match serde_json::to_vec(&self.schedule) {
             Ok(bytes) if bytes == self.saved && self.save_error.is_none() => return,
             Ok(bytes) => {
                 spawn_blocking(move || replace(&path, SECRET_MODE, &bytes).map(|()| bytes))
@@ -277,28 +303,41 @@ impl Mailer {
             }
             Err(error) => Err(Failure::internal(error)),
         };
-        let result = result.map(|bytes| self.saved = bytes);
-        self.save_error = result.err().map(|it| MailError::new("storage", it));
+
+        match result {
+            Ok(bytes) => {
+                self.saved = bytes;
+                self.save_error = None;
+            }
+            Err(failure) => self.save_error = Some(MailError::new("storage", failure)),
+        }
     }
 
     /// Sends the messages that are due, oldest first. Stops between messages once it has run for
     /// [`POLL_INTERVAL`].
     async fn deliver(&mut self, relay: &Relay, config: &Config, stop: &CancellationToken) {
-        let (pending, began) = (self.schedule.outbox.pending(config), Instant::now());
+        let pending = self.schedule.outbox.pending(config);
+        let began = Instant::now();
         self.refusals.retain(|key, _| pending.contains(key));
         if pending.is_empty() {
             self.outage = None;
         }
+
         for key in pending {
             let is_down = self.outage.as_ref().is_some_and(Backoff::is_waiting);
             if is_down || stop.is_cancelled() || began.elapsed() > POLL_INTERVAL {
                 break;
             }
-            let ((id, mailbox), refusal) = (&key, self.refusals.get(&key));
-            let is_due = !refusal.is_some_and(Backoff::is_waiting);
-            let Some(message) = self.schedule.outbox.get(id).filter(|_| is_due) else {
+
+            let (id, mailbox) = &key;
+            let refusal = self.refusals.get(&key);
+            if refusal.is_some_and(Backoff::is_waiting) {
+                continue;
+            }
+            let Some(message) = self.schedule.outbox.get(id) else {
                 continue;
             };
+
             let result = tokio::select! {
                 result = relay.send(message, mailbox, DELIVERY_TIMEOUT) => result,
                 () = stop.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => break,
@@ -317,13 +356,14 @@ impl Mailer {
                 Err(error) => self.outage = Some(Backoff::after(error, outage.as_ref())),
             }
         }
+
         self.schedule.outbox.remove_delivered(config);
         self.save().await;
     }
 
     fn problem(&self, error: Option<MailError>) -> Option<MailProblem> {
         let failed = self.outage.iter().chain(self.refusals.values()).next();
-        let error = error.or_else(|| failed.map(|it| it.error.clone()));
+        let error = error.or_else(|| failed.map(|backoff| backoff.error.clone()));
         Some(MailProblem {
             waiting: self.schedule.outbox.len(),
             error: error.or_else(|| self.save_error.clone())?,
@@ -333,7 +373,9 @@ impl Mailer {
     /// Returns when the mail task should run next, given that it last ran at `last`.
     fn next_pass(&self, last: Instant) -> Instant {
         let backoffs = self.outage.iter().chain(self.refusals.values());
-        let retries = backoffs.map(|it| it.until).filter(|until| *until > last);
+        let retries = backoffs
+            .map(|backoff| backoff.until)
+            .filter(|until| *until > last);
         retries.fold(last + POLL_INTERVAL, Instant::min)
     }
 
@@ -362,15 +404,23 @@ fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
         ..SearchRequest::default()
     };
     let response = view.search(&request).ok()?;
-    if (response.warnings.iter()).any(|warning| warning.slug == "index_rebuilding") {
+    if response
+        .warnings
+        .iter()
+        .any(|warning| warning.slug == "index_rebuilding")
+    {
         return None;
     }
+
     let data = response.data;
     let oldest = data.items.iter().map(|hit| hit.entry.updated).min();
-    let entries =
-        (data.items.into_iter()).filter(|hit| hit.entry.publisher.admission != Admission::Own);
+    let entries = data
+        .items
+        .into_iter()
+        .filter(|hit| hit.entry.publisher.admission != Admission::Own);
+    let is_truncated = data.total > HITS_MAX;
     Some(Hits {
-        horizon: oldest.filter(|_| data.total > HITS_MAX),
+        horizon: if is_truncated { oldest } else { None },
         entries: entries.map(|hit| hit.entry).collect(),
     })
 }

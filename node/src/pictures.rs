@@ -28,7 +28,11 @@ pub(crate) async fn convert(source: impl Read + Send + 'static, role: Role) -> O
         let mut bytes = Vec::new();
         let mut source = source.take(INPUT_BYTES_MAX + 1);
         source.read_to_end(&mut bytes).ok()?;
-        (source.limit() > 0).then(|| reencode(bytes, role))?
+        if source.limit() == 0 {
+            // The input is longer than `INPUT_BYTES_MAX`.
+            return None;
+        }
+        reencode(bytes, role)
     });
     converted.await.ok()?
 }

@@ -186,6 +186,7 @@ impl Node {
             ..
         } = assets.clone();
         let disk_space = DiskSpace::new(&home);
+
         let contact = settings.borrow().loaded.config.node.contact.clone();
         let files = OwnFiles::new(Arc::clone(assets.store()));
         let authoring = Authoring::new(
@@ -198,8 +199,10 @@ impl Node {
             announcer,
         )
         .with_node(this_node.clone());
+
         let proposals = Proposals::new(home.root(), Arc::clone(assets.store()));
         proposals.recover(&authoring);
+
         let started = Instant::now();
         Self(
             Arc::new(NodeState {
@@ -247,6 +250,7 @@ impl Node {
             failure.detail("application").hint("application")
         })?;
         let identity = Arc::new(identity);
+
         self.lookups.add(identity.publisher());
         let stored = self.storage.put_identity(Arc::clone(&identity)).await;
         stored.map_err(Failure::internal)??;
@@ -262,12 +266,14 @@ impl Node {
         };
         let mut changed = self.store_view.changes();
         let is_known = || self.store_view.derived().publisher(&id).is_some();
-        let arrival = async { while !is_known() && changed.changed().await.is_ok() {} };
-        if !is_known() {
-            self.lookups.add(id);
-            // On timeout, the query reports the publisher as unknown.
-            let _ = tokio::time::timeout(LOOKUP_TIMEOUT, arrival).await;
+        if is_known() {
+            return;
         }
+
+        self.lookups.add(id);
+        let arrival = async { while !is_known() && changed.changed().await.is_ok() {} };
+        // On timeout, the query reports the publisher as unknown.
+        let _ = tokio::time::timeout(LOOKUP_TIMEOUT, arrival).await;
     }
 
     pub(crate) fn now(&self) -> Timestamp {

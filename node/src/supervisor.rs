@@ -58,9 +58,11 @@ impl Supervisor {
         C: Clone + Send + 'static,
         F: Future<Output = ()> + Send + 'static,
     {
-        let (supervisor, context) = (self.clone(), context.clone());
+        let supervisor = self.clone();
+        let context = context.clone();
         self.tasks.spawn(async move {
-            let (mut backoff, mut has_failed) = (RESTART_MIN, false);
+            let mut backoff = RESTART_MIN;
+            let mut has_failed = false;
             loop {
                 let mut task = tokio::spawn(start(context.clone(), supervisor.stop.clone()));
                 let result = match timeout(STEADY_AFTER, &mut task).await {
@@ -76,7 +78,9 @@ impl Supervisor {
                 if supervisor.stop.is_cancelled() {
                     return;
                 }
-                let (why, part_name) = (exit_reason(result), part.as_str());
+
+                let why = exit_reason(result);
+                let part_name = part.as_str();
                 tracing::error!(
                     event = "part_failed",
                     part = part_name,
@@ -86,6 +90,7 @@ impl Supervisor {
                 );
                 supervisor.set_health(part, false);
                 has_failed = true;
+
                 tokio::select! {
                     () = supervisor.stop.cancelled() => return,
                     () = sleep(backoff) => {}
@@ -145,12 +150,12 @@ impl Supervisor {
 
     /// Marks a part as working or failed.
     pub(crate) fn set_health(&self, part: Component, is_healthy: bool) {
-        let failed = &mut self.lock().failed;
-        let _ = if is_healthy {
-            failed.remove(&part)
+        let mut state = self.lock();
+        if is_healthy {
+            state.failed.remove(&part);
         } else {
-            failed.insert(part)
-        };
+            state.failed.insert(part);
+        }
     }
 
     pub(crate) fn failed(&self) -> Vec<Component> {
@@ -189,7 +194,8 @@ fn exit_reason(result: Result<(), JoinError>) -> String {
 /// Installs a panic hook that logs panics at error level, in the configured log format.
 pub(crate) fn log_panics() {
     set_hook(Box::new(|panic: &PanicHookInfo<'_>| {
-        let (thread, place) = (thread::current(), panic.location().map(ToString::to_string));
+        let thread = thread::current();
+        let place = panic.location().map(ToString::to_string);
         let what = panic.payload_as_str().unwrap_or_default();
         tracing::error!(
             event = "panic",

@@ -12,7 +12,7 @@ use kreisnetz_identity::PublisherId;
 use tokio::sync::watch;
 
 use super::Assets;
-use super::fetch::{FileSelection, distinct_bytes};
+use super::fetch::{FetchOutcome, FileSelection, distinct_bytes};
 use kreisnetz_replica::files::{NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
@@ -31,46 +31,44 @@ impl Assets {
             entry,
             ..
         } = asset;
-        let (version, entry) = (
-            version.map(Into::into),
-            entry.map(|digest| digest.to_string()),
-        );
+        let version = version.map(Into::into);
+        let entry = entry.map(|digest| digest.to_string());
+
         let Some(files) = files else {
-            let (files, holders) = (Vec::new(), Vec::new());
             return Ok(FetchData {
                 reference,
                 version,
                 entry,
                 manifest: None,
                 dry_run,
-                files,
+                files: Vec::new(),
                 total_bytes: 0,
                 fetched_bytes: 0,
                 resumed_bytes: 0,
-                holders,
+                holders: Vec::new(),
                 to: None,
             });
         };
-        let (manifest, fetched, resumed, holders) = if dry_run {
+
+        let FetchOutcome {
+            manifest,
+            fetched,
+            resumed,
+            holders,
+        } = if dry_run {
             let plan = self.plan(&files, &selection).await?;
             let total = distinct_bytes(&plan.manifest, &selection);
-            (
-                plan.manifest,
-                total - plan.stored_bytes,
-                plan.stored_bytes,
-                plan.holders,
-            )
+            FetchOutcome {
+                manifest: plan.manifest,
+                fetched: total - plan.stored_bytes,
+                resumed: plan.stored_bytes,
+                holders: plan.holders,
+            }
         } else {
-            let fetched = self
-                .fetch(&files, &selection, Purpose::REQUESTED, progress)
-                .await?;
-            (
-                fetched.manifest,
-                fetched.fetched,
-                fetched.resumed,
-                fetched.holders,
-            )
+            self.fetch(&files, &selection, Purpose::REQUESTED, progress)
+                .await?
         };
+
         let mut listed = self.describe_files(files.id(), &manifest).await?;
         if let FileSelection::One(path) = &selection {
             listed.retain(|file| file.path.as_untrusted() == path);
@@ -80,6 +78,7 @@ impl Assets {
                 );
             }
         }
+
         Ok(FetchData {
             reference,
             version,
@@ -109,7 +108,8 @@ impl Assets {
 
     /// Returns the canonical encoding of a stored manifest.
     pub(crate) async fn encoded_manifest(&self, asset: NamedAsset) -> Result<Vec<u8>, Failure> {
-        Ok(self.stored_manifest(asset).await?.1.encode())
+        let (_, manifest) = self.stored_manifest(asset).await?;
+        Ok(manifest.encode())
     }
 
     /// Opens one file of an asset. Fails unless the file is fully downloaded.
@@ -127,7 +127,9 @@ impl Assets {
             .iter()
             .find(|file| file.path().as_str() == path)
             .ok_or_else(missing)?;
-        let (assets, file) = (self.clone(), file.clone());
+
+        let assets = self.clone();
+        let file = file.clone();
         let open = move || Ok::<_, Failure>((assets.read_verified(&id, &file)?, file.size()));
         tokio::task::spawn_blocking(open)
             .await
@@ -163,21 +165,18 @@ impl Assets {
         asset: NamedAsset,
     ) -> Result<(Digest, Manifest), Failure> {
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
-        let (store, id) = (
-            self.store.clone(),
-            asset.files.as_ref().ok_or_else(missing)?.id(),
-        );
+        let store = self.store.clone();
+        let id = asset.files.as_ref().ok_or_else(missing)?.id();
         if store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
         }
+
         let read = tokio::task::spawn_blocking(move || store.manifest(&id))
             .await
             .map_err(Failure::internal)?;
-        Ok((
-            id,
-            read.map_err(|error| write_failure(&error))?
-                .ok_or_else(not_stored)?,
-        ))
+        let stored = read.map_err(|error| write_failure(&error))?;
+        let manifest = stored.ok_or_else(not_stored)?;
+        Ok((id, manifest))
     }
 
     async fn describe_files(
@@ -185,7 +184,8 @@ impl Assets {
         id: Digest,
         manifest: &Manifest,
     ) -> Result<Vec<kreisnetz_api::File>, Failure> {
-        let (store, manifest) = (self.store.clone(), manifest.clone());
+        let store = self.store.clone();
+        let manifest = manifest.clone();
         let list = move || {
             let file = |file: &ManifestFile| {
                 let blob = Blob::from(file);
@@ -202,13 +202,15 @@ impl Assets {
             };
             manifest.files().iter().map(file).collect()
         };
+
         tokio::task::spawn_blocking(list)
             .await
             .map_err(Failure::internal)?
     }
 
     pub(crate) fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
-        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        let derived = self.store_view.derived();
+        let membership = self.store_view.membership();
         holders
             .iter()
             .filter_map(|id| Some(membership.publisher(derived.publisher(id)?)))

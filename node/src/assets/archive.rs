@@ -35,6 +35,7 @@ impl Assets {
             manifest,
             name: asset.reference.replace('/', "-"),
         };
+
         let checked = tokio::task::spawn_blocking(move || {
             let mut blobs = archive.manifest.files().iter().map(Blob::from);
             let is_stored = blobs.all(|blob| archive.assets.store.holds(&set, &blob));
@@ -49,22 +50,27 @@ impl Archive {
     /// Verifies the files and writes them to `output` as a zip archive. Blocking.
     pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
         let has_failed = Cell::new(false);
-        let mut zip = ZipWriter::new_stream(Fused(output, &has_failed));
+        let mut zip = ZipWriter::new_stream(Fused {
+            output,
+            has_failed: &has_failed,
+        });
         let failed = |error| into_failure(error, "sending an archive");
         // Compression would let anonymous clients keep a core busy.
         let options = SimpleFileOptions::default()
             .compression_method(CompressionMethod::Stored)
             .last_modified_time(self.today().unwrap_or_default());
+
         let paths = self.manifest.files().iter();
         let mut names = folders(paths.map(|file| file.path().as_str()));
         let written = self.manifest.files().iter().try_for_each(|file| {
             let mut content = self.assets.read_verified(&self.set, file)?;
             let name = portable_name(file.path().as_str(), &mut names);
             let options = options.large_file(file.size() >= u64::from(u32::MAX));
-            (zip.start_file(format!("{}/{name}", self.name), options))
+            zip.start_file(format!("{}/{name}", self.name), options)
                 .map_err(|error| failed(error.into()))?;
             io::copy(&mut content, &mut zip).map(drop).map_err(failed)
         });
+
         // `ZipWriter` completes the archive even when it is dropped.
         has_failed.set(written.is_err());
         written?;
@@ -74,27 +80,35 @@ impl Archive {
 
     fn today(&self) -> Option<DateTime> {
         let day = kreisnetz_home::system::clock::day_of(self.assets.clock.now());
-        let (month, date) = (day.month().unsigned_abs(), day.day().unsigned_abs());
+        let month = day.month().unsigned_abs();
+        let date = day.day().unsigned_abs();
         DateTime::from_date_and_time(day.year().unsigned_abs(), month, date, 0, 0, 0).ok()
     }
 }
 
 /// A writer that discards all data once its error flag is set.
-struct Fused<'a, W>(W, &'a Cell<bool>);
+struct Fused<'a, W> {
+    output: W,
+    has_failed: &'a Cell<bool>,
+}
 
 impl<W: Write> Write for Fused<'_, W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if self.1.get() {
+        if self.has_failed.get() {
             return Ok(bytes.len());
         }
-        self.0.write(bytes).inspect_err(|_| self.1.set(true))
+        self.output
+            .write(bytes)
+            .inspect_err(|_| self.has_failed.set(true))
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        if self.1.get() {
+        if self.has_failed.get() {
             return Ok(());
         }
-        self.0.flush().inspect_err(|_| self.1.set(true))
+        self.output
+            .flush()
+            .inspect_err(|_| self.has_failed.set(true))
     }
 }
 

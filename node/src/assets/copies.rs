@@ -50,7 +50,11 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 fn unwatched_renew_seconds(last: Option<&Audit>) -> u64 {
     // Too few copies may only mean that the last audit reached nobody.
     let is_low = last.is_some_and(|audit| audit.low_since.is_some());
-    RENEW_SECONDS * if is_low { 1 } else { 21 }
+    if is_low {
+        RENEW_SECONDS
+    } else {
+        21 * RENEW_SECONDS
+    }
 }
 
 /// The assets to audit in one round. The two vectors are parallel.
@@ -81,19 +85,24 @@ pub(super) async fn run(assets: Assets) {
         unwatched_timer: UnwatchedTimer::new(Instant::from_std(assets.started + WARM_UP)),
         ..Auditor::default()
     };
+
     sleep(assets.timing.audit_delay).await;
     loop {
-        (auditor.schedule).set_connected(assets.connected_members().await);
-        let (planning, start) = (assets.clone(), Instant::now());
+        let connected = assets.connected_members().await;
+        auditor.schedule.set_connected(connected);
+        let planning = assets.clone();
+        let start = Instant::now();
         let planned = tokio::task::spawn_blocking(move || (auditor.plan(&planning), auditor));
         let Ok((round, returned)) = planned.await else {
             return;
         };
         auditor = returned;
         let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
+
         let results = assets.challenge_all(&round).await;
         auditor.record(&assets, &round.due, &results);
         auditor.save(&assets.storage).await;
+
         if round.due.is_empty() && !auditor.has_substitutes {
             let latest = Instant::now() + ROUND_PAUSE_MAX;
             let timers = [auditor.schedule.retry_at(), auditor.unwatched_timer.due()];
@@ -112,22 +121,29 @@ impl Auditor {
     fn plan(&mut self, assets: &Assets) -> Round {
         assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);
-        let (own, now) = (assets.store_view.membership().own, assets.clock.now());
-        let (derived, kept) = (assets.store_view.derived(), assets.store.kept());
+        let own = assets.store_view.membership().own;
+        let now = assets.clock.now();
+        let derived = assets.store_view.derived();
+        let kept = assets.store.kept();
         assets.update_candidates();
+
         // If several entries of a publisher have the same files, they share one audit.
         let live = self.known.values().flat_map(|(_, assets)| assets);
-        let live: BTreeMap<AssetKey, &AssetFiles> = live.map(|it| (it.key(), it)).collect();
-        let (mut watched, mut unwatched) = (Vec::new(), Vec::new());
+        let live: BTreeMap<AssetKey, &AssetFiles> =
+            live.map(|asset| (asset.key(), asset)).collect();
+
+        let mut watched = Vec::new();
+        let mut unwatched = Vec::new();
         let is_ranking_incomplete = assets.is_ranking_incomplete();
-        for (key, asset) in &live {
-            let audit = self.audits.get(&key.0).and_then(|all| all.get(&key.1));
+        for ((publisher, digest), asset) in &live {
+            let audit = self.audits.get(publisher).and_then(|all| all.get(digest));
             let age = audit.map_or(u64::MAX, |audit| audit.age(now));
             let kept = kept.get(&asset.id());
-            let is_stored_or_own = key.0 == own || kept.is_some();
+            let is_stored_or_own = *publisher == own || kept.is_some();
             if is_ranking_incomplete && !is_stored_or_own {
                 continue;
             }
+
             if is_stored_or_own || assets.stewardship().is_shortlisted(asset, own) {
                 let is_held = kept.is_some_and(|kept| {
                     kept.valid == Some(true) || kept.retention.purpose == Purpose::Own
@@ -138,6 +154,7 @@ impl Auditor {
                 unwatched.push((Reverse((age, adopters)), asset, audit));
             }
         }
+
         let mut due = self.schedule.plan(&watched, Instant::now());
         self.has_substitutes = false;
         for WatchedAsset { key, .. } in &watched {
@@ -148,6 +165,7 @@ impl Auditor {
         if self.has_substitutes {
             assets.substituted.notify_one();
         }
+
         let members = assets.store_view.membership().admission.members().count();
         let random = RandomState::new().hash_one(own);
         if unwatched.is_empty() {
@@ -161,6 +179,7 @@ impl Auditor {
                 is_full: true,
             }));
         }
+
         Round {
             assets: due.iter().map(|due| live[&due.key].clone()).collect(),
             due,
@@ -173,12 +192,15 @@ impl Auditor {
             let stored = || copies::read(&assets.store_view.reader, id);
             self.audits.entry(*id).or_insert_with(stored);
         }
+
         for (id, audits) in &mut self.audits {
             let live = self.known.get(id).into_iter().flat_map(|(_, live)| live);
             let live: BTreeSet<Digest> = live.map(|asset| asset.summary.digest).collect();
             let before = audits.len();
             audits.retain(|digest, _| live.contains(digest));
-            self.unsaved.extend((audits.len() < before).then_some(*id));
+            if audits.len() < before {
+                self.unsaved.insert(*id);
+            }
         }
     }
 
@@ -191,11 +213,15 @@ impl Auditor {
             let passed = results.iter().filter(|(_, has_passed)| **has_passed);
             let mut holders = self.schedule.holders(&due.key);
             holders.extend(passed.map(|(id, _)| *id));
+
             let mut audit = Audit::new(previous, holders, assets.clock.now());
             // A retry must not make the earlier confirmations look fresh.
-            if let Some(previous) = previous.filter(|_| !due.is_full) {
+            if !due.is_full
+                && let Some(previous) = previous
+            {
                 audit.at = previous.at;
             }
+
             if previous != Some(&audit) {
                 audits.insert(digest, audit);
                 self.unsaved.insert(publisher);
@@ -217,15 +243,17 @@ impl Auditor {
 impl Assets {
     pub(super) async fn connected_members(&self) -> Members {
         let reports = self.net.peers().await.unwrap_or_default();
-        let connected: BTreeSet<_> = (reports.into_iter())
+        let connected: BTreeSet<_> = reports
+            .into_iter()
             .filter(|report| matches!(report.link, Link::Connected { .. }))
             .map(|report| report.peer)
             .collect();
+
         let mut nodes = self.nodes();
         nodes.retain(|_, nodes| {
             nodes
                 .iter()
-                .any(|it| connected.contains(&it.contact.peer()))
+                .any(|node| connected.contains(&node.contact.peer()))
         });
         nodes.into_keys().collect()
     }
@@ -236,12 +264,14 @@ impl Assets {
         last: Option<&Audit>,
         is_held: bool,
     ) -> WatchedAsset {
-        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        let derived = self.store_view.derived();
+        let membership = self.store_view.membership();
         let now = self.clock.now();
         let is_live = |id: &PublisherId| {
             let known = derived.publisher(id);
             membership.is_member_or_own(id) && known.is_none_or(|known| !known.is_silent(now))
         };
+
         let mut stewardship = self.stewardship();
         let stewards = stewardship.stewards(asset);
         let adopters = self.adopters(asset).into_iter().filter(is_live);
@@ -255,7 +285,10 @@ impl Assets {
             .chain(stewards.iter().copied())
             .filter(|id| *id != membership.own)
             .collect();
-        targets.extend(is_held.then_some(membership.own));
+        if is_held {
+            targets.insert(membership.own);
+        }
+
         let stewards = stewards.into_iter().filter(|id| *id != membership.own);
         WatchedAsset {
             key: asset.key(),
@@ -273,8 +306,10 @@ impl Assets {
         if round.due.is_empty() {
             return outcomes;
         }
+
         let sampling = round.assets.iter().map(|asset| self.sample(asset));
         let samples = futures::future::join_all(sampling).await;
+
         let mut challenges: BTreeMap<PublisherId, Vec<(usize, &Sample)>> = BTreeMap::new();
         let own = self.store_view.membership().own;
         for (index, (due, sample)) in round.due.iter().zip(&samples).enumerate() {
@@ -286,6 +321,7 @@ impl Assets {
                 }
             }
         }
+
         let nodes = self.nodes();
         let mut probes = Vec::new();
         for (id, challenges) in &challenges {
@@ -295,6 +331,7 @@ impl Assets {
                 );
             }
         }
+
         let mut probes = stream::iter(probes).buffer_unordered(CONCURRENT_MAX);
         while let Some((id, results)) = probes.next().await {
             for (index, has_passed) in results {
@@ -316,7 +353,8 @@ impl Assets {
 
     /// Returns whether all files of the asset are stored locally and the sampled chunk is intact.
     async fn verify_local_copy(&self, sample: &Sample) -> bool {
-        let (assets, sample) = (self.clone(), sample.clone());
+        let assets = self.clone();
+        let sample = sample.clone();
         let check = move || {
             let is_intact =
                 |(blob, group): &(Blob, Range<u64>)| assets.store.slice(blob, group).is_ok();
@@ -335,6 +373,7 @@ impl Assets {
         let Some(mut stream) = session::open(self, node).await else {
             return Vec::new();
         };
+
         let mut results: Vec<_> = challenges
             .iter()
             .map(|(index, _)| (*index, false))
@@ -345,6 +384,7 @@ impl Assets {
             }
             Some(())
         };
+
         // Results collected before a timeout are kept.
         let _ = timeout(RESPONSE_TIMEOUT, exchange).await;
         results
@@ -378,15 +418,18 @@ impl Sample {
 /// Picks a chunk group uniformly at random from all files.
 fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Range<u64>)> {
     let blobs = manifest.files().iter().map(Blob::from);
-    let mut blobs = blobs.filter(|blob| blob.size() > 0);
+    let blobs = blobs.filter(|blob| blob.size() > 0);
     let total: u64 = blobs.clone().map(|blob| group_count(blob.size())).sum();
+
     let mut group = random.checked_rem(total)?;
-    let blob = blobs.find(|blob| {
-        let rest = group.checked_sub(group_count(blob.size()));
-        group = rest.unwrap_or(group);
-        rest.is_none()
-    })?;
-    Some((blob, group..group + 1))
+    for blob in blobs {
+        let count = group_count(blob.size());
+        if group < count {
+            return Some((blob, group..group + 1));
+        }
+        group -= count;
+    }
+    None
 }
 
 /// Returns whether the peer can prove that it has an asset's files, or `None` if the stream fails.
@@ -398,6 +441,7 @@ pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Optio
     let Some((blob, groups)) = &sample.piece else {
         return Some(true);
     };
+
     session::request_slice(stream, sample.set, blob, groups)
         .await
         .ok()?;

@@ -98,8 +98,10 @@ impl<'a> Download<'a> {
         for (index, file) in self.files.iter().enumerate() {
             requests.extend(file.requests().map(|groups| (index, groups)));
         }
+
         let mut in_flight = VecDeque::new();
-        let (started, mut last_progress) = (Instant::now(), Instant::now());
+        let started = Instant::now();
+        let mut last_progress = Instant::now();
         while started.elapsed() < TURN_MAX && last_progress.elapsed() < session::IDLE_TIMEOUT {
             while in_flight.len() < IN_FLIGHT_MAX
                 && let Some((index, groups)) = requests.pop_front()
@@ -110,6 +112,7 @@ impl<'a> Download<'a> {
                 }
                 in_flight.push_back((index, groups));
             }
+
             let Some((index, groups)) = in_flight.pop_front() else {
                 break;
             };
@@ -139,7 +142,9 @@ impl<'a> Download<'a> {
         groups: Range<u64>,
         slice: Vec<u8>,
     ) -> Result<bool, Failure> {
-        let (store, blob, end) = (Arc::clone(&self.store), self.files[index].blob, groups.end);
+        let store = Arc::clone(&self.store);
+        let blob = self.files[index].blob;
+        let end = groups.end;
         let bytes = blob.offset(end) - blob.offset(groups.start);
         let set = self.set;
         let written = spawn_blocking(move || {
@@ -149,10 +154,13 @@ impl<'a> Download<'a> {
         if !written.await.map_err(Failure::internal)?? {
             return Ok(false);
         }
+
         self.files[index].stored = end;
-        self.received_files
-            .extend((end == blob.groups().end).then_some(blob));
+        if end == blob.groups().end {
+            self.received_files.push(blob);
+        }
         self.progress.send_modify(|progress| progress.done += bytes);
+
         self.unsynced_bytes += bytes;
         if self.unsynced_files.last() != Some(&blob) {
             self.unsynced_files.push(blob);
@@ -171,10 +179,13 @@ impl<'a> Download<'a> {
 
     async fn start_sync(&mut self) -> Result<(), Failure> {
         self.wait_synced().await?;
+
         let store = Arc::clone(&self.store);
         let files = std::mem::take(&mut self.unsynced_files);
         self.unsynced_bytes = 0;
-        let (set, received) = (self.set, std::mem::take(&mut self.received_files));
+        let set = self.set;
+        let received = std::mem::take(&mut self.received_files);
+
         if !files.is_empty() {
             self.syncing.spawn_blocking(move || {
                 store

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, Purpose, RoomError, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, RoomError, WriteError};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
@@ -79,12 +79,15 @@ impl Assets {
         selection: &FileSelection,
     ) -> Result<FetchPlan, Failure> {
         let (manifest, holders) = self.locate(asset).await?;
-        let (store, files, wanted) = (self.store.clone(), manifest.clone(), selection.clone());
+        let store = self.store.clone();
+        let files = manifest.clone();
+        let wanted = selection.clone();
         let id = asset.id();
         let missing = spawn_blocking(move || missing(&store, &id, &files, &wanted))
             .await
             .map_err(Failure::internal)?
             .map_err(|error| write_failure(&error))?;
+
         let bytes: u64 = missing.iter().map(Missing::bytes).sum();
         let distinct = distinct_bytes(&manifest, selection);
         Ok(FetchPlan {
@@ -102,50 +105,24 @@ impl Assets {
         purpose: Purpose,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
-        let (id, publisher) = (asset.id(), asset.subject.0);
+        let id = asset.id();
+        let publisher = asset.subject.0;
         if purpose.is_copy() && self.store.get(&id).is_none() {
-            let (assets, asset) = (self.clone(), asset.clone());
+            let assets = self.clone();
+            let asset = asset.clone();
             spawn_blocking(move || assets.admit_copy(&asset, purpose))
                 .await
                 .map_err(Failure::internal)??;
         }
         let (manifest, _) = self.find_manifest(asset).await?;
-        let (assets, set, files, wanted) = (
-            self.clone(),
-            asset.set(),
-            manifest.clone(),
-            selection.clone(),
-        );
-        let prepared = spawn_blocking(move || {
-            let (store, failed) = (&assets.store, |error| write_failure(&error));
-            let missing_bytes =
-                |missing: &[Missing]| missing.iter().map(Missing::bytes).sum::<u64>();
-            // The manifest must also respect the reserve of the disk.
-            if store.get(&id).is_none() {
-                store
-                    .make_room(purpose, 0)
-                    .map_err(|error| assets.no_room(id, &error))?;
-            }
-            store.keep(&set, &files, purpose).map_err(failed)?;
-            let missing = missing(store, &id, &files, &wanted).map_err(failed)?;
-            // Empty files, and those that a previous fetch received but did not finish.
-            let received = missing.iter().filter(|file| file.bytes() == 0);
-            let received = Vec::from_iter(received.map(|file| file.blob));
-            if !received.is_empty() {
-                store
-                    .hold(&id, &received)
-                    .and_then(|()| store.finish(&received))
-                    .map_err(failed)?;
-            }
-            let bytes = missing_bytes(&missing);
-            if bytes > 0 {
-                store
-                    .check_room(purpose, bytes)
-                    .map_err(|error| assets.no_room(id, &error))?;
-            }
-            Ok::<_, Failure>((missing, bytes))
-        });
+
+        let assets = self.clone();
+        let set = asset.set();
+        let files = manifest.clone();
+        let wanted = selection.clone();
+        let prepared = spawn_blocking(move || assets.prepare(id, &set, &files, &wanted, purpose));
         let (missing, bytes) = prepared.await.map_err(Failure::internal)??;
+
         let resumed = distinct_bytes(&manifest, selection) - bytes;
         progress.send_replace(FetchProgress {
             done: resumed,
@@ -156,10 +133,14 @@ impl Assets {
             holders = self.download(asset, &mut download, resumed + bytes) => holders?,
             () = self.wait_blocked(&publisher), if bytes > 0 => return Err(ErrorCode::Blocked.into()),
         };
-        let (assets, files, wanted) = (self.clone(), manifest.clone(), selection.clone());
+
+        let assets = self.clone();
+        let files = manifest.clone();
+        let wanted = selection.clone();
         spawn_blocking(move || assets.verify_checksums(&id, &files, &wanted))
             .await
             .map_err(Failure::internal)??;
+
         Ok(FetchOutcome {
             fetched: bytes,
             resumed,
@@ -168,16 +149,58 @@ impl Assets {
         })
     }
 
+    /// Records the file set and checks that there is room for it. Returns the missing files and
+    /// the number of bytes to download. Blocking.
+    fn prepare(
+        &self,
+        id: Digest,
+        set: &FileSet,
+        manifest: &Manifest,
+        selection: &FileSelection,
+        purpose: Purpose,
+    ) -> Result<(Vec<Missing>, u64), Failure> {
+        let store = &self.store;
+        let failed = |error: WriteError| write_failure(&error);
+
+        // The manifest must also respect the reserve of the disk.
+        if store.get(&id).is_none() {
+            store
+                .make_room(purpose, 0)
+                .map_err(|error| self.no_room(id, &error))?;
+        }
+        store.keep(set, manifest, purpose).map_err(failed)?;
+        let missing = missing(store, &id, manifest, selection).map_err(failed)?;
+
+        // Empty files, and those that a previous fetch received but did not finish.
+        let received: Vec<Blob> = missing
+            .iter()
+            .filter(|file| file.bytes() == 0)
+            .map(|file| file.blob)
+            .collect();
+        if !received.is_empty() {
+            store.hold(&id, &received).map_err(failed)?;
+            store.finish(&received).map_err(failed)?;
+        }
+
+        let bytes: u64 = missing.iter().map(Missing::bytes).sum();
+        if bytes > 0 {
+            store
+                .check_room(purpose, bytes)
+                .map_err(|error| self.no_room(id, &error))?;
+        }
+        Ok((missing, bytes))
+    }
+
     /// Checks the quotas for a new copy, before its manifest is requested.
     fn admit_copy(&self, asset: &AssetFiles, purpose: Purpose) -> Result<(), Failure> {
-        let (publisher, derived) = (asset.subject.0, self.store_view.derived());
+        let publisher = asset.subject.0;
+        let derived = self.store_view.derived();
         let known = derived.publisher(&publisher).ok_or(ErrorCode::NotFound)?;
         let quota = CatalogLimits::of(known.identity.class()).file_bytes;
-        (self
-            .store
-            .admit_copy(publisher, &asset.summary, purpose, quota))
-        .and_then(|()| self.store.check_room(purpose, asset.summary.bytes))
-        .map_err(|error| self.no_room(asset.id(), &error))
+        self.store
+            .admit_copy(publisher, &asset.summary, purpose, quota)
+            .and_then(|()| self.store.check_room(purpose, asset.summary.bytes))
+            .map_err(|error| self.no_room(asset.id(), &error))
     }
 
     fn no_room(&self, id: Digest, error: &RoomError) -> Failure {
@@ -200,8 +223,11 @@ impl Assets {
             let have = session::have(&mut stream, asset.id()).await?;
             (have.files > 0).then_some(stream)
         };
-        let (mut senders, mut corrupt) = (BTreeSet::new(), BTreeSet::new());
-        let (mut missing, mut last_progress) = (download.missing_bytes(), Instant::now());
+
+        let mut senders = BTreeSet::new();
+        let mut corrupt = BTreeSet::new();
+        let mut missing = download.missing_bytes();
+        let mut last_progress = Instant::now();
         let mut stalled_rounds = 0;
         while missing > 0 {
             let before = missing;
@@ -219,15 +245,18 @@ impl Assets {
                 if let Some(offence) = error.and_then(PeerError::offence) {
                     let _ = self.net.offended(peer, offence).await;
                 }
+
                 if download.missing_bytes() < missing {
                     missing = download.missing_bytes();
                     senders.insert(holder.publisher);
                 }
             }
             download.finish().await?;
+
             stalled_rounds += 1;
             if missing < before {
-                (last_progress, stalled_rounds) = (Instant::now(), 0);
+                last_progress = Instant::now();
+                stalled_rounds = 0;
             } else if stalled_rounds < STALLED_ROUNDS_MIN
                 || last_progress.elapsed() < self.timing.fetch_timeout
             {
@@ -265,13 +294,13 @@ impl Assets {
         if self.store.is_valid(id) == Some(true) {
             return Ok(());
         }
-        for file in manifest
-            .files()
-            .iter()
-            .filter(|file| selection.includes(file))
-        {
-            self.read_verified(id, file)?;
+
+        for file in manifest.files() {
+            if selection.includes(file) {
+                self.read_verified(id, file)?;
+            }
         }
+
         if *selection == FileSelection::All {
             self.store
                 .set_valid(id, true)

@@ -57,11 +57,13 @@ impl Assets {
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
         let list = move || {
-            let (own, now) = (this.store_view.membership().own, this.clock.now());
+            let own = this.store_view.membership().own;
+            let now = this.clock.now();
             let audits = copies::read(&this.store_view.reader, &own);
             let is_confirmed = |audit: &Audit| {
                 audit.age(now) <= CONFIRMED_SECONDS_MAX && audit.holders.iter().any(|id| *id != own)
             };
+
             let upload = |asset: AssetFiles| {
                 let digest = asset.summary.digest;
                 if audits.get(&digest).is_some_and(is_confirmed) || !this.is_stored(&asset.id()) {
@@ -74,9 +76,11 @@ impl Assets {
                     holders: BTreeSet::new(),
                 })
             };
+
             let assets = this.assets_of(&own)?;
             Some(assets.into_iter().filter_map(upload).collect())
         };
+
         let assets = tokio::task::spawn_blocking(list).await;
         let assets = assets
             .map_err(Failure::internal)?
@@ -90,24 +94,30 @@ impl Assets {
         uploads: &mut Uploads,
     ) -> Result<Vec<HandoverAsset>, Failure> {
         self.update_candidates();
-        let (nodes, connected) = (self.nodes(), self.connected_members().await);
+        let nodes = self.nodes();
+        let connected = self.connected_members().await;
         let lacking = |upload: &Upload| {
             let mut stewards = self.stewardship().stewards(&upload.asset);
             stewards.retain(|id| !upload.holders.contains(id));
             stewards
         };
+
         let mut due: BTreeMap<PublisherId, Vec<usize>> = BTreeMap::new();
-        let (start, count) = (uploads.next, uploads.assets.len());
-        let open = (start..count)
+        let start = uploads.next;
+        let count = uploads.assets.len();
+        let open: Vec<_> = (start..count)
             .chain(0..start)
             .map(|index| (index, lacking(&uploads.assets[index])))
-            .filter(|(_, stewards)| !stewards.is_empty());
-        for (index, stewards) in Vec::from_iter(open.take(ROUND_ASSETS_MAX)) {
+            .filter(|(_, stewards)| !stewards.is_empty())
+            .take(ROUND_ASSETS_MAX)
+            .collect();
+        for (index, stewards) in open {
             uploads.next = index + 1;
             for steward in stewards {
                 due.entry(steward).or_default().push(index);
             }
         }
+
         let mut probes = Vec::new();
         for (member, indices) in &due {
             for node in nodes.get(member).into_iter().flatten() {
@@ -119,15 +129,19 @@ impl Assets {
             }
         }
         let probes = join_all(probes).await;
+
         let mut has_new_holder = false;
         for probe in probes.into_iter().flatten() {
             let upload = &mut uploads.assets[probe.index];
             upload.sent_bytes = upload.sent_bytes.max(probe.bytes);
-            has_new_holder |= probe.is_confirmed && upload.holders.insert(probe.member);
+            if probe.is_confirmed {
+                has_new_holder |= upload.holders.insert(probe.member);
+            }
         }
         if has_new_holder {
             self.record_holders(&uploads.assets).await?;
         }
+
         let report = |upload: &Upload| {
             let mut waiting = lacking(upload);
             waiting.retain(|id| connected.contains(id));
@@ -169,6 +183,7 @@ impl Assets {
             }
             Some(())
         };
+
         // Results collected before a timeout are kept.
         let _ = timeout(PROBE_TIMEOUT, exchange).await;
         probes
@@ -183,7 +198,9 @@ impl Assets {
             let audit = Audit::new(audits.get(&digest), holders, self.clock.now());
             audits.insert(digest, audit);
         }
-        let (key, bytes) = (copies::key(&own), copies::encode(&audits));
+
+        let key = copies::key(&own);
+        let bytes = copies::encode(&audits);
         self.storage.put_record(&key, bytes).await
     }
 }

@@ -44,7 +44,8 @@ pub(super) async fn first_answer<T, F: Future<Output = Option<T>>>(
     holders: &mut Vec<Holder>,
     ask: impl Fn(Contact) -> F,
 ) -> Option<(Holder, T)> {
-    let (mut remaining, mut pending) = (holders.clone().into_iter(), FuturesUnordered::new());
+    let mut remaining = holders.clone().into_iter();
+    let mut pending = FuturesUnordered::new();
     loop {
         if let Some(holder) = remaining.next() {
             let answer = ask(holder.contact.clone());
@@ -55,6 +56,7 @@ pub(super) async fn first_answer<T, F: Future<Output = Option<T>>>(
             () = sleep(HEDGE_DELAY), if remaining.len() > 0 && pending.len() < IN_FLIGHT_MAX => continue,
             else => return None,
         };
+
         holders.retain(|other| other.contact.peer() != holder.contact.peer());
         if let Some(answer) = answer {
             return Some((holder, answer));
@@ -75,14 +77,25 @@ impl Assets {
     /// Returns the nodes that probably have an asset's files.
     pub(super) async fn likely_holders(&self, asset: &AssetFiles) -> Vec<Holder> {
         let (publisher, digest) = asset.key();
-        let (derived, now) = (self.store_view.derived(), self.clock.now());
-        let is_live = |id: &PublisherId| !derived.publisher(id).is_some_and(|it| it.is_silent(now));
+        let derived = self.store_view.derived();
+        let now = self.clock.now();
+        let is_live = |id: &PublisherId| {
+            !derived
+                .publisher(id)
+                .is_some_and(|known| known.is_silent(now))
+        };
         let audit = copies::read(&self.store_view.reader, &publisher).remove(&digest);
-        let (mut likely, mut voices) = (self.adopters(asset), BTreeSet::new());
-        likely.extend(audit.into_iter().flat_map(|audit| audit.holders));
+
+        let mut likely = self.adopters(asset);
+        if let Some(audit) = audit {
+            likely.extend(audit.holders);
+        }
         // One for each county, so that invented municipalities do not delay the search.
-        likely
-            .retain(|id| is_live(id) && voices.insert(derived.publisher(id).map(|it| it.voice())));
+        let mut voices = BTreeSet::new();
+        likely.retain(|id| {
+            is_live(id) && voices.insert(derived.publisher(id).map(|known| known.voice()))
+        });
+
         likely.extend(stewards(&digest, &publisher, self.candidates()));
         likely.push(publisher);
         self.reachable_nodes(likely, false).await
@@ -90,7 +103,8 @@ impl Assets {
 
     /// Returns further nodes to ask for an asset's files if the likely sources fail.
     async fn fallbacks(&self, asset: &AssetFiles) -> Vec<Holder> {
-        let ((publisher, digest), candidates) = (asset.key(), self.candidates());
+        let (publisher, digest) = asset.key();
+        let candidates = self.candidates();
         let as_live = candidates.iter().map(|candidate| Candidate {
             is_silent: false,
             ..*candidate
@@ -117,19 +131,24 @@ impl Assets {
             .into_iter()
             .map(|report| (report.peer, report))
             .collect();
-        let (nodes, membership) = (self.nodes(), self.store_view.membership());
-        let rest = nodes
-            .keys()
-            .filter(|_| include_connected)
-            .map(|id| (*id, false));
+        let nodes = self.nodes();
+        let membership = self.store_view.membership();
+
+        let mut wanted: Vec<_> = members.into_iter().map(|id| (id, true)).collect();
+        if include_connected {
+            wanted.extend(nodes.keys().map(|id| (*id, false)));
+        }
+
         let mut seen = BTreeSet::from([membership.own]);
-        let (mut connected, mut others) = (Vec::new(), Vec::new());
-        for (publisher, may_dial) in members.into_iter().map(|id| (id, true)).chain(rest) {
+        let mut connected = Vec::new();
+        let mut others = Vec::new();
+        for (publisher, may_dial) in wanted {
             if !seen.insert(publisher) || membership.is_blocked(&publisher) {
                 continue;
             }
             for node in nodes.get(&publisher).into_iter().flatten() {
-                let (report, contact) = (reports.get(&node.contact.peer()), node.contact.clone());
+                let report = reports.get(&node.contact.peer());
+                let contact = node.contact.clone();
                 let has_address = !contact.addresses().is_empty()
                     || report.is_some_and(|report| !report.addresses.is_empty());
                 if report.is_some_and(|report| matches!(report.link, Link::Connected { .. })) {
@@ -139,12 +158,14 @@ impl Assets {
                 }
             }
         }
+
         connected.append(&mut others);
         connected
     }
 
     pub(super) fn adopters(&self, asset: &AssetFiles) -> Vec<PublisherId> {
-        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        let derived = self.store_view.derived();
+        let membership = self.store_view.membership();
         let live = derived
             .adoptions
             .for_subject(&asset.subject)
@@ -169,11 +190,15 @@ impl Assets {
 
     /// Returns the members that may be chosen to store replicas, sorted by publisher ID.
     fn candidates(&self) -> Vec<Candidate> {
-        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
-        let (nodes, now) = (self.nodes(), self.clock.now());
+        let derived = self.store_view.derived();
+        let membership = self.store_view.membership();
+        let nodes = self.nodes();
+        let now = self.clock.now();
+
         // A new node has the catalogs of only a few members. If only those members counted, the
         // node would become a steward of every asset.
         let is_warming_up = self.started.elapsed() < WARM_UP;
+
         let candidate = |publisher: PublisherId| {
             let known = derived.publisher(&publisher);
             let profile = membership.register.identity(&publisher)?;
@@ -183,7 +208,11 @@ impl Assets {
             let lacks_catalog = is_warming_up && derived.head(&publisher).is_none();
             Some(Candidate {
                 publisher,
-                county: profile.ags().filter(|_| profile.class() == Class::County),
+                county: if profile.class() == Class::County {
+                    profile.ags()
+                } else {
+                    None
+                },
                 is_silent: known.is_some_and(|known| known.is_silent(now)),
                 gib: pledges
                     .reduce(u64::saturating_add)
@@ -192,6 +221,7 @@ impl Assets {
                 serves_https: addresses().flatten().any(|part| part == Protocol::Https),
             })
         };
+
         let mut members: BTreeSet<PublisherId> = derived
             .publishers
             .keys()

@@ -60,11 +60,13 @@ impl Retries {
             self.idle_rounds = 0;
             return missing;
         }
+
         self.idle_rounds += 1;
         let rounds = self.idle_rounds;
         if !rounds.is_power_of_two() && !rounds.is_multiple_of(IDLE_BACKOFF_MAX) {
             return &[];
         }
+
         let mut batches = missing.chunks(IDLE_RETRIES_MAX);
         self.next_batch = (self.next_batch + 1) % batches.len().max(1);
         batches.nth(self.next_batch).unwrap_or_default()
@@ -75,7 +77,9 @@ impl Retries {
 pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
-    let (mut retries, mut turns) = (Retries::default(), Turns::default());
+    let mut retries = Retries::default();
+    let mut turns = Turns::default();
+
     for round_number in 0_u64.. {
         let Ok(mut events) = assets.net.events() else {
             return;
@@ -85,6 +89,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         let mut catalogs = assets.store_view.changes();
         let before = catalogs.borrow_and_update().clone();
         let callers = assets.callers().await;
+
         let start = Instant::now();
         let planned = assets.plan_round(is_steward, round_number.is_multiple_of(GC_EVERY_ROUNDS));
         let missing = planned.await.unwrap_or_else(|failure| {
@@ -92,6 +97,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             Vec::new()
         });
         let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
+
         let due = retries.due(&missing);
         let round = async {
             if assets.fetch_all(due, &mut turns, &callers).await {
@@ -105,6 +111,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             }
             sleep(pause).await;
         };
+
         // Blocking a publisher takes effect immediately, even during a fetch. A new member
         // waits for the next round, unless its catalog was already stored when this round began.
         let has_changed = |now: &Arc<MembershipView>| {
@@ -115,6 +122,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             !now.only_adds_members(&membership)
                 || stored.any(|id| now.is_member_or_own(id) != membership.is_member_or_own(id))
         };
+
         // A recovery also interrupts the round, but only after a delay. Otherwise a member could
         // starve fetches by constantly starting new epochs.
         let recovery = async {
@@ -122,6 +130,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             let changed = catalogs.wait_for(|now| has_new_epoch(&before, now));
             changed.await.is_ok()
         };
+
         tokio::select! {
             () = stop.cancelled() => return,
             true = recovery => {}
@@ -135,20 +144,40 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
 /// The latest turn of each voice. A member can interrupt rounds at will, so the order of the turns
 /// must outlast a round.
 #[derive(Debug, Default)]
-struct Turns(BTreeMap<Voice, (Instant, usize)>);
+struct Turns {
+    latest: BTreeMap<Voice, Turn>,
+}
+
+#[derive(Debug)]
+struct Turn {
+    began: Instant,
+    /// Number of turns that the voice had before this one.
+    earlier: usize,
+}
 
 impl Turns {
     /// Returns a sort key that puts first who has waited longest. Callers get a head start.
     fn rank(&self, voice: Voice, is_caller: bool) -> (Option<Instant>, bool) {
-        let delay = VOICE_TIMEOUT * u32::from(!is_caller);
-        (self.0.get(&voice).map(|(at, _)| *at + delay), !is_caller)
+        let delay = if is_caller {
+            Duration::ZERO
+        } else {
+            VOICE_TIMEOUT
+        };
+        let waiting_since = self.latest.get(&voice).map(|turn| turn.began + delay);
+        (waiting_since, !is_caller)
     }
 
     /// Records a turn, and returns the number of earlier ones.
     fn begin(&mut self, voice: Voice, now: Instant) -> usize {
-        let count = self.0.get(&voice).map_or(0, |(_, count)| count + 1);
-        self.0.insert(voice, (now, count));
-        count
+        let earlier = self.latest.get(&voice).map_or(0, |turn| turn.earlier + 1);
+        self.latest.insert(
+            voice,
+            Turn {
+                began: now,
+                earlier,
+            },
+        );
+        earlier
     }
 }
 
@@ -196,21 +225,26 @@ impl Assets {
         turns: &mut Turns,
         callers: &Callers,
     ) -> bool {
-        let (derived, mut groups) = (self.store_view.derived(), BTreeMap::<_, Vec<_>>::new());
+        let derived = self.store_view.derived();
+        let mut groups: BTreeMap<Voice, Vec<&(AssetFiles, Purpose)>> = BTreeMap::new();
         for item in missing {
-            if let Some(publisher) = derived.publisher(&item.0.subject.0) {
+            let (asset, _) = item;
+            if let Some(publisher) = derived.publisher(&asset.subject.0) {
                 groups.entry(publisher.voice()).or_default().push(item);
             }
         }
         drop(derived);
-        let mut groups = Vec::from_iter(groups);
+
+        let mut groups: Vec<_> = groups.into_iter().collect();
         groups.sort_by_cached_key(|(voice, assets)| {
             let is_caller = assets
                 .iter()
-                .any(|it| callers.contains_key(&it.0.subject.0));
+                .any(|(asset, _)| callers.contains_key(&asset.subject.0));
             turns.rank(*voice, is_caller)
         });
-        let (mut is_done, started) = (true, Instant::now());
+
+        let mut is_done = true;
+        let started = Instant::now();
         for (voice, assets) in groups {
             if started.elapsed() > self.timing.round_pause {
                 let now = self.callers().await;
@@ -218,14 +252,17 @@ impl Assets {
                     return false;
                 }
             }
+
             // Rotate the order, so that a slow asset does not starve the rest.
-            let (back, front) = assets.split_at(turns.begin(voice, Instant::now()) % assets.len());
-            is_done &= timeout(
-                VOICE_TIMEOUT,
-                self.fetch_each(front.iter().chain(back).copied()),
-            )
-            .await
-            .is_ok();
+            let turn = turns.begin(voice, Instant::now());
+            let (back, front) = assets.split_at(turn % assets.len());
+            let rotated = front.iter().chain(back).copied();
+            if timeout(VOICE_TIMEOUT, self.fetch_each(rotated))
+                .await
+                .is_err()
+            {
+                is_done = false;
+            }
         }
         is_done
     }

@@ -56,16 +56,19 @@ impl Assets {
         asset: &AssetFiles,
         mut holders: Vec<Holder>,
     ) -> Result<(Manifest, Option<Holder>), Failure> {
-        let (store, id) = (self.store.clone(), asset.id());
+        let store = self.store.clone();
+        let id = asset.id();
         if store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
         }
+
         let stored = tokio::task::spawn_blocking(move || store.manifest(&id))
             .await
             .map_err(Failure::internal)?;
         if let Some(manifest) = stored.map_err(|error| write_failure(&error))? {
             return Ok((manifest, None));
         }
+
         let ask = |contact: Contact| async move {
             let document = timeout(REQUEST_TIMEOUT, self.request_manifest(&contact, asset));
             match accept_manifest(&document.await.ok()??, &asset.summary) {
@@ -79,6 +82,7 @@ impl Assets {
                 accepted => Some(accepted),
             }
         };
+
         match first_answer(&mut holders, ask).await {
             Some((sender, Ok(manifest))) => Ok((manifest, Some(sender))),
             Some((_, Err(refused))) => Err(Failure::new(ErrorCode::EncodingInvalid)
@@ -96,6 +100,7 @@ impl Assets {
         let TransferResponse::Follows(bytes) = response else {
             return None;
         };
+
         let bytes = usize::try_from(bytes)
             .ok()
             .filter(|bytes| *bytes <= MANIFEST_BYTES_MAX)?;

@@ -66,7 +66,9 @@ pub(crate) async fn run(assets: Assets) {
         scanned: watch::Sender::default(),
     };
     // Our own pictures have their own worker, so that they never wait for a peer.
-    let (own, first, second) = (keeper.work(true), keeper.work(false), keeper.work(false));
+    let own = keeper.work(true);
+    let first = keeper.work(false);
+    let second = keeper.work(false);
     tokio::join!(keeper.scan(), own, first, second);
 }
 
@@ -105,8 +107,10 @@ struct Queue {
 }
 
 /// A [`Gallery`] with the content of its files, by name.
-#[derive(Default)]
-struct Converted(Gallery, Vec<(String, Vec<u8>)>);
+struct Converted {
+    gallery: Gallery,
+    files: Vec<(String, Vec<u8>)>,
+}
 
 impl Keeper {
     /// Runs `change` on a blocking thread.
@@ -114,10 +118,8 @@ impl Keeper {
         &self,
         change: impl FnOnce(&mut State, &Assets) -> T + Send + 'static,
     ) -> Option<T> {
-        let (mut state, assets) = (
-            Arc::clone(&self.state).lock_owned().await,
-            self.assets.clone(),
-        );
+        let mut state = Arc::clone(&self.state).lock_owned().await;
+        let assets = self.assets.clone();
         let changed = tokio::task::spawn_blocking(move || {
             let result = change(&mut state, &assets);
             let error = state.error().map(Failure::to_string);
@@ -132,11 +134,13 @@ impl Keeper {
         let mut changes = self.assets.store_view.changes();
         let mut memberships = self.assets.store_view.membership_changes();
         loop {
-            let (start, serves_pages) = (Instant::now(), *pages.borrow_and_update());
+            let start = Instant::now();
+            let serves_pages = *pages.borrow_and_update();
             self.update(move |state, assets| state.scan(assets, serves_pages))
                 .await;
             let has_failed = self.state.lock().await.scan_error.is_some();
             self.scanned.send_replace(());
+
             sleep(throttle::pause_after(start.elapsed(), SCAN_INTERVAL_MIN)).await;
             tokio::select! {
                 Ok(()) = changes.changed() => {}
@@ -152,6 +156,7 @@ impl Keeper {
         let mut scanned = self.scanned.subscribe();
         let mut pages = self.assets.serves_pages.subscribe();
         let _ = pages.wait_for(|serves_pages| *serves_pages).await.map(drop);
+
         loop {
             let own = self.assets.store_view.membership().own;
             let next = self.state.lock().await.take_next(own, is_own);
@@ -162,35 +167,41 @@ impl Keeper {
                     continue;
                 }
             };
+
             let (publisher, slug) = source.files.subject.clone();
             let mut received = source.files.summary.files * MANIFEST_RECORD_BYTES;
             let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
             let result = match timeout(ENTRY_TIMEOUT, converting).await {
-                Ok(Ok(converted)) => self
-                    .update(move |state, assets| {
-                        let stored = state.store(assets, &source, &converted);
-                        if let Some(queue) = state.queues.get_mut(&publisher) {
-                            queue.write_error = stored.clone().err();
-                        }
-                        stored
-                    })
-                    .await
-                    .unwrap_or(Err(ErrorCode::Internal.into())),
+                Ok(Ok(converted)) => self.store(source, converted).await,
                 Ok(Err(failure)) => Err(failure),
                 Err(_) => Err(ErrorCode::FilesIncomplete.into()),
             };
             if let Err(failure) = &result {
                 tracing::info!(event = "pictures_not_kept", %publisher, %slug, %failure, "failed to fetch pictures; will retry");
             }
+
             if let Some(queue) = self.state.lock().await.queues.get_mut(&publisher) {
-                let charge = received.max(CHARGE_BYTES_MIN);
-                queue.reschedule(
-                    result.is_ok(),
-                    if is_own { 0 } else { charge },
-                    Instant::now(),
-                );
+                let charge = if is_own {
+                    0
+                } else {
+                    received.max(CHARGE_BYTES_MIN)
+                };
+                queue.reschedule(result.is_ok(), charge, Instant::now());
             }
         }
+    }
+
+    /// Writes the pictures of an entry, and records a write error in its publisher's queue.
+    async fn store(&self, source: PictureSource, converted: Converted) -> Result<(), Failure> {
+        let publisher = source.files.subject.0;
+        let updated = self.update(move |state, assets| {
+            let stored = state.store(assets, &source, &converted);
+            if let Some(queue) = state.queues.get_mut(&publisher) {
+                queue.write_error = stored.clone().err();
+            }
+            stored
+        });
+        updated.await.unwrap_or(Err(ErrorCode::Internal.into()))
     }
 }
 
@@ -231,30 +242,43 @@ impl State {
     /// Returns a scan or write error, if any. Invalid or unavailable pictures do not count as
     /// errors.
     fn error(&self) -> Option<&Failure> {
-        let mut writes = (self.queues.values()).filter_map(|queue| queue.write_error.as_ref());
+        let mut writes = self
+            .queues
+            .values()
+            .filter_map(|queue| queue.write_error.as_ref());
         self.scan_error.as_ref().or_else(|| writes.next())
     }
 
     /// Rereads the catalogs that have changed, and deletes the folders that no entry needs.
     fn scan(&mut self, assets: &Assets, serves_pages: bool) {
-        let (derived, membership) = (assets.store_view.derived(), assets.store_view.membership());
-        let (view, now) = (assets.view(), Instant::now());
+        let derived = assets.store_view.derived();
+        let membership = assets.store_view.membership();
+        let view = assets.view();
+        let now = Instant::now();
         let folder = view.pictures_folder();
+
         let stored = self.stored.get_or_insert_with(|| read_folders(&folder));
         self.scan_error = None;
         if stored.is_empty() && !serves_pages {
             return;
         }
+
         self.queues.retain(|id, _| membership.is_member_or_own(id));
         let members = derived.publishers.keys();
         for id in members.filter(|id| membership.is_member_or_own(id)) {
-            let read_at = (derived.head(id)).map(|head| (head.rank(), membership.charter.digest()));
+            let read_at = derived
+                .head(id)
+                .map(|head| (head.rank(), membership.charter.digest()));
             let queue = self.queues.entry(*id).or_insert_with(|| Queue::new(now));
             if queue.read_at == read_at {
                 continue;
             }
+
             match view.picture_sources(*id) {
-                Ok(sources) => (queue.sources, queue.read_at) = (sources, read_at),
+                Ok(sources) => {
+                    queue.sources = sources;
+                    queue.read_at = read_at;
+                }
                 Err(failure) => {
                     tracing::warn!(publisher = %id, %failure, "failed to list pictures");
                     self.scan_error = Some(failure);
@@ -265,20 +289,34 @@ impl State {
                 let entries_max = PUBLISHER_BYTES_MAX / CHARGE_BYTES_MIN;
                 queue.sources.truncate(entries_max as usize);
             }
+
             queue.failures = 0;
-            if (queue.sources.iter()).all(|source| stored.contains_key(&source.key)) {
+            if queue
+                .sources
+                .iter()
+                .all(|source| stored.contains_key(&source.key))
+            {
                 queue.write_error = None;
             }
-            queue.due = queue.due.and(Some(now + queue.rate_delay(now)));
+            if queue.due.is_some() {
+                queue.due = Some(now + queue.rate_delay(now));
+            }
         }
+
         let sources = self.queues.values().flat_map(|queue| &queue.sources);
         let needed: BTreeSet<Digest> = sources.map(|source| source.key).collect();
         // A folder that cannot be deleted stays listed, so the next scan tries again.
         stored.retain(|key, _| {
-            needed.contains(key)
-                || remove(&folder.join(key.to_string()))
-                    .map_err(|failure| self.scan_error = Some(failure))
-                    .is_err()
+            if needed.contains(key) {
+                return true;
+            }
+            match remove(&folder.join(key.to_string())) {
+                Ok(()) => false,
+                Err(failure) => {
+                    self.scan_error = Some(failure);
+                    true
+                }
+            }
         });
     }
 
@@ -289,6 +327,7 @@ impl State {
         let idle = now + RETRY_MAX;
         let stored = self.stored.as_ref().ok_or(idle)?;
         let is_full = stored.values().sum::<u64>() >= TOTAL_BYTES_MAX;
+
         let waiting = self.queues.iter_mut().filter(|(id, queue)| {
             let sizes = queue.sources.iter().map(|source| stored.get(&source.key));
             let has_space = !is_full && sizes.clone().flatten().sum::<u64>() < PUBLISHER_BYTES_MAX;
@@ -301,8 +340,12 @@ impl State {
         if due > now {
             return Err(due);
         }
-        let missing = (queue.sources.iter()).filter(|source| !stored.contains_key(&source.key));
-        let missing: Vec<_> = missing.collect();
+
+        let missing: Vec<_> = queue
+            .sources
+            .iter()
+            .filter(|source| !stored.contains_key(&source.key))
+            .collect();
         queue.due = None;
         Ok(missing[queue.turn % missing.len()].clone())
     }
@@ -312,14 +355,19 @@ impl State {
         &mut self,
         assets: &Assets,
         source: &PictureSource,
-        Converted(gallery, files): &Converted,
+        Converted { gallery, files }: &Converted,
     ) -> Result<(), Failure> {
         let queue = self.queues.get(&source.files.subject.0);
         if !queue.is_some_and(|queue| queue.sources.iter().any(|other| other.key == source.key)) {
             return Ok(());
         }
+
         let bytes = files.iter().map(|(_, bytes)| bytes.len() as u64).sum();
-        (assets.store.require_free_space(bytes)).map_err(|error| write_failure(&error))?;
+        assets
+            .store
+            .require_free_space(bytes)
+            .map_err(|error| write_failure(&error))?;
+
         let json = serde_json::to_vec(gallery).map_err(Failure::internal)?;
         let parent = assets.view().pictures_folder();
         let folder = parent.join(source.key.to_string());
@@ -332,6 +380,7 @@ impl State {
             replace(&folder.join(GALLERY_FILE), PLAIN_MODE, &json)
         };
         write().inspect_err(|_| _ = remove(&folder))?;
+
         let stored = self.stored.get_or_insert_default();
         stored.insert(source.key, CHARGE_BYTES_MIN.max(bytes));
         Ok(())
@@ -386,8 +435,11 @@ impl Assets {
         received: &mut u64,
     ) -> Result<Converted, Failure> {
         let (manifest, mut holders) = self.locate(&source.files).await?;
-        let Converted(mut gallery, mut files) = Converted::default();
-        let (mut logos_left, mut screenshots_left) = (1, SCREENSHOTS_MAX);
+
+        let mut gallery = Gallery::default();
+        let mut files = Vec::new();
+        let mut logos_left = 1;
+        let mut screenshots_left = SCREENSHOTS_MAX;
         for (role, path) in &source.paths {
             let left = match role {
                 Role::Logo => &mut logos_left,
@@ -397,6 +449,7 @@ impl Assets {
                 if *left == 0 || !file.path().is_within(path) {
                     continue;
                 }
+
                 let mut encoded = None;
                 if may_be_picture(file) {
                     *left -= 1;
@@ -414,6 +467,7 @@ impl Assets {
                     }
                     continue;
                 };
+
                 let digest = Digest::of(&encoded.bytes).to_string();
                 let picture = Picture {
                     name: format!("{digest:.16}.{}", encoded.extension),
@@ -428,7 +482,7 @@ impl Assets {
                 }
             }
         }
-        Ok(Converted(gallery, files))
+        Ok(Converted { gallery, files })
     }
 
     /// Reads a file from the local store, or downloads it from one of `holders`. Moves the node
@@ -439,13 +493,15 @@ impl Assets {
         file: &ManifestFile,
         holders: &mut [Holder],
     ) -> Result<Vec<u8>, Failure> {
-        let (folder, local) = (Arc::clone(&self.store_view.blobs), file.clone());
+        let folder = Arc::clone(&self.store_view.blobs);
+        let local = file.clone();
         if self.store.holds(&set, &file.into())
             && let Ok(Ok(Some(bytes))) =
                 tokio::task::spawn_blocking(move || read_complete(&folder, &local)).await
         {
             return Ok(bytes);
         }
+
         for index in 0..holders.len().min(HOLDERS_MAX) {
             let request = self.request_file(&holders[index], set, Blob::from(file));
             if let Ok(Some(bytes)) = timeout(FILE_TIMEOUT, request).await {
@@ -466,6 +522,7 @@ impl Assets {
         let slice = session::read_slice(&mut stream, &blob, &groups, session::IDLE_TIMEOUT)
             .await
             .ok()??;
+
         let content = blob.decode(&slice);
         if content.is_none() {
             let offence = Offence::of(Reason::WrongGroup);

@@ -60,13 +60,13 @@ pub(super) async fn hide_removed(assets: Assets) {
     let mut changes = assets.store_view.changes();
     let mut memberships = assets.store_view.membership_changes();
     loop {
-        let (checking, start) = (assets.clone(), Instant::now());
-        if tokio::task::spawn_blocking(move || checking.hide())
-            .await
-            .is_err()
-        {
+        let checking = assets.clone();
+        let start = Instant::now();
+        let hidden = tokio::task::spawn_blocking(move || checking.hide()).await;
+        if hidden.is_err() {
             return;
         }
+
         sleep(throttle::pause_after(start.elapsed(), PAUSE_MIN)).await;
         tokio::select! {
             Ok(()) = changes.changed() => {}
@@ -102,9 +102,11 @@ impl Assets {
 
     /// Returns the data for the checks `copies_full` and `files_to_delete`.
     pub(crate) fn status(&self) -> FilesStatus {
-        let (mut status, is_full) = (FilesStatus::default(), !self.refused.borrow().is_empty());
+        let mut status = FilesStatus::default();
+        let is_full = !self.refused.borrow().is_empty();
         for kept in self.store.kept().into_values() {
-            let (size, Kept { set, retention, .. }) = (kept.size(), kept);
+            let size = kept.size();
+            let Kept { set, retention, .. } = kept;
             if retention.purpose == Purpose::Adopted && retention.is_erased {
                 status.to_delete.insert((set.publisher, set.slug));
             } else if retention.purpose.is_copy() && is_full {
@@ -142,12 +144,14 @@ impl Assets {
         let kept = self.store.kept();
         self.refresh_cache(known);
         let facts = self.facts(known, &kept, is_steward)?;
+
         for (id, kept) in &kept {
             let next = self.decide(id, kept, &facts);
             is_gc_due |= next.is_none();
             self.set_retention(id, kept.retention, next);
         }
         self.is_serving.send_replace(true);
+
         if is_gc_due {
             self.collect_garbage();
         }
@@ -158,20 +162,23 @@ impl Assets {
         {
             tracing::debug!(%error, "failed to make room");
         }
+
         let is_missing = |id: &Digest, purpose| match self.store.is_valid(id) {
             Some(false) => false,
             None if purpose != Purpose::Own => true,
             _ => !self.is_stored(id),
         };
-        let missing = known
-            .values()
-            .flat_map(|(_, assets)| assets)
-            .filter_map(|asset| {
-                let purpose = (*facts.live.get(&asset.id())?)?;
-                is_missing(&asset.id(), purpose).then(|| (asset.clone(), purpose))
-            });
-        let missing = Vec::from_iter(missing);
-        let ids = BTreeSet::from_iter(missing.iter().map(|(asset, _)| asset.id()));
+        let mut missing = Vec::new();
+        for asset in known.values().flat_map(|(_, assets)| assets) {
+            let id = asset.id();
+            if let Some(&Some(purpose)) = facts.live.get(&id)
+                && is_missing(&id, purpose)
+            {
+                missing.push((asset.clone(), purpose));
+            }
+        }
+
+        let ids: BTreeSet<Digest> = missing.iter().map(|(asset, _)| asset.id()).collect();
         self.refused
             .send_modify(|refused| refused.retain(|id| ids.contains(id)));
         Ok(missing)
@@ -183,8 +190,10 @@ impl Assets {
         kept: &BTreeMap<Digest, Kept>,
         is_steward: bool,
     ) -> Result<Facts, Failure> {
-        let (reader, derived) = (&self.store_view.reader, self.store_view.derived());
+        let reader = &self.store_view.reader;
+        let derived = self.store_view.derived();
         let own = self.store_view.membership().own;
+
         // A foreign head is stored together with its alarm, so the alarm is read after the catalogs.
         let trusted = reader
             .trusted_leaves()
@@ -193,17 +202,20 @@ impl Assets {
                 let assets = leaves
                     .iter()
                     .filter_map(|leaf| self.files_of(own, &leaf.entry()?.0));
-                BTreeSet::from_iter(assets.map(|asset| asset.id()))
+                assets.map(|asset| asset.id()).collect::<BTreeSet<_>>()
             });
-        let (mut adopted, mut unreadable, mut private) =
-            (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
+
+        let mut adopted = BTreeMap::new();
+        let mut unreadable = BTreeSet::new();
+        let mut private = BTreeSet::new();
         let adoptions = derived
             .adoptions
             .by_adopter(own)
             .map(|(_, adoption)| adoption);
         for adoption in adoptions.filter(|adoption| adoption.stage != Stage::Ended) {
             let version = derived.versions.digest(adoption);
-            let Some(asset) = version.and_then(|it| self.files_of(adoption.target.0, &it)) else {
+            let asset = version.and_then(|entry| self.files_of(adoption.target.0, &entry));
+            let Some(asset) = asset else {
                 unreadable.insert(adoption.target.clone());
                 continue;
             };
@@ -212,6 +224,7 @@ impl Assets {
                 private.insert(asset.subject);
             }
         }
+
         self.update_candidates();
         let accepts_new_duties = !self.is_ranking_incomplete();
         let purpose = |asset: &AssetFiles| {
@@ -225,16 +238,20 @@ impl Assets {
                     Purpose::Stewarded { position: 0 }
                 });
             }
+
             let may_be_steward = is_steward && (accepts_new_duties || kept.contains_key(&id));
-            let position = may_be_steward.then(|| self.stewardship().position(asset, own));
+            if may_be_steward && let Some(position) = self.stewardship().position(asset, own) {
+                return Some(Purpose::Stewarded { position });
+            }
+
             // A node that runs a private version also keeps the current one. Otherwise peers could
             // tell from its answers that it has not updated.
             let hides_version =
                 may_be_steward && private.contains(&asset.subject) && !adopted.contains_key(&id);
-            let is_extra = hides_version || self.offers_files && asset.is_free;
-            let position = position.flatten().or(is_extra.then_some(u8::MAX))?;
-            Some(Purpose::Stewarded { position })
+            let is_extra = hides_version || (self.offers_files && asset.is_free);
+            is_extra.then_some(Purpose::Stewarded { position: u8::MAX })
         };
+
         let assets = known.values().flat_map(|(_, assets)| assets);
         Ok(Facts {
             live: assets.map(|asset| (asset.id(), purpose(asset))).collect(),
@@ -246,9 +263,13 @@ impl Assets {
 
     /// Returns the next retention of a file set, or `None` to delete it.
     fn decide(&self, id: &Digest, kept: &Kept, facts: &Facts) -> Option<Retention> {
-        let (Kept { set, retention, .. }, membership) = (kept, self.store_view.membership());
-        let (before, live, now) = (retention.purpose, facts.live.get(id), self.clock.now());
+        let Kept { set, retention, .. } = kept;
+        let membership = self.store_view.membership();
+        let before = retention.purpose;
+        let live = facts.live.get(id);
+        let now = self.clock.now();
         let age = |since: u64| now.as_seconds().saturating_sub(since);
+
         let is_own = set.publisher == membership.own;
         let is_member = membership.is_member_or_own(&set.publisher);
         let is_erased = live.is_none() && (retention.is_erased || self.is_erased(set));
@@ -259,18 +280,21 @@ impl Assets {
         };
         let is_unsigned = is_own && requested.is_some_and(|since| age(since) < UNSIGNED_SECONDS);
         let wanted = live.copied().flatten();
+        let is_adopted = || {
+            facts.adopted.contains_key(id)
+                || (before == Purpose::Adopted
+                    && facts
+                        .unreadable
+                        .contains(&(set.publisher, set.slug.clone())))
+        };
+
         let purpose = if wanted == Some(Purpose::Own) {
             Purpose::Own
         } else if is_own && facts.is_alarmed && !before.is_copy() {
             before
         } else if is_own && before == Purpose::Own && self.is_blocked_but_live(set) {
             Purpose::Own
-        } else if facts.adopted.contains_key(id)
-            || before == Purpose::Adopted
-                && facts
-                    .unreadable
-                    .contains(&(set.publisher, set.slug.clone()))
-        {
+        } else if is_adopted() {
             Purpose::Adopted
         } else if is_erased && !is_unsigned {
             return None;
@@ -287,16 +311,21 @@ impl Assets {
                 is_publisher_silent: known.is_some_and(|known| known.is_silent(now)),
             }
         } else if let Purpose::Retired { since } = before {
-            Some(before).filter(|_| is_former || is_member && age(since) < RETIRED_SECONDS)?
+            let is_kept = is_former || (is_member && age(since) < RETIRED_SECONDS);
+            if !is_kept {
+                return None;
+            }
+            before
         } else {
             Purpose::Retired {
                 since: now.as_seconds(),
             }
         };
+
+        let is_publicly_adopted = is_member && facts.adopted.get(id) == Some(&true);
         let audience = if is_erased || membership.blocks_catalog(&set.publisher) {
             Audience::Nobody
-        } else if live.is_some() || is_unsigned || is_member && facts.adopted.get(id) == Some(&true)
-        {
+        } else if live.is_some() || is_unsigned || is_publicly_adopted {
             Audience::Everybody
         } else if is_former {
             // A successor takes the files over with `publish --from`.
@@ -304,6 +333,7 @@ impl Assets {
         } else {
             Audience::Nobody
         };
+
         Some(Retention {
             purpose,
             is_erased,
@@ -340,24 +370,25 @@ impl Assets {
     }
 
     fn is_erased(&self, set: &FileSet) -> bool {
-        (self.store_view.membership().charter).blocks_entry(&set.publisher, &set.slug)
+        let membership = self.store_view.membership();
+        membership.charter.blocks_entry(&set.publisher, &set.slug)
             || self.leaf_of(set).is_some_and(|leaf| leaf.is_erased())
     }
 
     /// Whether the charter blocks the set's entry, and its publisher has not withdrawn it.
     fn is_blocked_but_live(&self, set: &FileSet) -> bool {
-        let (
-            view,
-            FileSet {
-                publisher, slug, ..
-            },
-        ) = (&self.store_view, set);
+        let view = &self.store_view;
+        let FileSet {
+            publisher, slug, ..
+        } = set;
+
         // A charter is in force before the store has applied its blocks.
-        view.membership().charter.blocks_entry(publisher, slug) && self.is_current(set)
-            || view
-                .reader
-                .is_blocked_but_live(publisher, slug)
-                .unwrap_or(true)
+        if view.membership().charter.blocks_entry(publisher, slug) && self.is_current(set) {
+            return true;
+        }
+        view.reader
+            .is_blocked_but_live(publisher, slug)
+            .unwrap_or(true)
     }
 
     /// Whether the stored catalog of its publisher names the set.
@@ -385,9 +416,11 @@ impl Assets {
 
     /// Updates `known` with the assets of the publishers whose catalog has changed.
     pub(super) fn refresh_cache(&self, known: &mut AssetCache) {
-        let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+        let derived = self.store_view.derived();
+        let membership = self.store_view.membership();
         known
             .retain(|id, _| derived.publishers.contains_key(id) && membership.is_member_or_own(id));
+
         for (id, publisher) in &derived.publishers {
             let Some(head) = publisher.head.as_ref().map(Ranked::rank) else {
                 continue;
@@ -398,12 +431,15 @@ impl Assets {
                 continue;
             }
             match self.assets_of(id) {
-                Some(assets) => drop(known.insert(*id, (head, assets))),
+                Some(assets) => {
+                    known.insert(*id, (head, assets));
+                }
                 None => {
                     tracing::warn!(publisher = %id, "the assets of a publisher could not be read")
                 }
             }
         }
+
         // The charter can block an entry without a change of head.
         for (_, assets) in known.values_mut() {
             assets.retain(|asset| !membership.blocks(&asset.subject));
@@ -416,6 +452,7 @@ impl Assets {
         let writer = self.store_view.derived().publisher(publisher)?.writer();
         let is_own = *publisher == self.store_view.membership().own;
         let leaves = reader.leaves(publisher).ok()?;
+
         let assets = leaves
             .iter()
             .filter(|leaf| may_have_files(leaf.kind()))

@@ -77,10 +77,14 @@ impl FileSource for FileServer {
     ) -> BoxFuture<'static, Option<Offence>> {
         let server = self.clone();
         async move {
-            let result = server.serve_stream((!is_member).then_some(peer), stream).await;
-            if let Err(StreamError::Offence(offence)) = result { Some(offence) } else { None }
+            let guest = if is_member { None } else { Some(peer) };
+            let Err(StreamError::Offence(offence)) = server.serve_stream(guest, stream).await
+            else {
+                return None;
+            };
+            tracing::debug!(%peer, reason = offence.reason.code(), "invalid file request");
+            Some(offence)
         }
-        .map(move |offence| offence.inspect(|offence| tracing::debug!(%peer, reason = offence.reason.code(), "invalid file request")))
         .boxed()
     }
 }
@@ -128,10 +132,8 @@ impl Slots {
         } else {
             Some(Arc::clone(&self.for_guests).try_acquire_owned().ok()?)
         };
-        Some((
-            Arc::clone(&self.all).try_acquire_owned().ok()?,
-            guest_permit,
-        ))
+        let permit = Arc::clone(&self.all).try_acquire_owned().ok()?;
+        Some((permit, guest_permit))
     }
 }
 
@@ -170,6 +172,7 @@ impl FileServer {
             MessageError::UnknownType(_) => StreamError::Closed,
             MessageError::Malformed(_) => StreamError::Offence(Offence::of(Reason::Malformed)),
         })?;
+
         let busy = || PreparedResponse {
             response: Response {
                 header: TransferResponse::Busy,
@@ -177,22 +180,25 @@ impl FileServer {
             },
             _slot: None,
         };
-        if !matches!(request, TransferRequest::Groups { .. })
-            && !guest.map_or_else(
-                || limiter.try_acquire(),
-                |guest| self.allows_guest_request(guest),
-            )
-        {
-            return Ok(Some(busy()));
+        if !matches!(request, TransferRequest::Groups { .. }) {
+            let is_allowed = match guest {
+                Some(guest) => self.allows_guest_request(guest),
+                None => limiter.try_acquire(),
+            };
+            if !is_allowed {
+                return Ok(Some(busy()));
+            }
         }
+
         let mut is_serving = self.is_serving.subscribe();
-        let started = timeout_at(idle_deadline(), is_serving.wait_for(|it| *it));
-        if !started.await.is_ok_and(|it| it.is_ok()) {
+        let started = timeout_at(idle_deadline(), is_serving.wait_for(|serving| *serving));
+        if !started.await.is_ok_and(|waited| waited.is_ok()) {
             return Ok(Some(busy()));
         }
         let Some(slot) = self.slots.try_acquire(guest.is_none()) else {
             return Ok(Some(busy()));
         };
+
         let store = Arc::clone(&self.store);
         let response =
             tokio::task::spawn_blocking(move || build_response(&store, guest.is_none(), &request))
@@ -213,9 +219,12 @@ impl FileServer {
             mut response,
             _slot,
         } = ready;
-        if let Some(last) = response.body.last_mut().filter(|_| self.sends_corrupt_data) {
+        if self.sends_corrupt_data
+            && let Some(last) = response.body.last_mut()
+        {
             *last ^= 1;
         }
+
         self.upload_limiter.wait(response.body.len()).await;
         frames::write(
             writer,
@@ -234,6 +243,7 @@ impl FileServer {
             .await
             .map_err(|_| StreamError::Closed)?
             .map_err(|_| StreamError::Closed)?;
+
         if response.header == TransferResponse::Busy {
             Err(StreamError::Closed)
         } else {
@@ -257,6 +267,7 @@ fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest)
         header,
         body: Vec::new(),
     };
+
     let (TransferRequest::Manifest { set }
     | TransferRequest::Have { set }
     | TransferRequest::Groups { set, .. }) = request;
@@ -265,6 +276,7 @@ fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest)
         Audience::Members => is_member,
         Audience::Nobody => false,
     });
+
     let body = match (request, kept) {
         (TransferRequest::Have { .. }, kept) => {
             let have = kept.and_then(|kept| have(store, set, kept.received));
@@ -282,12 +294,18 @@ fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest)
             _,
         ) => {
             let blob = Blob::new(*root, *size);
-            match store.holds(set, &blob).then(|| store.slice(&blob, groups)) {
-                None | Some(Err(SliceError::NotStored)) => Ok(None),
-                Some(slice) => slice.map(Some).map_err(|error| error.to_string()),
+            if store.holds(set, &blob) {
+                match store.slice(&blob, groups) {
+                    Ok(slice) => Ok(Some(slice)),
+                    Err(SliceError::NotStored) => Ok(None),
+                    Err(error) => Err(error.to_string()),
+                }
+            } else {
+                Ok(None)
             }
         }
     };
+
     match body {
         Ok(Some(body)) => Response {
             header: TransferResponse::Follows(body.len() as u64),

@@ -57,12 +57,10 @@ pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<SyncStrea
     let net = &assets.net;
     let deadline = Instant::now() + assets.timing.dial_timeout;
     let mut dialled: Option<Instant> = None;
+
     loop {
-        match timeout_at(deadline, net.open_files(contact.peer()))
-            .await
-            .ok()?
-            .ok()?
-        {
+        let opened = timeout_at(deadline, net.open_files(contact.peer())).await;
+        match opened.ok()?.ok()? {
             Ok(stream) => return Some(stream),
             Err(OpenError::NotConnected) if Instant::now() < deadline => {
                 if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
@@ -129,6 +127,7 @@ pub(super) async fn read_slice(
         TransferResponse::Busy => return Err(PeerError::Unavailable),
         _ => return Err(PeerError::Corrupt),
     }
+
     let deadline = idle_deadline() + Duration::from_secs(bytes / TRANSFER_RATE_MIN);
     let mut slice = vec![0; bytes as usize];
     let mut filled = 0;
@@ -156,7 +155,8 @@ async fn read_header(
     deadline: Instant,
 ) -> Result<TransferResponse, PeerError> {
     let frame = frames::read(stream, TRANSFER_FRAME_BYTES_MAX, deadline).await?;
-    TransferResponse::decode(&frame.ok_or(PeerError::Unavailable)?).map_err(|error| match error {
+    let frame = frame.ok_or(PeerError::Unavailable)?;
+    TransferResponse::decode(&frame).map_err(|error| match error {
         MessageError::UnknownType(_) => PeerError::Unavailable,
         MessageError::Malformed(_) => PeerError::Corrupt,
     })

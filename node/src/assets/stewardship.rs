@@ -34,18 +34,19 @@ impl Stewardship {
     }
 
     pub(super) fn stewards(&mut self, asset: &AssetFiles) -> Vec<PublisherId> {
-        let (excluded, mut listed) = (self.excluded(asset), self.shortlist(asset));
+        let excluded = self.excluded(asset);
+        let mut listed = self.shortlist(asset);
         listed.retain(|one| !excluded.contains(&one.publisher));
         stewards(&asset.summary.digest, &asset.subject.0, listed)
     }
 
     /// Returns the position of `member` among the stewards of `asset`, from 0.
     pub(super) fn position(&mut self, asset: &AssetFiles, member: PublisherId) -> Option<u8> {
-        let stewards = self
-            .is_shortlisted(asset, member)
-            .then(|| self.stewards(asset))?;
+        if !self.is_shortlisted(asset, member) {
+            return None;
+        }
         (0..)
-            .zip(stewards)
+            .zip(self.stewards(asset))
             .find_map(|(position, id)| (id == member).then_some(position))
     }
 
@@ -71,7 +72,8 @@ impl Stewardship {
     }
 
     fn shortlist(&mut self, asset: &AssetFiles) -> Vec<Candidate> {
-        let ((publisher, digest), all) = (asset.key(), &self.candidates);
+        let (publisher, digest) = asset.key();
+        let all = &self.candidates;
         let indices = self.shortlists.entry(asset.key()).or_insert_with(|| {
             let listed = shortlist(&digest, &publisher, all.iter().copied());
             let index = |one: &Candidate| all.binary_search_by_key(&one.publisher, |c| c.publisher);

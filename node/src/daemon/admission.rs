@@ -29,13 +29,16 @@ fn reread(node: &Node, current: &mut Policy) {
 /// Recomputes the membership after each change, until `stop` is cancelled.
 pub(super) async fn run(node: Node, stop: CancellationToken) {
     let mut due = node.store_view.admission_changes();
-    let (mut settings, mut lookup_ids) = (node.settings.subscribe(), node.lookups.subscribe());
+    let mut settings = node.settings.subscribe();
+    let mut lookup_ids = node.lookups.subscribe();
     let mut current = node.store_view.membership().register.policy().clone();
     let mut before = Some(current.clone());
+
     let request_identities = || node.lookups.request_identities(&node.net, &node.store_view);
     if request_identities().await.is_err() {
         return;
     }
+
     loop {
         let is_notified = tokio::select! {
             () = stop.cancelled() => return,
@@ -55,6 +58,7 @@ pub(super) async fn run(node: Node, stop: CancellationToken) {
             }
             () = tokio::time::sleep(POLICY_POLL_INTERVAL) => false,
         };
+
         if is_notified {
             tokio::select! {
                 () = stop.cancelled() => return,
@@ -62,10 +66,12 @@ pub(super) async fn run(node: Node, stop: CancellationToken) {
             }
             due.mark_unchanged();
         }
+
         reread(&node, &mut current);
         if !is_notified && before.as_ref() == Some(&current) {
             continue;
         }
+
         match node.storage.admit(current.clone()).await {
             Ok(_) if request_identities().await.is_err() => return,
             Ok(_) => before = Some(current.clone()),

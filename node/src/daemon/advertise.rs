@@ -54,7 +54,8 @@ impl OwnAddresses {
     /// Takes over the addresses that we last published, so that an embedded node, which listens
     /// nowhere, does not erase them.
     pub(super) fn keep_published(&self, store_view: &StoreView) {
-        let (reader, own) = (&store_view.reader, store_view.membership().own);
+        let reader = &store_view.reader;
+        let own = store_view.membership().own;
         let published = |peer_id: &str| {
             let leaf = reader.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
             let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
@@ -97,6 +98,7 @@ impl AddressConfig {
         let ranges: Vec<IpNet> =
             parse_all("network.private_ranges", &config.network.private_ranges)?;
         let rules = DialRules::new(&ranges, &[]);
+
         for address in &external {
             if let Err(why) = rules.check(address) {
                 tracing::warn!(event = "address_not_published", %address, %why, "not publishing an address from network.external");
@@ -104,6 +106,7 @@ impl AddressConfig {
                 tracing::warn!(event = "address_not_published", %address, "not publishing this address: peers accept only public host names, and a web server only on port 443");
             }
         }
+
         Ok(Self {
             peer_id,
             proof,
@@ -123,6 +126,7 @@ impl AddressConfig {
         let configured = self.external.iter().filter(|address| {
             self.rules.check(address).is_ok() && is_publishable(&self.peer_id, address)
         });
+
         let has_external = self
             .external
             .iter()
@@ -133,15 +137,15 @@ impl AddressConfig {
             .collect();
         // Sort, so that the same set of addresses always produces the same entry.
         own.sort_unstable_by_key(ToString::to_string);
-        let advertised = own
-            .into_iter()
-            .chain(configured)
-            .filter(|_| self.accepts_inbound);
-        let mut addresses: Vec<String> = advertised
-            .map(|address| without_peer(address).to_string())
-            .collect();
+
+        let mut addresses: Vec<String> = Vec::new();
+        if self.accepts_inbound {
+            let advertised = own.into_iter().chain(configured);
+            addresses.extend(advertised.map(|address| without_peer(address).to_string()));
+        }
         addresses.dedup();
         addresses.truncate(LocalNode::ADDRESSES_MAX);
+
         LocalNode {
             peer_id: self.peer_id.clone(),
             addresses,
@@ -207,11 +211,13 @@ async fn watch_reachability(node: &Node) -> Result<(), NetworkStopped> {
                 }
             )
         });
+
         let mut stale = Vec::new();
         if !is_reached {
             let reach = test_reachability(&node.net).await?;
-            let failed = reach.unreached.into_iter().filter_map(|it| it.address);
-            stale.extend(failed.filter(|_| reach.reached.is_empty()));
+            if reach.reached.is_empty() {
+                stale.extend(reach.unreached.into_iter().filter_map(|peer| peer.address));
+            }
         }
         node.stale_addresses.send_replace(stale);
     }
@@ -219,9 +225,11 @@ async fn watch_reachability(node: &Node) -> Result<(), NetworkStopped> {
 
 /// Publishes this node's peer id and addresses when they change, once it has caught up.
 async fn publish(node: &Node, addresses: OwnAddresses, stop: CancellationToken) {
-    let (OwnAddresses { reach, known }, net) = (addresses, &node.net);
+    let OwnAddresses { reach, known } = addresses;
+    let net = &node.net;
     let mut schedule = Schedule::default();
     let mut logged: Option<ErrorCode> = None;
+
     loop {
         let check = async {
             tokio::time::sleep(node.timing.poll_interval).await;
@@ -234,6 +242,7 @@ async fn publish(node: &Node, addresses: OwnAddresses, stop: CancellationToken) 
             if is_new {
                 schedule.checked = None;
             }
+
             if !node.is_caught_up() || !schedule.is_due(Instant::now(), node.has_alarm().await) {
                 return Some(Ok(None));
             }
@@ -247,6 +256,7 @@ async fn publish(node: &Node, addresses: OwnAddresses, stop: CancellationToken) 
             () = stop.cancelled() => return,
             result = check => result,
         };
+
         match result {
             None => return,
             Some(Ok(None)) => logged = None,
@@ -261,7 +271,8 @@ async fn publish(node: &Node, addresses: OwnAddresses, stop: CancellationToken) 
                     ?addresses,
                     "published current addresses in the entry `node`"
                 );
-                (schedule.signed, logged) = (Some(Instant::now()), None);
+                schedule.signed = Some(Instant::now());
+                logged = None;
             }
             // Already logged by the storage thread.
             Some(Err(failure)) if failure.code() == ErrorCode::Moved => {}

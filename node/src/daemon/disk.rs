@@ -18,10 +18,8 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
     let net = &node.net;
     let mut before = None;
     loop {
-        let (disk, reserve) = (
-            node.disk_space.clone(),
-            node.settings().loaded.config.node.reserve.bytes(),
-        );
+        let disk = node.disk_space.clone();
+        let reserve = node.settings().loaded.config.node.reserve.bytes();
         let check =
             tokio::task::spawn_blocking(move || (disk.resize_reserve(reserve), disk.level()));
         let Ok((restored, space)) = check.await else {
@@ -30,6 +28,7 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
         if let Err(error) = restored {
             tracing::debug!(%error, "failed to resize the disk reserve");
         }
+
         if before != Some(space) {
             match space {
                 SpaceLevel::Plenty if before.is_none() => {}
@@ -51,6 +50,7 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
             }
             before = Some(space);
         }
+
         tokio::select! {
             () = stop.cancelled() => return,
             () = sleep(node.timing.poll_interval) => {}
@@ -60,7 +60,8 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
 
 /// Records whether the storage thread is responsive, until `stop` is cancelled.
 pub(super) async fn watch_storage(node: Node, stop: CancellationToken) {
-    let (storage, supervisor) = (&node.storage, &node.supervisor);
+    let storage = &node.storage;
+    let supervisor = &node.supervisor;
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

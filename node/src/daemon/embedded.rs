@@ -74,13 +74,15 @@ impl Embedded {
     fn spawn(
         run: impl FnOnce(Link) -> Result<(), Failure> + Send + 'static,
     ) -> Result<(Self, Option<SocketAddr>), Failure> {
-        let (stop, (ready, started)) = (CancellationToken::new(), mpsc::channel());
+        let stop = CancellationToken::new();
+        let (ready, started) = mpsc::channel();
         let reload = Arc::new(Notify::new());
         let link = Link {
             stop: stop.clone(),
             reload: Arc::clone(&reload),
             ready,
         };
+
         let thread = std::thread::Builder::new()
             .name("node".to_owned())
             .stack_size(STACK_BYTES)
@@ -90,6 +92,7 @@ impl Embedded {
             reload,
             thread: Some(thread.map_err(Failure::internal)?),
         };
+
         match started.recv() {
             Ok(address) => Ok((node, address)),
             Err(_) => {
@@ -128,10 +131,13 @@ fn run_as_service(
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     let (logger, log) = log::new(&loaded.config.log, Verbosity::Normal, &home, Some(log))?;
     let _logger = tracing::dispatcher::set_default(&logger);
+
     let mut startup = Startup::new(loaded, home)?;
-    (startup.stop, startup.timing) = (link.stop, timing);
+    startup.stop = link.stop;
+    startup.timing = timing;
     // The process holds many other nodes.
     startup.memory_bytes_max = usize::MAX;
+
     let host = Host::Thread {
         reload: link.reload,
         on_ready: Box::new(move || link.ready.send(None).unwrap_or_default()),
@@ -149,20 +155,26 @@ fn run(
     kreisnetz_net::warm_up_rng();
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
+
     let mut startup = Startup::new(loaded, home.clone())?;
-    (startup.stop, startup.contacts) = (link.stop, contacts);
+    startup.stop = link.stop;
+    startup.contacts = contacts;
     close_listeners(&mut startup.loaded.config, has_web);
+
     let _mark = kreisnetz_home::EmbeddedMark::set(&home)?;
     let _lock = retry_while_in_use(|| HomeLock::acquire(&home))?;
     DiskSpace::new(&home).make_space();
+
     block_on(async {
         let opened = retry_while_in_use(|| startup.open_storage())?;
         let started = Box::pin(startup.start(opened)).await?;
-        let (node, web_address) = (started.node, started.tasks.listeners.web_address());
+        let node = started.node;
+        let web_address = started.tasks.listeners.web_address();
         node.mark_embedded();
         if let Some(addresses) = &started.addresses {
             addresses.keep_published(&node.store_view);
         }
+
         spawn_common_tasks(&node, started.tasks);
         let tasks = &node.supervisor;
         if !home.is_reader() {
@@ -173,6 +185,7 @@ fn run(
         } else if has_web {
             tasks.spawn_until_stop("sync", node.clone().keep_synced());
         }
+
         let _ = link.ready.send(web_address);
         shut_down(node, started.storage_thread).await
     })

@@ -17,7 +17,8 @@ const RETRY_AFTER: Duration = Duration::from_secs(60);
 
 /// Keeps the network task informed of the catalogs that lost a fork. Runs forever.
 pub(super) async fn offer_losers(node: Node) {
-    let (store_view, net) = (&node.store_view, &node.net);
+    let store_view = &node.store_view;
+    let net = &node.net;
     let mut changes = store_view.fork_changes();
     loop {
         let reader = store_view.reader.clone();

@@ -66,16 +66,15 @@ impl IsolationMonitor {
     /// Returns a random sample of other members' dialable nodes.
     async fn sample_peers(&self) -> Vec<PeerReport> {
         let mut peers = self.node.net.peers().await.unwrap_or_default();
-        let (owners, own) = (
-            self.node.book.owners(&self.node.store_view.membership()),
-            self.identity.publisher(),
-        );
+        let owners = self.node.book.owners(&self.node.store_view.membership());
+        let own = self.identity.publisher();
         peers.retain(|peer| {
             let mut addresses = peer.addresses.iter();
             peer.link != Link::Refused
                 && owners.of(&peer.peer).any(|id| *id != own)
                 && addresses.any(|address| self.rules.check(address).is_ok())
         });
+
         let random = RandomState::new();
         peers.sort_by_cached_key(|peer| random.hash_one(peer.peer));
         peers.truncate(PEERS_MAX);

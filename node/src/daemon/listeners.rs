@@ -35,17 +35,20 @@ impl Listeners {
         let web = &loaded.config.web;
         loaded.require_public_links()?;
         let has_public_port = !web.public.is_empty() && loaded.public_socket().is_none();
+
         Ok(Self {
             control: Sockets::open(loaded).await?,
-            web: match web.enabled {
-                true => Some(bind("web.listen", &web.listen).await?),
-                false => None,
+            web: if web.enabled {
+                Some(bind("web.listen", &web.listen).await?)
+            } else {
+                None
             },
             web_socket: open("web.socket", loaded.web_socket()).await?,
             proposals: open("web.proposals", loaded.proposals_socket()).await?,
-            public: match has_public_port {
-                true => Some(bind("web.public_listen", &web.public_listen).await?),
-                false => None,
+            public: if has_public_port {
+                Some(bind("web.public_listen", &web.public_listen).await?)
+            } else {
+                None
             },
             public_socket: open("web.public_listen", loaded.public_socket()).await?,
             metrics: bind_metrics(&loaded.config, home).await?,
@@ -59,9 +62,11 @@ impl Listeners {
 
     pub(super) fn serve(self, node: &Node) {
         let tasks = &node.supervisor;
-        let (node, stop) = (|| node.clone(), || tasks.stop_token());
+        let node = || node.clone();
+        let stop = || tasks.stop_token();
         let fetches = Arc::new(portal::Fetches::default());
         let fetches = || Arc::clone(&fetches);
+
         tasks.spawn_critical("control", control::serve(self.control, node(), stop()));
         if let Some(port) = self.web {
             tasks.spawn_critical("web", portal::serve(port, node(), fetches(), stop()));
@@ -101,10 +106,9 @@ async fn bind_metrics(
         return Ok(None);
     }
     let token = metrics_token(config, home)?;
-    Ok(Some((
-        bind("metrics.listen", &metrics.listen).await?,
-        (token, Hosts::new(&config.web.allowed_hosts)),
-    )))
+    let listener = bind("metrics.listen", &metrics.listen).await?;
+    let hosts = Hosts::new(&config.web.allowed_hosts);
+    Ok(Some((listener, (token, hosts))))
 }
 
 /// Reads the token that metrics clients must present, if one is configured.
@@ -117,6 +121,7 @@ pub fn metrics_token(config: &Config, home: &Home) -> Result<Option<String>, Fai
     if file.as_os_str().is_empty() {
         return Ok(None);
     }
+
     let path = home.resolve(file);
     let token = read_text(&path, TOKEN_BYTES_MAX)
         .map_err(|error| io_failure(&path, &error))?

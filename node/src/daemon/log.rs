@@ -74,6 +74,7 @@ pub(super) fn new(
         RecentLog::new(home),
         file,
     );
+
     let (filter, handle) = reload::Layer::new(filter(settings, verbosity)?);
     let lines = fmt::layer().with_writer(stderr.clone()).with_target(false);
     let has_colour = is_terminal && std::env::var_os("NO_COLOR").is_none();
@@ -84,6 +85,7 @@ pub(super) fn new(
         LogFormat::Journal => lines.without_time().with_ansi(false).boxed(),
         LogFormat::Auto | LogFormat::Text => lines.with_ansi(has_colour).boxed(),
     };
+
     let limiter = LogLimiter::default();
     let logger = tracing_subscriber::registry()
         .with(filter)

@@ -46,6 +46,7 @@ pub(super) fn driver_settings(
     let derived = store_view.derived();
     let membership = store_view.membership();
     let network = membership.charter.network();
+
     let identities = derived
         .publishers
         .values()
@@ -60,11 +61,13 @@ pub(super) fn driver_settings(
         .values()
         .filter_map(|known| known.conflict.as_deref().cloned());
     let knowledge = Knowledge::new(network, identities, heads, conflicts);
+
     let key = match delegation {
         Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
         None => entropy.secret_key(),
     };
     let engine = EngineConfig::new(network, delegation, entropy.next_u64());
+
     Ok(DriverSettings {
         network: NetworkSettings {
             transport_key: key,
@@ -136,6 +139,7 @@ fn contacts(
         };
         Contact::parse(address).map_err(invalid)
     };
+
     let settings: Result<_, _> = config
         .network
         .bootstrap

@@ -76,6 +76,7 @@ impl Notifier {
                 before = now;
             }
         };
+
         if self.is_connected() {
             let _ = thread::Builder::new().spawn(extend).inspect_err(warn);
         }

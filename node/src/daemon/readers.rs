@@ -38,7 +38,9 @@ pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
                     && (was_set || EmbeddedMark::is_set(home)) => {}
             locked => return locked,
         }
-        if !std::mem::replace(&mut is_logged, true) {
+
+        if !is_logged {
+            is_logged = true;
             tracing::warn!(
                 event = "waiting_for_command",
                 "another command, such as `publish` or `web`, uses the data folder; the node starts when it has ended"
@@ -62,13 +64,16 @@ pub(super) fn open_after_readers<T>(
             Err(OpenError::AlreadyOpen)
         )
     };
+
     let mut is_logged = false;
     while !stop.is_cancelled() {
         match retry_while_in_use(&open) {
             Err(failure) if failure.code() == ErrorCode::HomeInUse && !has_writer() => {}
             opened => return opened.map(Some),
         }
-        if !std::mem::replace(&mut is_logged, true) {
+
+        if !is_logged {
+            is_logged = true;
             tracing::warn!(
                 event = "waiting_for_reader",
                 "another command reads the store; the node starts when it has ended"

@@ -42,7 +42,9 @@ pub(super) async fn run(node: Node, stop: CancellationToken) {
         if !node.is_caught_up() && node.net.caught_up().await.is_err() {
             return;
         }
-        let (mut age, mut logged) = (HeadAge::default(), None);
+
+        let mut age = HeadAge::default();
+        let mut logged = None;
         loop {
             if let Some(head) = node.own_head()
                 && age.observe(head.rank(), head.issued, node.now()) >= RENEW_AFTER.as_secs()

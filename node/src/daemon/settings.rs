@@ -34,24 +34,28 @@ pub(super) async fn reload_on_request(reloader: Reloader, stop: CancellationToke
         notifier,
     } = reloader;
     let settings = &node.settings;
+
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
             () = requests.notified() => {}
         }
+
         notifier.reloading();
         let before = Arc::clone(&settings.borrow());
         let running = Arc::clone(&before);
         let Ok(read) = tokio::task::spawn_blocking(move || running.loaded.reload()).await else {
             return;
         };
+
         match read.and_then(|read| log.set(&read.loaded.config.log).map(|()| read)) {
             Ok(ReloadOutcome {
                 loaded,
                 changed,
-                needs_restart: waiting,
+                needs_restart,
             }) => {
-                let (changed, need_restart) = (changed.join(" "), waiting.join(" "));
+                let changed = changed.join(" ");
+                let need_restart = needs_restart.join(" ");
                 tracing::info!(
                     event = "settings_read",
                     changed,

@@ -64,10 +64,17 @@ impl Signals {
         let mut first: Option<Instant> = None;
         let [user_1, user_2, alarm] = &mut self.ignored;
         loop {
+            let ignored = async {
+                tokio::select! {
+                    _ = user_1.recv() => {}
+                    _ = user_2.recv() => {}
+                    _ = alarm.recv() => {}
+                }
+            };
             let (name, code) = tokio::select! {
                 _ = self.terminate.recv() => ("SIGTERM", ErrorCode::Terminated),
                 _ = self.interrupt.recv() => ("SIGINT", ErrorCode::Interrupted),
-                _ = async { tokio::select! { _ = user_1.recv() => {}, _ = user_2.recv() => {}, _ = alarm.recv() => {} } } => {
+                () = ignored => {
                     tracing::warn!(event = "signal_ignored", "ignoring SIGUSR1, SIGUSR2 or SIGALRM; send SIGTERM to stop the node");
                     continue;
                 }
@@ -80,6 +87,7 @@ impl Signals {
                     ("SIGHUP", ErrorCode::Terminated)
                 }
             };
+
             match first {
                 None => {
                     tracing::info!(event = "stopping", signal = name, "shutting down");

@@ -99,12 +99,16 @@ impl Startup {
     }
 
     pub(super) async fn start(self, opened: (Storage, StoreView)) -> Result<Started, Failure> {
-        let (home, config, clock) = (self.home, &self.loaded.config, self.clock);
+        let home = self.home;
+        let config = &self.loaded.config;
+        let clock = self.clock;
         let (storage, store_view) = opened;
-        let (identity, delegation) = (storage.identity().cloned(), storage.delegation().cloned());
+        let identity = storage.identity().cloned();
+        let delegation = storage.delegation().cloned();
         let (storage, storage_thread) = storage
             .with_rewrite_pause(self.timing.rewrite_pause)
             .start()?;
+
         let book = AddressBook::new(store_view.clone());
         let files = kreisnetz_replica::files::open_store(&home, &config.assets)?;
         let server = FileServer::new(Arc::clone(&files), &self.loaded);

@@ -16,15 +16,19 @@ const UPDATE_MAX: Duration = Duration::from_secs(60);
 /// Periodically updates the status line that `systemctl status` shows. Never returns.
 pub(super) async fn run(notifier: Notifier, node: Node) {
     let settings = &node.settings;
-    let (mut reloads, mut wait) = (settings.subscribe(), UPDATE_MIN);
+    let mut reloads = settings.subscribe();
+    let mut wait = UPDATE_MIN;
     let language = settings.borrow().loaded.config.ui.lang.parse();
     let language = language.unwrap_or(Language::English);
+
     loop {
         let lang = Some(language.tag().to_owned());
-        notifier.status(&match node.query(StatusRequest { lang }).await {
+        let text = match node.query(StatusRequest { lang }).await {
             Ok(response) => line(&response.data, language),
             Err(failure) => failure.message(language),
-        });
+        };
+        notifier.status(&text);
+
         wait = match timeout(wait, reloads.changed()).await {
             Ok(_) => UPDATE_MIN,
             Err(_) => (wait * 2).min(UPDATE_MAX),
@@ -39,19 +43,23 @@ fn line(status: &StatusData, language: Language) -> String {
         NodeState::Degraded => "status-state-degraded",
         _ => "status-state-not-ready",
     });
+    let county = match &status.publisher {
+        Some(own) => own.slug.clone(),
+        None => language.say("status-reader"),
+    };
     let arguments = args![
         "state" => state,
-        "county" => (status.publisher.as_ref())
-            .map_or_else(|| language.say("status-reader"), |own| own.slug.clone()),
+        "county" => county,
         "peers" => status.peers.connected,
         "entries" => status.replica.entries,
     ];
     let line = language.text("service-status", &arguments);
-    match status
+
+    let warning = status
         .checks
         .iter()
-        .find(|check| check.level >= Level::Warning)
-    {
+        .find(|check| check.level >= Level::Warning);
+    match warning {
         Some(check) => format!("{line}; {}", check.message),
         None => line,
     }

@@ -41,6 +41,7 @@ pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
     // keep it here for a retry.
     let mut deferred: BTreeMap<PublisherId, Arc<Identity>> = BTreeMap::new();
     let mut retry_at = Instant::now();
+
     loop {
         let job = tokio::select! {
             biased;
@@ -60,6 +61,7 @@ pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
                 None => break,
             },
         };
+
         let mut batch = vec![job];
         batch.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
         for job in &batch {
@@ -69,10 +71,12 @@ pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
                 _ => None,
             };
         }
+
         if let Err(StorageStopped) = submit(batch, &storage, &mut tasks).await {
             break;
         }
     }
+
     while let Some(result) = tasks.join_next().await {
         identity_to_retry(result);
     }
@@ -90,6 +94,7 @@ async fn submit(
         if !is_small {
             storage.send(std::mem::take(&mut writes)).await?;
         }
+
         match job {
             StoreJob::Identity { identity } => {
                 tasks.spawn(store_identity(
@@ -117,6 +122,7 @@ async fn submit(
             }
         }
     }
+
     storage.send(writes).await
 }
 
@@ -215,7 +221,9 @@ impl CatalogServer {
     fn delta(&self, identity: &Identity, since: Since) -> Result<Option<StoredDelta>, ReadError> {
         let derived = self.store_view.derived();
         let known_head = derived.head(&identity.publisher());
-        (self.store_view.reader).delta_with_identity(identity, known_head, since)
+        self.store_view
+            .reader
+            .delta_with_identity(identity, known_head, since)
     }
 
     fn read(&self, request: StoreRead, frames: &mpsc::Sender<Vec<u8>>) {
@@ -246,7 +254,8 @@ impl CatalogServer {
         if !delta.is_complete() {
             return None;
         }
-        let (head, leaves) = (delta.head().clone(), delta.leaves().to_vec());
+        let head = delta.head().clone();
+        let leaves = delta.leaves().to_vec();
         SmallDelta::collect(&head, since, &leaves, BATCH_CATALOG_BYTES_MAX, |_| {
             delta.next()?.ok()
         })
@@ -271,6 +280,7 @@ impl CatalogServer {
                 return send_all(frames, ResponseFrames::absent());
             }
         };
+
         send_all(
             frames,
             DeltaFrames::opening(delta.head().bytes(), since, delta.leaves()),
@@ -280,7 +290,8 @@ impl CatalogServer {
             let Ok(entry) = entry else {
                 // Omit the final frame, so that the peer sees a truncated response and tries
                 // another source.
-                return tracing::error!(event = "integrity_failed", %publisher, "an entry could not be read for a peer");
+                tracing::error!(event = "integrity_failed", %publisher, "an entry could not be read for a peer");
+                return;
             };
             if let Some(frame) = body.push(entry)
                 && frames.blocking_send(frame).is_err()

@@ -12,9 +12,11 @@ const SETTLE_TIME_MAX: Duration = Duration::from_secs(10 * 60);
 
 /// Triggers the deletion of obsolete catalogs, periodically and after membership changes.
 pub(super) async fn run(node: Node) {
-    let (store_view, net) = (&node.store_view, &node.net);
+    let store_view = &node.store_view;
+    let net = &node.net;
     let mut memberships = store_view.membership_changes();
-    let (mut caught_up, mut changed) = (None, Instant::now());
+    let mut caught_up = None;
+    let mut changed = Instant::now();
     loop {
         if net.is_caught_up() {
             caught_up.get_or_insert_with(Instant::now);
@@ -25,13 +27,13 @@ pub(super) async fn run(node: Node) {
         if node.sweep(is_settled).await.is_err() {
             break;
         }
-        if timeout(node.timing.poll_interval, memberships.changed())
-            .await
-            .is_ok()
-        {
+
+        let woken = timeout(node.timing.poll_interval, memberships.changed()).await;
+        if woken.is_ok() {
             changed = Instant::now();
         }
     }
+
     // The storage thread or the network task reports the cause of its exit.
     std::future::pending().await
 }

@@ -37,12 +37,11 @@ pub(super) struct Probe {
 /// Returns a liveness probe for each component of the node. A probe passes on any response, even an
 /// error.
 pub(super) fn probes(node: &Node) -> Vec<Probe> {
-    let (net, storage, index) = (
-        node.net.clone(),
-        node.storage.clone(),
-        node.store_view.index(),
-    );
-    let (node, control_socket) = (node.clone(), node.settings().loaded.control_socket());
+    let net = node.net.clone();
+    let storage = node.storage.clone();
+    let index = node.store_view.index();
+    let control_socket = node.settings().loaded.control_socket();
+
     vec![
         Probe::new("network", &[], net, |net| async move {
             let _ = net.status().await;
@@ -58,7 +57,7 @@ pub(super) fn probes(node: &Node) -> Vec<Probe> {
                 index.ping().await;
             },
         ),
-        Probe::new("queries", &["tokio"], node, |node| async move {
+        Probe::new("queries", &["tokio"], node.clone(), |node| async move {
             let _ = node.read(|_| Ok(())).await;
         }),
         Probe::new("control", &[], control_socket, |socket| async move {
@@ -104,7 +103,10 @@ impl Probe {
         let (response, sent_at) = self
             .pending
             .get_or_insert_with(|| ((self.request)(), Instant::now()));
-        let (start, mut before, mut is_logged) = (Instant::now(), None, false);
+        let start = Instant::now();
+        let mut before = None;
+        let mut is_logged = false;
+
         while timeout(limit / ROUNDS / 2, &mut *response).await.is_err() {
             let now = cpu_time(self.threads);
             let has_run = before.replace(now).is_some_and(|before| before != now);

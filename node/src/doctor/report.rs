@@ -5,11 +5,11 @@
 
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{DoctorData, Level, VersionData, terminal};
+use kreisnetz_home::Home;
+use kreisnetz_home::config::{LoadedConfig, find};
 use serde_json::Value;
 
 use crate::daemon::{last_lines, without_addresses};
-use kreisnetz_home::Home;
-use kreisnetz_home::config::{LoadedConfig, find};
 
 /// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";
@@ -23,6 +23,7 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
         version.version,
         language.say("report-about")
     );
+
     text += &format!("\n{}\n", language.say("report-checks"));
     for check in &data.checks {
         let level = match check.level {
@@ -32,8 +33,10 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
         };
         text += &format!("{level:<8} {}: {}\n", check.id, check.message);
     }
+
     let (settings, names) = settings(loaded);
     text += &format!("\n{}\n{settings}", language.say("report-settings"));
+
     let lines = last_lines(&Home::new(loaded.home()));
     text += &format!(
         "\n{}\n",
@@ -42,6 +45,7 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
     for line in lines {
         text += &format!("{}\n", terminal::line(&line));
     }
+
     for name in names {
         text = text.replace(&name, "(…)");
     }
@@ -52,12 +56,12 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
 fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
     let mut text = String::new();
     let mut names = vec![loaded.home().display().to_string()];
-    names.extend(
-        kreisnetz_replica::outbound::proxy(loaded)
-            .ok()
-            .and_then(|proxy| proxy.address().map(names_in))
-            .unwrap_or_default(),
-    );
+    if let Ok(proxy) = kreisnetz_replica::outbound::proxy(loaded)
+        && let Some(address) = proxy.address()
+    {
+        names.extend(names_in(address));
+    }
+
     for item in loaded.describe(None).items {
         if item.value == item.default {
             continue;
@@ -76,6 +80,7 @@ fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
             names.extend(values.iter().filter_map(Value::as_str).flat_map(names_in));
         }
     }
+
     // Replace longer names first, since one name may contain another.
     names.sort_by_key(|name| std::cmp::Reverse(name.len()));
     (text, names)

@@ -98,14 +98,17 @@ pub(super) struct WebResult {
 pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<ProbeResults> {
     let proxy = rules.proxy().address().map(str::to_owned);
     let mut probe = Probe::new(rules)?;
-    let (mut dials, mut tried) = (Vec::new(), BTreeMap::new());
+
+    let mut dials = Vec::new();
+    let mut tried = BTreeMap::new();
     for target in targets {
         for address in probe.routes(&target.address) {
             let route = Route::from_address(&address);
             let tried = tried.entry(route).or_insert(0);
             if *tried < PROBES_PER_ROUTE_MAX {
                 *tried += 1;
-                let (dial, expected) = (probe.dial(&address), target.peer);
+                let dial = probe.dial(&address);
+                let expected = target.peer;
                 dials.push(async move {
                     DialResult {
                         route,
@@ -117,17 +120,18 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Pro
             }
         }
     }
-    let web = |target: &&&Target| Route::from_address(&target.address) == Route::Https;
+
     let web: Vec<&Multiaddr> = targets
         .iter()
-        .filter(web)
         .map(|target| &target.address)
+        .filter(|address| Route::from_address(address) == Route::Https)
         .take(PROBES_PER_ROUTE_MAX)
         .collect();
     // Behind a proxy, only the proxy's name needs to resolve locally.
     let host = proxy
         .clone()
         .or_else(|| Some(display_address(web.first()?)));
+
     let (dials, name, proxy_test, web) = tokio::join!(
         join_all(dials),
         resolve(host.map(|host| host_of(&host))),
@@ -152,6 +156,7 @@ pub(super) async fn probe_own_servers(
     // Inside the county's network, the county's host name often resolves to a private address.
     let anywhere = [Ipv4Net::default().into(), Ipv6Net::default().into()];
     let probe = Probe::new(DialRules::new(&anywhere, &[]).with_proxy(proxy))?;
+
     let visits = external
         .iter()
         .filter(|target| Route::from_address(&target.address) == Route::Https)
@@ -188,17 +193,19 @@ async fn test_proxy(
     // Try HTTPS targets first, as proxies are meant for those.
     addresses.sort_by_key(|address| Route::from_address(address) != Route::Https);
     addresses.truncate(PROBES_PER_ROUTE_MAX);
+
     let results = addresses.into_iter().map(async |address| {
         let result = timeout(SHORT_TIMEOUT, probe.test_proxy(address)).await;
         let timed_out = || Some(Err(ProxyError::Unreachable(ErrorKind::TimedOut.into())));
-        Some((
-            display_address(address),
-            result.unwrap_or_else(|_| timed_out())?,
-        ))
+        let result = result.unwrap_or_else(|_| timed_out())?;
+        Some((display_address(address), result))
     });
     let mut results: Vec<_> = join_all(results).await.into_iter().flatten().collect();
+    if results.is_empty() {
+        return None;
+    }
     let best = results.iter().position(|(_, result)| result.is_ok());
-    (!results.is_empty()).then(|| results.swap_remove(best.unwrap_or_default()))
+    Some(results.swap_remove(best.unwrap_or_default()))
 }
 
 /// Probes the web addresses, then tests uploads and long polls on the first that responds.
@@ -207,18 +214,18 @@ async fn probe_web(probe: &Probe, addresses: &[&Multiaddr]) -> Option<WebResult>
         let visit = timeout(limit, probe.visit(address, test)).await;
         visit.unwrap_or_else(|_| Err(ErrorKind::TimedOut.into()))
     };
+
     let greetings = addresses.iter().map(async |address| {
-        (
-            *address,
-            with_timeout(SHORT_TIMEOUT, address, TestRequest::Greet).await,
-        )
+        let greeting = with_timeout(SHORT_TIMEOUT, address, TestRequest::Greet).await;
+        (*address, greeting)
     });
     let mut greetings = join_all(greetings).await;
-    let best = greetings.iter().position(|(_, greeting)| greeting.is_ok());
     if greetings.is_empty() {
         return None;
     }
+    let best = greetings.iter().position(|(_, greeting)| greeting.is_ok());
     let (address, greeting) = greetings.swap_remove(best.unwrap_or_default());
+
     let follow_up = if greeting.is_ok() {
         let (upload, wait) = tokio::join!(
             with_timeout(LONG_TIMEOUT, address, TestRequest::Upload),

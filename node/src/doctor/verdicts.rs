@@ -39,6 +39,7 @@ pub(super) fn checks(
         is_uninitialised,
         checks: Vec::new(),
     };
+
     let is_open = |route: Route| {
         let mut dials = results.dials.iter().filter(|dial| dial.route == route);
         dials.any(|dial| dial.result.is_ok())
@@ -47,6 +48,7 @@ pub(super) fn checks(
         .into_iter()
         .any(is_open);
     let is_cut_off = is_https_needed && !is_open(Route::Https);
+
     for own in &results.own {
         builder.own_certificate(own);
     }
@@ -54,6 +56,7 @@ pub(super) fn checks(
         builder.add("targets", "none", Level::Warning, &args![]);
         return builder.checks;
     }
+
     builder.proxy(results, is_cut_off);
     if let Some((name, is_known)) = &results.name {
         let outcome = if *is_known { "known" } else { "unknown" };
@@ -87,6 +90,7 @@ pub(super) fn reachability_check(
         is_uninitialised: false,
         checks: Vec::new(),
     };
+
     let is_untested = data.unreached.is_empty() && !data.untested.is_empty();
     let failed = if is_untested {
         &data.untested
@@ -104,6 +108,7 @@ pub(super) fn reachability_check(
             )
         })
         .collect();
+
     let first = data.unreached.first();
     let is_web = |unreached: &UnreachablePeer| {
         let address = unreached.address.as_deref().unwrap_or_default();
@@ -115,6 +120,7 @@ pub(super) fn reachability_check(
         "web" => if first.is_some_and(is_web) { "yes" } else { "no" },
         "reason" => first.map_or("none", |unreached| unreached.reason.as_str()),
     ];
+
     let (outcome, level) = match (data.asked, data.reached.is_empty(), first) {
         (0, ..) => ("unasked", Level::Ok),
         (_, true, None) if is_untested => ("untested", Level::Ok),
@@ -159,7 +165,10 @@ impl CheckBuilder {
             Level::Error
         };
         self.add(id, outcome, level, args);
-        if let (false, false, Some(check)) = (passed, is_needed, self.checks.last_mut()) {
+        if !passed
+            && !is_needed
+            && let Some(check) = self.checks.last_mut()
+        {
             check.hint = Some(self.language.say("doctor-unneeded"));
         }
     }
@@ -172,6 +181,7 @@ impl CheckBuilder {
         let Some((address, result)) = &results.proxy_test else {
             return self.add("proxy", "excepted", Level::Ok, &args!["proxy" => proxy]);
         };
+
         let mut args = args!["proxy" => proxy, "address" => address];
         let outcome = match result {
             Ok(()) => "open",
@@ -209,13 +219,20 @@ impl CheckBuilder {
         let Some((first, address)) = closed.first() else {
             return;
         };
+
         let attempts = closed
             .iter()
             .take(LISTED_MAX)
             .map(|(failure, address)| format!("{address}: {}", self.reason(*failure)));
         let attempts: Vec<String> = attempts.collect();
         let port = address.rsplit(':').next().unwrap_or_default();
-        let args = args!["tries" => attempts.join(", "), "address" => *address, "port" => port, "reason" => cause(*first, address, results)];
+        let args = args![
+            "tries" => attempts.join(", "),
+            "address" => *address,
+            "port" => port,
+            "reason" => cause(*first, address, results),
+        ];
+
         let bypasses_proxy = results.proxy.is_some() && matches!(route, Route::Tcp | Route::Tcp443);
         self.add_pass_fail(
             route.as_str(),
@@ -224,7 +241,10 @@ impl CheckBuilder {
             is_cut_off && !bypasses_proxy,
             &args,
         );
-        if let (true, true, Some(check)) = (is_cut_off, bypasses_proxy, self.checks.last_mut()) {
+        if is_cut_off
+            && bypasses_proxy
+            && let Some(check) = self.checks.last_mut()
+        {
             check.hint = Some(self.language.say("doctor-past_proxy"));
         }
     }
@@ -245,6 +265,7 @@ impl CheckBuilder {
                 }
             }
         }
+
         let follow_up = web.follow_up.iter().flatten();
         for (id, result) in ["upload", "wait"].into_iter().zip(follow_up) {
             let reason = result.as_ref().err().map(|error| match https_error(error) {
@@ -259,7 +280,9 @@ impl CheckBuilder {
             };
             self.add_pass_fail(id, outcome, reason.is_none(), is_needed, &args);
             // Only a warning, since an interrupted long poll is retried.
-            if let ("wait", Some(check)) = (id, self.checks.last_mut()) {
+            if id == "wait"
+                && let Some(check) = self.checks.last_mut()
+            {
                 check.level = check.level.min(Level::Warning);
             }
         }
@@ -312,6 +335,7 @@ impl CheckBuilder {
                 break;
             }
         }
+
         if let Some((outcome, address, peer)) = last {
             let level = if outcome == "other" {
                 Level::Warning

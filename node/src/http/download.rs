@@ -28,6 +28,7 @@ pub(crate) fn reply(
         file.seek(SeekFrom::Start(offset)).map_err(read_failure)?;
         copy(file.take(size - offset), client)
     });
+
     let headers = reply.headers_mut();
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CONTENT_LENGTH, (size - offset).into());
@@ -53,6 +54,7 @@ pub(crate) fn stream(
             writer.fail(failure);
         }
     });
+
     let mut reply = octet_stream(receiver);
     for (name, value) in [
         (header::CONTENT_DISPOSITION, "attachment"),
@@ -61,7 +63,9 @@ pub(crate) fn stream(
             "sandbox; default-src 'none'; frame-ancestors 'none'",
         ),
     ] {
-        (reply.headers_mut()).insert(name, HeaderValue::from_static(value));
+        reply
+            .headers_mut()
+            .insert(name, HeaderValue::from_static(value));
     }
     reply
 }

@@ -86,6 +86,7 @@ async fn metrics(State(shared): SharedState, request: Request) -> Response {
         *rejection.status_mut() = StatusCode::UNAUTHORIZED;
         return rejection;
     }
+
     match shared.node.query(StatusRequest::default()).await {
         Ok(response) => match encode_metrics(&response.data) {
             Ok(text) => reply::with_type(StatusCode::OK, OPEN_METRICS, text.into_bytes()),
@@ -113,6 +114,7 @@ async fn ready(State(shared): SharedState, uri: Uri) -> Response {
         Ok(request) => request,
         Err(failure) => return reply::error(&failure),
     };
+
     match shared.node.query(request).await {
         Ok(response) => {
             let StatusData { state, checks, .. } = response.data;
@@ -159,6 +161,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         "Whether the node serves",
         i64::from(is_serving(data.state)),
     );
+
     let level = |level: &Level| match level {
         Level::Ok | Level::Notice => 0,
         Level::Warning => 1,
@@ -174,6 +177,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         "id",
         checks,
     );
+
     gauges.add(
         "peers",
         "Peers that are connected",
@@ -193,6 +197,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         "admission",
         standings,
     );
+
     gauges.add(
         "entries",
         "Entries held",
@@ -218,6 +223,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         "Time since the last backup",
         data.backup.age_s.map(saturating_i64),
     );
+
     let mut text = String::new();
     encode(&mut text, &gauges.0).map_err(Failure::internal)?;
     Ok(text)

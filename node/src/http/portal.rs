@@ -104,8 +104,7 @@ fn routes(shared: Arc<Shared>) -> Router {
 async fn guard(State(shared): SharedState, request: Request, next: Next) -> Response {
     let host = access::host(&request);
     let is_staff_page = !is_for_harvesters(request.uri());
-    let refusal = is_staff_page.then(|| shared.access.refuse(&request));
-    let mut response = if let Some(refusal) = refusal.flatten() {
+    let mut response = if is_staff_page && let Some(refusal) = shared.access.refuse(&request) {
         refusal
     } else if !shared.access.hosts.accepts(host) {
         tracing::info!(
@@ -123,6 +122,7 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
     } else {
         reply::busy()
     };
+
     // Conflicts are transient here, so respond with 503, which makes harvesters retry. Harvesters
     // would interpret 409 as a mistake on their side.
     if response.status() == StatusCode::CONFLICT {
@@ -154,7 +154,8 @@ async fn fallback(State(shared): SharedState, uri: Uri, headers: HeaderMap) -> R
     } else if let Some(asset) = shared.pages.asset(uri.path()) {
         asset
     } else {
-        let (node, request) = (shared.node.clone(), pages::request(&uri, &headers));
+        let node = shared.node.clone();
+        let request = pages::request(&uri, &headers);
         shared
             .pages
             .render(async move { node.page(request).await })

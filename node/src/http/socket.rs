@@ -9,10 +9,9 @@ use std::time::Duration;
 
 use axum::serve::Listener;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::{FOLDER_MODE, create_folder};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
-
-use kreisnetz_home::{FOLDER_MODE, create_folder};
 
 /// Maximum length of a socket path: Linux's `sun_path` without the trailing NUL.
 const SOCKET_PATH_BYTES_MAX: usize = 107;
@@ -37,6 +36,7 @@ pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketLi
             .with("actual", length)
             .with("limit", SOCKET_PATH_BYTES_MAX));
     }
+
     SocketListener::open(path, mode)
         .await
         .map_err(|(path, error)| match error.kind() {
@@ -102,16 +102,19 @@ impl SocketListener {
         if id_of(&self.path) == Some(self.file) {
             return;
         }
+
         // The directory may be gone too. If creating it fails, `listen` reports the error.
-        let _ = self
-            .path
-            .parent()
-            .map(|folder| create_folder(folder, FOLDER_MODE));
+        if let Some(folder) = self.path.parent() {
+            let _ = create_folder(folder, FOLDER_MODE);
+        }
+
         let path = self.path.display();
         match listen(&self.path, self.mode).await {
             Ok((listener, file)) => {
                 tracing::warn!(event = "socket_restored", %path, "recreated a deleted socket");
-                (self.listener, self.file, self.is_logged) = (listener, file, false);
+                self.listener = listener;
+                self.file = file;
+                self.is_logged = false;
             }
             Err(error) if !self.is_logged => {
                 tracing::error!(event = "socket_lost", %path, %error, "the socket was deleted and cannot be recreated yet");

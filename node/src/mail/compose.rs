@@ -3,19 +3,17 @@
 //! Foreign text appears only in the details of a section. Details are wrapped and indented, and
 //! their links are defanged, so they cannot pass for a heading or a link of ours.
 
-use kreisnetz_entries::ProductKey;
-use kreisnetz_present::wording::labels;
 use std::collections::BTreeSet;
 use std::time::SystemTime;
 
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Check, Entry, InboxItem, encode_path, terminal};
-use kreisnetz_entries::county;
 use kreisnetz_entries::person::is_email;
+use kreisnetz_entries::{ProductKey, county};
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::{Digest, Timestamp};
-use kreisnetz_present::wording::notices;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted, truncate_words};
+use kreisnetz_present::wording::{labels, notices};
 
 use super::outbox::{Audience, Message, Origin, Section};
 
@@ -38,7 +36,8 @@ pub(super) struct Composer {
 
 impl Composer {
     pub(super) fn new(config: &Config, now: Timestamp) -> Self {
-        let (county, page) = (&config.node.county, config.mail.page.trim_end_matches('/'));
+        let county = &config.node.county;
+        let page = config.mail.page.trim_end_matches('/');
         let known = county::parse_ags(county).and_then(county::by_ags);
         let county = known.map_or(county.as_str(), |known| known.name());
         Self {
@@ -51,7 +50,9 @@ impl Composer {
 
     pub(super) fn alert(&self, items: &[&InboxItem]) -> Message {
         let sections: Vec<Section> = items.iter().map(|item| self.item(item)).collect();
-        let first = sections.first().map_or("", |it| it.heading.as_str());
+        let first = sections
+            .first()
+            .map_or("", |section| section.heading.as_str());
         let values = args!["first" => first, "more" => sections.len().saturating_sub(1)];
         let subject = self.language.text("mail-subject-alert", &values);
         self.message(Audience::Staff, &subject, sections)
@@ -89,7 +90,10 @@ impl Composer {
 
     pub(super) fn health(&self, checks: &[&Check]) -> Message {
         let sections: Vec<Section> = checks.iter().map(|check| self.check(check)).collect();
-        let headings: Vec<&str> = sections.iter().map(|it| it.heading.as_str()).collect();
+        let headings: Vec<&str> = sections
+            .iter()
+            .map(|section| section.heading.as_str())
+            .collect();
         let values = args!["checks" => headings.join(" ")];
         let subject = self.language.text("mail-subject-health", &values);
         self.message(Audience::Admins, &subject, sections)
@@ -114,36 +118,45 @@ impl Composer {
             .publisher
             .as_ref()
             .and_then(labels::county_of)
-            .map(|it| it.name());
-        let values = args!["what" => item.what.name(), "county" => county.map_or_else(|| language.say("mail-partner"), str::to_owned)];
+            .map(|county| county.name());
+        let county = county.map_or_else(|| language.say("mail-partner"), str::to_owned);
+        let values = args!["what" => item.what.name(), "county" => county];
+
         let summary = notices::summary(
             language,
             item,
             &item.about_title.as_ref().map(line).unwrap_or_default(),
         );
-        let versions = (item.version_after.as_ref()).map(|after| match &item.version_before {
-            Some(before) => args!["before" => before, "after" => after],
-            None => args!["before" => "none", "after" => after],
-        });
-        let title = (item.title.as_ref()).map(|title| quoted(language, title, SUMMARY_CHARS));
-        let details = [
-            title.filter(|title| !summary.contains(title)),
-            Some(summary),
-            versions.map(|values| language.text("mail-versions", &values)),
-            language.try_text(&format!("mail-to-do-{}", item.what.name()), &args![]),
-            item.successor
-                .as_ref()
-                .map(|_| language.text("mail-command", &args!["command" => &item.next])),
-            item.contact.as_ref().map(|it| {
-                language.text(
-                    "mail-contact",
-                    &args!["contact" => labels::format_contact(it)],
-                )
-            }),
-        ];
+        let mut details = Vec::new();
+        if let Some(title) = &item.title {
+            let title = quoted(language, title, SUMMARY_CHARS);
+            if !summary.contains(&title) {
+                details.push(title);
+            }
+        }
+        details.push(summary);
+        if let Some(after) = &item.version_after {
+            let versions = match &item.version_before {
+                Some(before) => args!["before" => before, "after" => after],
+                None => args!["before" => "none", "after" => after],
+            };
+            details.push(language.text("mail-versions", &versions));
+        }
+        let to_do_key = format!("mail-to-do-{}", item.what.name());
+        if let Some(to_do) = language.try_text(&to_do_key, &args![]) {
+            details.push(to_do);
+        }
+        if item.successor.is_some() {
+            details.push(language.text("mail-command", &args!["command" => &item.next]));
+        }
+        if let Some(contact) = &item.contact {
+            let contact = labels::format_contact(contact);
+            details.push(language.text("mail-contact", &args!["contact" => contact]));
+        }
+
         Section {
             heading: language.text("mail-heading", &values),
-            details: details.iter().flatten().map(|it| defang(it)).collect(),
+            details: details.iter().map(|detail| defang(detail)).collect(),
             next: Some(self.entry_link(&item.reference)),
             origin: Some(Origin::Inbox(item.id.clone())),
         }
@@ -153,11 +166,14 @@ impl Composer {
         let values = args!["words" => words];
         let title = quoted(self.language, &entry.title, SUMMARY_CHARS);
         let title = join_nonempty([Some(title), entry.maker().map(line)], ", ");
-        let summary = (entry.summary.iter()).map(|it| truncate_words(&line(it), SUMMARY_CHARS));
+        let summary = entry
+            .summary
+            .iter()
+            .map(|summary| truncate_words(&line(summary), SUMMARY_CHARS));
         let details = std::iter::once(title).chain(summary);
         Section {
             heading: defang(&self.language.text("mail-hit", &values)),
-            details: details.map(|it| defang(&it)).collect(),
+            details: details.map(|detail| defang(&detail)).collect(),
             next: Some(self.entry_link(&entry.reference)),
             origin: Some(Origin::Entry(entry.reference.clone())),
         }
@@ -174,7 +190,9 @@ impl Composer {
 
     pub(super) fn more_items(&self, count: usize) -> Section {
         Section {
-            heading: (self.language).text("mail-more-items", &args!["count" => count]),
+            heading: self
+                .language
+                .text("mail-more-items", &args!["count" => count]),
             next: self.link("/new").or_else(|| Some("kreisnetz inbox".into())),
             ..Section::default()
         }
@@ -184,7 +202,9 @@ impl Composer {
     /// authors, which only signed-in users may see.
     pub(super) fn proposals(&self, count: u64) -> Section {
         Section {
-            heading: (self.language).text("mail-proposals", &args!["count" => count]),
+            heading: self
+                .language
+                .text("mail-proposals", &args!["count" => count]),
             next: self.link("/edit/proposals"),
             ..Section::default()
         }
@@ -197,7 +217,9 @@ impl Composer {
         Section {
             heading: self.language.say(&format!("web-health-{}", check.id)),
             // Dots stay, because these texts name files and settings.
-            details: details.map(|it| it.replace("://", "[:]//")).collect(),
+            details: details
+                .map(|detail| detail.replace("://", "[:]//"))
+                .collect(),
             next: Some(format!("kreisnetz help {}", check.id)),
             origin: None,
         }
@@ -261,7 +283,8 @@ pub(super) fn body(message: &Message) -> String {
 fn wrap(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in truncate_words(&terminal::line(text), PARAGRAPH_CHARS).split_whitespace() {
-        for piece in Vec::from_iter(word.chars()).chunks(LINE_CHARS) {
+        let characters: Vec<char> = word.chars().collect();
+        for piece in characters.chunks(LINE_CHARS) {
             match lines.last_mut() {
                 Some(last) if last.chars().count() + piece.len() < LINE_CHARS => {
                     last.push(' ');
@@ -277,32 +300,37 @@ fn wrap(text: &str) -> Vec<String> {
 /// Makes URLs and host names unclickable, as in `https[:]//example[.]org`. E-mail addresses are not
 /// changed.
 fn defang(text: &str) -> String {
-    let defang_word = |word: &str| {
-        // Wrapping would split a longer address, and could leave a host name on its own line.
-        if word.len() <= LINE_CHARS && is_email(word.trim_end_matches([',', '.'])) {
-            return word.to_owned();
-        }
-        let (characters, mut defanged) = (Vec::from_iter(word.chars()), String::new());
-        for (index, character) in characters.iter().enumerate() {
-            let is_link = match (character, &characters[index + 1..]) {
-                ('.' | '。' | '．' | '｡', [first, second, ..]) => {
-                    first.is_alphabetic() && second.is_alphabetic()
-                        || matches!(characters[..index], [.., 'w' | 'W', 'w' | 'W', 'w' | 'W'])
-                }
-                (':', ['/', ..]) | ('\\', _) => true,
-                // German writes "Bürger:in" and "Bürger:innen".
-                (':', ['i', 'n'] | ['i', 'n', 'n', 'e', 'n', ..]) => false,
-                // Schemes such as `mailto` and `search-ms` need no slashes.
-                (':', [_, ..]) => defanged.ends_with(|last: char| last.is_ascii_alphabetic()),
-                _ => false,
-            };
-            match is_link {
-                true => defanged.extend(['[', *character, ']']),
-                false => defanged.push(*character),
-            }
-        }
-        defanged
-    };
     let text = terminal::line(text);
-    Vec::from_iter(text.split_whitespace().map(defang_word)).join(" ")
+    let words: Vec<String> = text.split_whitespace().map(defang_word).collect();
+    words.join(" ")
+}
+
+fn defang_word(word: &str) -> String {
+    // Wrapping would split a longer address, and could leave a host name on its own line.
+    if word.len() <= LINE_CHARS && is_email(word.trim_end_matches([',', '.'])) {
+        return word.to_owned();
+    }
+
+    let characters: Vec<char> = word.chars().collect();
+    let mut defanged = String::new();
+    for (index, character) in characters.iter().enumerate() {
+        let is_link = match (character, &characters[index + 1..]) {
+            ('.' | '。' | '．' | '｡', [first, second, ..]) => {
+                first.is_alphabetic() && second.is_alphabetic()
+                    || matches!(characters[..index], [.., 'w' | 'W', 'w' | 'W', 'w' | 'W'])
+            }
+            (':', ['/', ..]) | ('\\', _) => true,
+            // German writes "Bürger:in" and "Bürger:innen".
+            (':', ['i', 'n'] | ['i', 'n', 'n', 'e', 'n', ..]) => false,
+            // Schemes such as `mailto` and `search-ms` need no slashes.
+            (':', [_, ..]) => defanged.ends_with(|last: char| last.is_ascii_alphabetic()),
+            _ => false,
+        };
+        if is_link {
+            defanged.extend(['[', *character, ']']);
+        } else {
+            defanged.push(*character);
+        }
+    }
+    defanged
 }

@@ -18,7 +18,8 @@ pub(super) enum Audience {
 
 impl Audience {
     pub(super) fn mailboxes(self, config: &Config) -> BTreeSet<String> {
-        let (mail, contact) = (&config.mail, &config.node.contact);
+        let mail = &config.mail;
+        let contact = &config.node.contact;
         let mailboxes = match self {
             Self::Admins if !mail.admins.is_empty() => mail.admins.as_slice(),
             _ if !mail.to.is_empty() || contact.is_empty() => mail.to.as_slice(),
@@ -80,8 +81,8 @@ impl Outbox {
     /// one broken mailbox from blocking all mail.
     pub(super) fn push(&mut self, message: Message) -> bool {
         let is_rival = |other: &Message| other.audience == message.audience;
-        if self.0.iter().filter(|it| is_rival(it)).count() >= MESSAGES_MAX {
-            let is_evictable = |it: &Message| is_rival(it) && !it.delivered_to.is_empty();
+        if self.0.iter().filter(|other| is_rival(other)).count() >= MESSAGES_MAX {
+            let is_evictable = |other: &Message| is_rival(other) && !other.delivered_to.is_empty();
             let Some(index) = self.0.iter().position(is_evictable) else {
                 return false;
             };
@@ -98,7 +99,10 @@ impl Outbox {
     /// Returns the outstanding deliveries as pairs of message id and mailbox.
     pub(super) fn pending(&self, config: &Config) -> Vec<(String, String)> {
         let deliveries = self.0.iter().flat_map(|message| {
-            (message.audience.mailboxes(config).into_iter())
+            message
+                .audience
+                .mailboxes(config)
+                .into_iter()
                 .filter(move |mailbox| !message.delivered_to.contains(mailbox))
                 .map(move |mailbox| (message.id.clone(), mailbox))
         });
@@ -112,8 +116,10 @@ impl Outbox {
     }
 
     pub(super) fn remove_delivered(&mut self, config: &Config) {
-        self.0
-            .retain(|it| !it.audience.mailboxes(config).is_subset(&it.delivered_to));
+        self.0.retain(|message| {
+            let mailboxes = message.audience.mailboxes(config);
+            !mailboxes.is_subset(&message.delivered_to)
+        });
     }
 
     /// Refreshes the details of all queued messages, so that erased or blocked text is never sent.
@@ -126,10 +132,14 @@ impl Outbox {
         current: impl Fn(&Origin, &[String]) -> Option<Vec<String>>,
     ) {
         for section in self.0.iter_mut().flat_map(|message| &mut message.sections) {
-            if let Some(origin) = &section.origin {
-                let details = current(origin, &section.details);
-                section.origin.take_if(|_| details.is_none());
-                section.details = details.unwrap_or_else(|| vec![note.to_owned()]);
+            let Some(origin) = &section.origin else {
+                continue;
+            };
+            if let Some(details) = current(origin, &section.details) {
+                section.details = details;
+            } else {
+                section.origin = None;
+                section.details = vec![note.to_owned()];
             }
         }
     }

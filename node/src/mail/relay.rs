@@ -72,10 +72,13 @@ impl Relay {
             "" => config.node.contact.as_str(),
             from => from,
         };
-        let from = (from.parse()).map_err(|_| MailError::new("settings", "mail.from"))?;
-        let transport = match mail.relay.starts_with('/') {
-            true => Transport::Sendmail(PathBuf::from(&mail.relay)),
-            false => Transport::Smtp(Smtp::new(home, config)?),
+        let from = from
+            .parse()
+            .map_err(|_| MailError::new("settings", "mail.from"))?;
+        let transport = if mail.relay.starts_with('/') {
+            Transport::Sendmail(PathBuf::from(&mail.relay))
+        } else {
+            Transport::Smtp(Smtp::new(home, config)?)
         };
         Ok(Self { from, transport })
     }
@@ -88,19 +91,23 @@ impl Relay {
     ) -> Result<(), MailError> {
         let refused = |why: &dyn std::fmt::Display| MailError::new("refused", why);
         let to: Address = mailbox.parse().map_err(|_| refused(&mailbox))?;
-        let email = self.email(message, to.clone()).map_err(|it| refused(&it))?;
+        let email = self
+            .email(message, to.clone())
+            .map_err(|error| refused(&error))?;
+
         let sending = async {
             match &self.transport {
                 Transport::Smtp(smtp) => smtp.send(&self.from, &email, limit).await,
                 Transport::Sendmail(program) => sendmail(program, &self.from, &to, &email).await,
             }
         };
-        let result = timeout(limit, sending).await;
-        let result = result.unwrap_or_else(|_| Err(MailError::new("timeout", "")));
-        result.map_err(|error| match is_refusal(&error) {
-            true => refused(&format!("{mailbox}: {}", error.detail)),
-            false => error,
-        })
+        match timeout(limit, sending).await {
+            Ok(Err(error)) if is_refusal(&error) => {
+                Err(refused(&format!("{mailbox}: {}", error.detail)))
+            }
+            Ok(result) => result,
+            Err(_) => Err(MailError::new("timeout", "")),
+        }
     }
 
     fn email(&self, message: &Message, to: Address) -> Result<Email, lettre::error::Error> {
@@ -127,18 +134,25 @@ impl Smtp {
     fn new(home: &Home, config: &Config) -> Result<Self, MailError> {
         let mail = &config.mail;
         let address = mail.relay.rsplit_once(':');
-        let (host, port) = (address.and_then(|(host, port)| Some((host, port.parse().ok()?))))
+        let (host, port) = address
+            .and_then(|(host, port)| Some((host, port.parse().ok()?)))
             .ok_or_else(|| MailError::new("settings", "mail.relay"))?;
-        let login = match (mail.password_file.as_os_str().is_empty(), mail.tls) {
-            (true, _) => None,
-            (false, true) => Some(read_login(&home.resolve(&mail.password_file))?),
-            (false, false) => return Err(MailError::new("cleartext", "")),
+
+        let login = if mail.password_file.as_os_str().is_empty() {
+            None
+        } else if mail.tls {
+            Some(read_login(&home.resolve(&mail.password_file))?)
+        } else {
+            return Err(MailError::new("cleartext", ""));
         };
-        let is_pinned = mail.tls && !mail.certificate.as_os_str().is_empty();
+        let pinned = if mail.tls && !mail.certificate.as_os_str().is_empty() {
+            Some(read_certificate(&home.resolve(&mail.certificate))?)
+        } else {
+            None
+        };
+
         Ok(Self {
-            pinned: is_pinned
-                .then(|| read_certificate(&home.resolve(&mail.certificate)))
-                .transpose()?,
+            pinned,
             host: host.trim_matches(['[', ']']).to_owned(),
             port,
             has_tls: mail.tls,
@@ -154,13 +168,16 @@ impl Smtp {
             connection.send(email.envelope(), &email.formatted()),
         )
         .await;
+
         // The result must not wait for QUIT: a timeout now would repeat an accepted message.
         tokio::spawn(timeout(
             QUIT_TIMEOUT,
             async move { connection.abort().await },
         ));
-        let sent = sent.map_err(|it| MailError::new("refused", it))?;
-        sent.map(drop).map_err(|it| MailError::new("refused", it))
+
+        let sent = sent.map_err(|elapsed| MailError::new("refused", elapsed))?;
+        sent.map(drop)
+            .map_err(|error| MailError::new("refused", error))
     }
 
     /// Connects, secures the connection and logs in. Never falls back to cleartext.
@@ -177,26 +194,34 @@ impl Smtp {
         let tls = TlsParameters::builder(self.host.clone())
             .dangerous_accept_invalid_certs(self.pinned.is_some())
             .dangerous_accept_invalid_hostnames(self.pinned.is_some());
-        let tls = self.has_tls.then(|| tls.build());
-        let mut tls = tls.transpose().map_err(|it| MailError::new("tls", it))?;
+        let mut tls = if self.has_tls {
+            Some(tls.build().map_err(|error| MailError::new("tls", error))?)
+        } else {
+            None
+        };
+
         let implicit = tls.take_if(|_| self.port == IMPLICIT_TLS_PORT);
         let server = (self.host.as_str(), self.port);
         let mut connection =
             AsyncSmtpConnection::connect_tokio1(server, Some(timeout), &name, implicit, None)
                 .await
-                .map_err(|it| connection_error("unreachable", &it))?;
+                .map_err(|error| connection_error("unreachable", &error))?;
         if let Some(tls) = tls {
             if !connection.can_starttls() {
                 return Err(MailError::new("no_starttls", ""));
             }
             let secured = connection.starttls(tls, &name).await;
-            secured.map_err(|it| connection_error("tls", &it))?;
+            secured.map_err(|error| connection_error("tls", &error))?;
         }
+
         if let Some(pinned) = &self.pinned
-            && !connection.peer_certificate().is_ok_and(|it| it == **pinned)
+            && !connection
+                .peer_certificate()
+                .is_ok_and(|presented| presented == **pinned)
         {
             return Err(MailError::new("other_certificate", ""));
         }
+
         if let Some(login) = &self.login {
             let mechanisms = [Mechanism::Plain, Mechanism::Login];
             if connection
@@ -207,7 +232,7 @@ impl Smtp {
                 return Err(MailError::new("login_method", ""));
             }
             let accepted = connection.auth(&mechanisms, login).await;
-            accepted.map_err(|it| MailError::new("login", it))?;
+            accepted.map_err(|error| MailError::new("login", error))?;
         }
         Ok(connection)
     }
@@ -231,7 +256,10 @@ fn read_certificate(path: &Path) -> Result<CertificateDer<'static>, MailError> {
 
 fn read_login(path: &Path) -> Result<Credentials, MailError> {
     let text = read_text(path, PASSWORD_BYTES_MAX).unwrap_or_default();
-    let (name, password) = (text.lines().next().and_then(|line| line.split_once(':')))
+    let (name, password) = text
+        .lines()
+        .next()
+        .and_then(|line| line.split_once(':'))
         .ok_or_else(|| MailError::new("password_file", path.display()))?;
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
 }
@@ -255,12 +283,14 @@ async fn sendmail(
         .spawn();
     let mut group = ProcessGroup(child.map_err(failed)?);
     let child = &mut group.0;
+
     // sendmail expects the line endings of the system.
     let text = String::from_utf8_lossy(&email.formatted()).replace("\r\n", "\n");
     if let Some(mut input) = child.stdin.take() {
         // If sendmail stops reading, its exit status gives the reason.
         let _ = input.write_all(text.as_bytes()).await;
     }
+
     match child.wait().await.map_err(failed)? {
         status if status.success() => Ok(()),
         status => Err(MailError::new("refused", format!("sendmail, {status}"))),

@@ -64,7 +64,11 @@ struct KnownHits {
 impl From<&Hits> for KnownHits {
     fn from(hits: &Hits) -> Self {
         Self {
-            references: hits.entries.iter().map(|it| it.reference.clone()).collect(),
+            references: hits
+                .entries
+                .iter()
+                .map(|entry| entry.reference.clone())
+                .collect(),
             horizon: hits.horizon,
         }
     }
@@ -113,7 +117,9 @@ impl Schedule {
         alarm: Option<&str>,
     ) {
         let now = composer.now;
-        let is_among = |ids: &[CheckId], it: &Check| ids.iter().any(|id| id.as_str() == it.id);
+        let is_among =
+            |ids: &[CheckId], check: &Check| ids.iter().any(|id| id.as_str() == check.id);
+
         let mut due = Vec::new();
         for check in checks {
             let is_failing = check.level != Level::Ok;
@@ -127,6 +133,7 @@ impl Schedule {
             if is_among(&COVERED, check) {
                 continue;
             }
+
             let state = self.checks.entry(check.id.clone()).or_default();
             state
                 .observed
@@ -134,7 +141,9 @@ impl Schedule {
             let (_, since) = *state.observed.get_or_insert((is_failing, now));
             let is_settled = now.abs_diff(since) >= SETTLE_TIME;
             if !is_failing {
-                state.is_reported &= !is_settled;
+                if is_settled {
+                    state.is_reported = false;
+                }
             } else if !state.is_reported
                 && (is_settled || !is_among(&TRANSIENT, check))
                 && state.mailed_at.is_none_or(|at| now.abs_diff(at) >= DAY)
@@ -142,10 +151,12 @@ impl Schedule {
                 due.push(check);
             }
         }
+
         if !due.is_empty() && self.outbox.push(composer.health(&due)) {
             for check in due {
                 let state = self.checks.entry(check.id.clone()).or_default();
-                (state.is_reported, state.mailed_at) = (true, Some(now));
+                state.is_reported = true;
+                state.mailed_at = Some(now);
             }
         }
     }
@@ -161,6 +172,7 @@ impl Schedule {
                 !matches!(item.what, InboxKind::Recall | InboxKind::ContractEnding)
             }));
         }
+
         let urgent = || items.iter().filter(|item| is_urgent(item.what));
         // Forget vanished items, so that a recall that returns after its all-clear is new.
         self.alerted = &self.alerted & &ids(urgent());
@@ -168,6 +180,7 @@ impl Schedule {
             times.retain(|at| now.abs_diff(*at) < DAY);
             !times.is_empty()
         });
+
         let mut by_voice: BTreeMap<&str, Vec<&InboxItem>> = BTreeMap::new();
         for item in urgent().filter(|item| !self.alerted.contains(&item.id)) {
             by_voice.entry(voice(item)).or_default().push(item);
@@ -221,13 +234,21 @@ impl Schedule {
         searches: &BTreeMap<String, Hits>,
         proposals: u64,
     ) {
-        let mut sections = Vec::from_iter((proposals > 0).then(|| composer.proposals(proposals)));
-        let new =
-            (items.iter()).filter(|it| !is_urgent(it.what) && !self.digested.contains(&it.id));
+        let mut sections = Vec::new();
+        if proposals > 0 {
+            sections.push(composer.proposals(proposals));
+        }
+
+        let new = items
+            .iter()
+            .filter(|item| !is_urgent(item.what) && !self.digested.contains(&item.id));
         let (listed, omitted) = fair_share(new, voice, ITEMS_PER_VOICE, ITEMS_MAX);
         sections.extend(listed.into_iter().map(|item| composer.item(item)));
-        sections.extend((omitted > 0).then(|| composer.more_items(omitted)));
+        if omitted > 0 {
+            sections.push(composer.more_items(omitted));
+        }
         sections.extend(self.new_hits(composer, searches));
+
         if sections.is_empty() || self.outbox.push(composer.digest(sections)) {
             self.last_digest = Some(composer.now);
             self.digested = ids(items.iter());
@@ -247,10 +268,16 @@ impl Schedule {
             let new = hits.entries.iter().filter(|entry| {
                 !known.references.contains(&entry.reference) && Some(entry.updated) > known.horizon
             });
-            let (listed, omitted) =
-                fair_share(new, |it| it.publisher.voice(), HITS_PER_VOICE, HITS_MAX);
+            let (listed, omitted) = fair_share(
+                new,
+                |entry| entry.publisher.voice(),
+                HITS_PER_VOICE,
+                HITS_MAX,
+            );
             sections.extend(listed.into_iter().map(|entry| composer.hit(words, entry)));
-            sections.extend((omitted > 0).then(|| composer.more_hits(words, omitted)));
+            if omitted > 0 {
+                sections.push(composer.more_hits(words, omitted));
+            }
         }
         sections
     }
@@ -262,7 +289,9 @@ impl Schedule {
     /// Starts tracking newly saved searches. Their current hits will not be reported as new.
     pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
         for (words, hits) in searches {
-            (self.searches.entry(words.clone())).or_insert_with(|| hits.into());
+            self.searches
+                .entry(words.clone())
+                .or_insert_with(|| hits.into());
         }
     }
 
@@ -301,7 +330,8 @@ fn fair_share<'a, T: 'a>(
     per_voice: usize,
     total: usize,
 ) -> (Vec<&'a T>, usize) {
-    let (mut listed, mut omitted) = (Vec::<&T>::new(), 0);
+    let mut listed: Vec<&T> = Vec::new();
+    let mut omitted = 0;
     for item in items {
         let share = listed.iter().filter(|other| voice(other) == voice(item));
         if listed.len() < total && share.count() < per_voice {

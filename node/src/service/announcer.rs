@@ -4,19 +4,18 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use kreisnetz_authoring::Announce;
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_net::handle::{NetworkEvent, NetworkHandle};
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::derived::copies;
+use kreisnetz_replica::storage::{PublishedHead, StoreView};
 use libp2p::PeerId;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::mpsc;
 use tokio::time::sleep_until;
 use tokio_util::sync::CancellationToken;
-
-use kreisnetz_authoring::Announce;
-use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::derived::copies;
-use kreisnetz_replica::storage::{PublishedHead, StoreView};
 
 /// Delay before the first check of which peers have received an update.
 const CHECK_DELAY_MIN: Duration = Duration::from_secs(5);
@@ -129,7 +128,9 @@ async fn run(
     let Ok(mut events) = network.events() else {
         return;
     };
-    let (mut check_at, mut check_delay) = (None, CHECK_DELAY_MIN);
+    let mut check_at = None;
+    let mut check_delay = CHECK_DELAY_MIN;
+
     loop {
         let command = tokio::select! {
             () = stop.cancelled() => return,
@@ -139,7 +140,12 @@ async fn run(
                 let Ok(status) = network.status().await else { return };
                 let all_confirmed = check_delay > CHECK_DELAY_MIN && seen >= status.connected as u64;
                 check_delay *= 2;
-                check_at = (!all_confirmed && check_delay <= CHECK_DELAY_MAX).then(|| Instant::now() + check_delay);
+                check_at = if all_confirmed || check_delay > CHECK_DELAY_MAX {
+                    None
+                } else {
+                    Some(Instant::now() + check_delay)
+                };
+
                 // Skip the comparison while catching up. The node reconciles anyway during that
                 // time, and the lists to exchange would be long.
                 if all_confirmed || status.is_catching_up {
@@ -151,7 +157,11 @@ async fn run(
                 match event {
                     Ok(NetworkEvent::Reconciled { peer, holds_own, .. }) => {
                         if let Ok(mut holders) = holders.lock() {
-                            if holds_own { holders.peers.insert(peer) } else { holders.peers.remove(&peer) };
+                            if holds_own {
+                                holders.peers.insert(peer);
+                            } else {
+                                holders.peers.remove(&peer);
+                            }
                         }
                     }
                     Ok(NetworkEvent::Disconnected { peer }) => {
@@ -165,6 +175,7 @@ async fn run(
                 continue;
             }
         };
+
         if matches!(command, Some(Command::Announce(_))) {
             check_delay = CHECK_DELAY_MIN;
             check_at = Some(Instant::now() + check_delay);

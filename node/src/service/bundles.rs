@@ -34,24 +34,25 @@ impl Node {
         let permit = Arc::clone(&self.imports)
             .try_acquire_owned()
             .map_err(|_| ErrorCode::NodeBusy)?;
-        let (store_view, storage, net, now) = (
-            self.store_view.clone(),
-            self.storage.clone(),
-            self.net.clone(),
-            self.clock.now(),
-        );
+        let store_view = self.store_view.clone();
+        let storage = self.storage.clone();
+        let net = self.net.clone();
+        let now = self.clock.now();
         let runtime = Handle::current();
+
         // The import continues with the data it has received even if the caller disconnects.
         let data = tokio::task::spawn_blocking(move || {
             let bundle = Importer::open(&store_view.reader, bundle)?;
             // Apply the charter first, because it determines which catalogs are accepted.
-            let has_new_charter = match bundle.charter().filter(|_| !request.check) {
-                Some(chain) => {
+            let has_new_charter = match bundle.charter() {
+                Some(chain) if !request.check => {
                     runtime.block_on(storage.update_charter(Update::Extend(chain.into())))?
                 }
-                None => false,
+                _ => false,
             };
-            let (derived, membership) = (store_view.derived(), store_view.membership());
+
+            let derived = store_view.derived();
+            let membership = store_view.membership();
             let mut store_batch = |parts| runtime.block_on(store_batch(&storage, &net, parts));
             let importer = Importer::new(
                 &store_view.reader,
@@ -59,6 +60,7 @@ impl Node {
                 (!request.check).then_some(&mut store_batch),
             );
             let data = importer.run(bundle)?;
+
             if !request.check {
                 // Imported vouches must take effect before the caller's next query.
                 runtime.block_on(storage.readmit())?;
@@ -68,6 +70,7 @@ impl Node {
             Ok::<_, Failure>((data, has_new_charter))
         });
         let (data, has_new_charter) = data.await.map_err(Failure::internal)??;
+
         let response = import_response(data, moment_of(now));
         Ok(if has_new_charter {
             response.warn("bundle_charter", None)

@@ -41,13 +41,13 @@ pub(crate) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, 
             }
         )
     });
+
     let requests = peers
         .iter()
         .take(PEERS_MAX)
         .map(|peer| net.request_dial_back(peer.peer));
-    Ok(summarise(
-        try_join_all(requests).await?.into_iter().flatten(),
-    ))
+    let responses = try_join_all(requests).await?;
+    Ok(summarise(responses.into_iter().flatten()))
 }
 
 /// Keeps the most informative result for each address. Malformed results are ignored.
@@ -60,7 +60,8 @@ fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachD
             let known = DialFailure::ALL
                 .into_iter()
                 .find(|known| known.as_str() == failure);
-            if let (Ok(address), true) = (address.parse(), known.is_some() || failure.is_empty()) {
+            let is_well_formed = known.is_some() || failure.is_empty();
+            if is_well_formed && let Ok(address) = address.parse() {
                 results
                     .entry(display_address(&address))
                     .or_default()
@@ -68,6 +69,7 @@ fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachD
             }
         }
     }
+
     let is_peer_side = |failure: &DialFailure| PEER_SIDE_FAILURES.contains(failure);
     for (address, results) in results {
         let best = results

@@ -61,7 +61,10 @@ impl Node {
         form: Option<(Submission, Vec<ReceivedFile>)>,
     ) -> Result<Outcome, Failure> {
         self.home.require_publisher()?;
-        let (node, settings, runtime) = (self.clone(), self.web_settings(), Handle::current());
+        let node = self.clone();
+        let settings = self.web_settings();
+        let runtime = Handle::current();
+
         let handled = tokio::spawn(async move {
             let id = proposal_id(&request.path).to_owned();
             let (_permit, action) = node.wait_for_slot(&id).await?;
@@ -69,7 +72,9 @@ impl Node {
             if form.is_some() {
                 node.disk_space.make_space();
             }
-            let (inner, mut form) = (node.clone(), form);
+
+            let inner = node.clone();
+            let mut form = form;
             let page = node.with_context(move |context| {
                 if let Some((form, files)) = &mut form {
                     assign_names(inner.proposals(), (&id, &user.name), form, files);
@@ -90,6 +95,7 @@ impl Node {
                 page
             });
             let page = page.await;
+
             if may_erase {
                 node.erase_copies().await;
             }
@@ -108,13 +114,16 @@ impl Node {
     ) -> Result<(SemaphorePermit<'_>, Option<Action>), Failure> {
         let mut is_table = false;
         loop {
-            let slots = match is_table {
-                true => &self.editing.table_slots,
-                false => &self.editing.slots,
+            let slots = if is_table {
+                &self.editing.table_slots
+            } else {
+                &self.editing.slots
             };
             let permit = slots.acquire().await.map_err(Failure::internal)?;
+
             // While we wait, the id can be discarded and reused for another action.
-            let (node, id) = (self.clone(), id.to_owned());
+            let node = self.clone();
+            let id = id.to_owned();
             let action = spawn_blocking(move || node.proposals().action(&id));
             let action = action.await.map_err(Failure::internal)?;
             if is_table == (action == Some(Action::Table)) {
@@ -127,7 +136,8 @@ impl Node {
     /// Removes erased and blocked entries from the proposals, the record for `undo` and the entries
     /// that lost a merge. If that fails, `status` reports it.
     pub(crate) async fn erase_copies(&self) {
-        let (node, now) = (self.clone(), moment_of(self.now()));
+        let node = self.clone();
+        let now = moment_of(self.now());
         // The erasure may have been signed with a stolen key.
         let has_alarm = self.has_alarm().await;
         let erased = self.read(move |view| {
@@ -139,7 +149,9 @@ impl Node {
         let erased = erased.await.inspect_err(|failure| {
             tracing::error!(event = "erasure_overdue", %failure, "failed to remove deleted entries from local copies");
         });
-        (self.editing.has_erasure_failed).store(erased.is_err(), Ordering::Relaxed);
+        self.editing
+            .has_erasure_failed
+            .store(erased.is_err(), Ordering::Relaxed);
     }
 
     pub(crate) async fn rejection_page(
@@ -148,7 +160,12 @@ impl Node {
         reason: Rejection,
         form: Submission,
     ) -> Result<Response, Failure> {
-        let _permit = (self.editing.slots.acquire().await).map_err(Failure::internal)?;
+        let _permit = self
+            .editing
+            .slots
+            .acquire()
+            .await
+            .map_err(Failure::internal)?;
         let settings = self.web_settings();
         self.with_context(move |context| {
             kreisnetz_web::reject(context, &settings, &request, reason, &form)
@@ -165,8 +182,9 @@ impl Node {
         base_path: &str,
     ) -> Result<(Self, CancellationToken), Failure> {
         self.home.require_publisher()?;
-        let (session, end) = (self.editing.session.lock(), CancellationToken::new());
+        let session = self.editing.session.lock();
         let mut session = session.unwrap_or_else(PoisonError::into_inner);
+        let end = CancellationToken::new();
         std::mem::replace(&mut *session, end.clone()).cancel();
         Ok((Self(Arc::clone(&self.0), Some(base_path.into())), end))
     }
@@ -194,7 +212,11 @@ fn assign_names(
     // The form lists the published files.
     let is_listed = |name: &str| form.fields.iter().any(|(_, value)| value == name);
     proposals.assign_names((id, user), files, is_listed);
-    let stored = (form.uploads.iter_mut()).filter(|upload| upload.refusal.is_none());
+
+    let stored = form
+        .uploads
+        .iter_mut()
+        .filter(|upload| upload.refusal.is_none());
     for (upload, file) in stored.zip(files) {
         if upload.name != file.name() {
             upload.renamed_from = Some(std::mem::replace(&mut upload.name, file.name().into()));

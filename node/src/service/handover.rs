@@ -40,12 +40,11 @@ impl Handler for HandoverRequest {
         if state.is_none() && node.is_caught_up() {
             node.sign_automatic_heads().await?;
         }
-        let Some(head) = node
-            .own_head()
-            .filter(|_| !node.store_view.membership().is_alone())
-        else {
-            return Ok(node.respond(HandoverData::default()));
+        let head = match node.own_head() {
+            Some(head) if !node.store_view.membership().is_alone() => head,
+            _ => return Ok(node.respond(HandoverData::default())),
         };
+
         let handover = match &mut *state {
             Some(handover) if handover.rank == head.rank() => handover,
             outdated => outdated.insert(Handover {
@@ -59,11 +58,15 @@ impl Handler for HandoverRequest {
             node.offer_head(handover).await.map_err(stopping)?;
         }
         let assets = node.assets.hand_over(&mut handover.uploads).await?;
+
         let membership = node.store_view.membership();
         let status = node.net.status().await.map_err(stopping)?;
         Ok(node.respond(HandoverData {
             seq: head.seq,
-            is_member: (membership.admission.members()).any(|id| id == membership.own),
+            is_member: membership
+                .admission
+                .members()
+                .any(|id| id == membership.own),
             connected: status.connected as u64,
             held_by: node.assets.describe_holders(&handover.holders),
             assets,
@@ -93,6 +96,7 @@ impl Node {
         if listed.map(|item| item.rank) != Some(handover.rank) {
             return Ok(());
         }
+
         let mut events = self.net.events()?;
         let asked = self.net.reconcile_now().await?;
         let mut deadline = Instant::now() + COMPARE_TIMEOUT;
@@ -113,7 +117,10 @@ impl Node {
                 Err(_) => break,
             }
         }
-        let may_greet = (handover.greeted).is_none_or(|at| at.elapsed() >= GREET_INTERVAL);
+
+        let may_greet = handover
+            .greeted
+            .is_none_or(|at| at.elapsed() >= GREET_INTERVAL);
         if handover.holders.is_empty() && may_greet {
             handover.greeted = Some(Instant::now());
             self.net.greet_all().await?;

@@ -43,7 +43,7 @@ impl Lookups {
         store_view: &StoreView,
     ) -> Result<(), NetworkStopped> {
         let _guard = self.requesting.lock().await;
-        let mut wanted = Vec::from_iter(self.pending.borrow().iter().copied());
+        let mut wanted: Vec<_> = self.pending.borrow().iter().copied().collect();
         wanted.extend(store_view.membership().register.wanted_identities());
         net.want_identities(wanted).await
     }

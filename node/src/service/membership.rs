@@ -39,8 +39,10 @@ impl Handler for SetTrustRequest {
         if id == node.store_view.membership().own {
             return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
         }
+
         let path = policy::path(&node.home);
-        let (file, view) = (path.clone(), node.store_view.clone());
+        let file = path.clone();
+        let view = node.store_view.clone();
         let lapsing = tokio::task::spawn_blocking(move || {
             let (policy, _) = policy::plan(&file, id, decision)?;
             let change = |register: &mut Register| register.set_policy(policy);
@@ -48,6 +50,7 @@ impl Handler for SetTrustRequest {
         });
         let mut lapsing = lapsing.await.map_err(Failure::internal)??;
         lapsing.retain(|other| other.id != before.data.publisher.id);
+
         if !self.dry_run {
             let storage = node.storage.clone();
             // Run in a separate task: a client disconnect cancels this future, but once the policy
@@ -59,14 +62,14 @@ impl Handler for SetTrustRequest {
             });
             applying.await.map_err(Failure::internal)??;
         }
+
         let mut response = if self.dry_run {
-            before.clone()
+            let mut preview = before.clone();
+            decision.preview(&mut preview.data);
+            preview
         } else {
             node.query(query).await?
         };
-        if self.dry_run {
-            decision.preview(&mut response.data);
-        }
         response.data.dry_run = self.dry_run;
         response.data.decided = self.rule;
         response.data.lapsing = lapsing;

@@ -147,10 +147,12 @@ pub(super) fn public_settings(
     view: &PublicView,
     exported: Option<Moment>,
 ) -> kreisnetz_web::Settings {
-    let (origin, base_path) = web
-        .public_site()
-        .filter(|_| exported.is_none())
-        .unwrap_or_default();
+    let (origin, base_path) = if exported.is_some() {
+        ("", "")
+    } else {
+        web.public_site().unwrap_or_default()
+    };
+
     kreisnetz_web::Settings {
         language: web.lang.parse().ok(),
         notices: NOTICES,
@@ -172,10 +174,14 @@ fn text_file(reference: String, path: String, file: File) -> kreisnetz_web::Text
     let mut bytes = Vec::new();
     let mut file = file.take(kreisnetz_web::TextFile::BYTES_MAX + 1);
     let is_complete = file.read_to_end(&mut bytes).is_ok() && file.limit() > 0;
-    let text = is_complete.then(|| kreisnetz_home::decode(&bytes).ok());
+    let text = if is_complete {
+        kreisnetz_home::decode(&bytes).ok()
+    } else {
+        None
+    };
     kreisnetz_web::TextFile {
         reference,
         path,
-        text: text.flatten(),
+        text,
     }
 }

@@ -5,38 +5,64 @@ use std::collections::BTreeMap;
 use kreisnetz_api::{
     Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer,
 };
+use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_identity::Timestamp;
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::translate::{Carrier, Direction};
-
-use kreisnetz_home::system::clock::moment_of;
+use libp2p::Multiaddr;
 
 /// Converts peer reports to API items. `owners` maps peer ids to their publishers, if known.
 pub(super) fn items(reports: &[PeerReport], owners: &BTreeMap<String, Publisher>) -> Vec<PeerItem> {
     reports.iter().map(|report| item(report, owners)).collect()
 }
 
-fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
-    let peer_id = report.peer.to_string();
-    let (connected, retry_at) = match &report.link {
-        Link::Connected {
+/// The details of an established link.
+struct Connection<'a> {
+    carrier: Carrier,
+    path: PeerPath,
+    address: &'a Multiaddr,
+    is_outbound: bool,
+    since: Timestamp,
+}
+
+impl<'a> Connection<'a> {
+    fn of(link: &'a Link) -> Option<Self> {
+        let Link::Connected {
+            direction,
             carrier,
             is_proxied,
             address,
             since,
-            ..
-        } => {
-            let path = if *is_proxied {
-                PeerPath::Proxy
-            } else {
-                PeerPath::Direct
-            };
-            (Some((*carrier, path, address.to_string(), *since)), None)
-        }
-        Link::Backoff { retry_at } => (None, Moment::from_unix(retry_at.as_secs()).ok()),
-        Link::Dialling | Link::Idle | Link::Refused => (None, None),
+        } = link
+        else {
+            return None;
+        };
+        let path = if *is_proxied {
+            PeerPath::Proxy
+        } else {
+            PeerPath::Direct
+        };
+
+        Some(Self {
+            carrier: *carrier,
+            path,
+            address,
+            is_outbound: matches!(direction, Direction::Outbound),
+            since: *since,
+        })
+    }
+}
+
+fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
+    let peer_id = report.peer.to_string();
+    let connection = Connection::of(&report.link);
+    let retry_at = match &report.link {
+        Link::Backoff { retry_at } => Moment::from_unix(retry_at.as_secs()).ok(),
+        _ => None,
     };
+
     PeerItem {
         publisher: owners.get(&peer_id).cloned(),
         peer_id,
@@ -46,20 +72,18 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
         } else {
             state(&report.link)
         },
-        path: connected.as_ref().map(|(_, path, ..)| *path),
-        transport: connected.as_ref().map(|(carrier, ..)| transport(*carrier)),
-        address: connected
+        path: connection.as_ref().map(|connection| connection.path),
+        transport: connection
             .as_ref()
-            .map(|(_, _, address, _)| address.clone())
+            .map(|connection| transport(connection.carrier)),
+        address: connection
+            .as_ref()
+            .map(|connection| connection.address.to_string())
             .or_else(|| report.addresses.first().map(ToString::to_string)),
-        outbound: matches!(
-            report.link,
-            Link::Connected {
-                direction: Direction::Outbound,
-                ..
-            }
-        ),
-        since: connected.map(|(.., since)| moment_of(since)),
+        outbound: connection
+            .as_ref()
+            .is_some_and(|connection| connection.is_outbound),
+        since: connection.map(|connection| moment_of(connection.since)),
         rtt_ms: report
             .round_trip
             .map(|time| u64::try_from(time.as_millis()).unwrap_or(u64::MAX)),

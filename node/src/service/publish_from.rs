@@ -1,19 +1,17 @@
 //! `publish --from`: fetches the files of the originals, and signs the copies.
 
-use kreisnetz_api::PublishRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResult, PublishData};
+use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
 use kreisnetz_blobs::Purpose;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::derived::Subject;
-use kreisnetz_replica::files::OwnFiles;
+use kreisnetz_replica::files::{AssetFiles, OwnFiles};
 use tokio::sync::watch;
 
 use super::Node;
 use crate::assets::FileSelection;
-use kreisnetz_replica::files::AssetFiles;
 
-/// Files that cannot be fetched  are reported as warnings.
+/// Files that cannot be fetched are reported as warnings.
 pub(super) async fn run(
     node: &Node,
     from: String,
@@ -36,6 +34,7 @@ pub(super) async fn run(
             missing.push(slug.to_string());
         }
     }
+
     let (mut response, _) = node.authoring.inherit(from, request).await?;
     if !missing.is_empty() {
         response = response.warn("files_not_taken_over", Some(missing.join(", ")));
@@ -48,6 +47,7 @@ async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), 
     let Some(own) = AssetFiles::from_entry(node.store_view.membership().own, copy) else {
         return Ok(());
     };
+
     let store = node.assets.store().clone();
     // After an earlier run, the files are ours already.
     let subject = if store.get(&own.id()).is_some() {
@@ -55,17 +55,16 @@ async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), 
     } else {
         original
     };
-    let (source, progress) = (
-        AssetFiles {
-            subject,
-            ..own.clone()
-        },
-        watch::Sender::default(),
-    );
+    let source = AssetFiles {
+        subject,
+        ..own.clone()
+    };
+    let progress = watch::Sender::default();
     let fetched = node
         .assets
         .fetch(&source, &FileSelection::All, Purpose::REQUESTED, &progress);
     let manifest = fetched.await?.manifest;
+
     blocking(move || {
         let (publisher, slug) = own.subject;
         let files = OwnFiles::new(store.clone());

@@ -66,17 +66,16 @@ impl Handler for AdoptRequest {
         if self.dry_run || self.no_files {
             return node.authoring.adopt(self).await;
         }
-        let plan = node
-            .authoring
-            .adopt(AdoptRequest {
-                dry_run: true,
-                ..self.clone()
-            })
-            .await?
-            .data;
+
+        let preview = AdoptRequest {
+            dry_run: true,
+            ..self.clone()
+        };
+        let plan = node.authoring.adopt(preview).await?.data;
         if plan.total_bytes == 0 {
             return node.authoring.adopt(self).await;
         }
+
         // An adoption claims that the files are stored here. Sign it only after they are fully on
         // disk, and only for the version that was fetched.
         let files = FetchRequest {
@@ -86,6 +85,7 @@ impl Handler for AdoptRequest {
             dry_run: false,
         };
         let fetched = node.fetch(files, watch::Sender::default()).await?.data;
+
         let mut response = node
             .authoring
             .adopt(AdoptRequest {

@@ -28,6 +28,7 @@ impl Node {
         let view = PublicViews::offering(self.assets.clone())
             .of(QueryView::from_node(&self.store_view, now))?;
         let settings = public_settings(&self.web_config(), &view, Some(moment_of(now)));
+
         let mut archive = tar::Builder::new(output);
         let mut append = |path: &str, content: &mut dyn Read, size| {
             let mut header = tar::Header::new_gnu();
@@ -38,6 +39,7 @@ impl Node {
                 .append_data(&mut header, path, content)
                 .map_err(write_failure)
         };
+
         site::export(&view, &settings, |path, content| {
             match self.open(&view, content) {
                 Ok((mut content, size)) => append(path, &mut content, size),
@@ -54,6 +56,7 @@ impl Node {
                 Err(failure) => Err(failure),
             }
         })?;
+
         let record = view.site_record()?;
         append(SITE_RECORD, &mut record.as_bytes(), record.len() as u64)?;
         archive
@@ -67,17 +70,19 @@ impl Node {
         let runtime = Handle::current();
         // A tar header needs the size, which a bundle and a zip archive have only once written.
         let spool = || {
-            tempfile::tempfile_in(self.home.root()).map_err(|it| io_failure(self.home.root(), &it))
+            tempfile::tempfile_in(self.home.root())
+                .map_err(|error| io_failure(self.home.root(), &error))
         };
+
         let mut file = match content {
             Content::Bytes(bytes) => {
                 let size = bytes.len() as u64;
                 return Ok((Box::new(io::Cursor::new(bytes)), size));
             }
             Content::File { reference, path } => {
-                runtime
-                    .block_on(self.assets.open_file(&view.asset(&reference)?, &path))?
-                    .0
+                let asset = view.asset(&reference)?;
+                let (file, _) = runtime.block_on(self.assets.open_file(&asset, &path))?;
+                file
             }
             Content::Picture {
                 publisher,
@@ -87,13 +92,13 @@ impl Node {
                 let path = view
                     .picture(&publisher, &slug, &name)
                     .ok_or(ErrorCode::NotFound)?;
-                open_file(&path).map_err(|it| io_failure(&path, &it))?
+                open_file(&path).map_err(|error| io_failure(&path, &error))?
             }
             Content::Archive { reference } => {
                 let mut file = spool()?;
-                runtime
-                    .block_on(self.assets.archive(&view.asset(&reference)?))?
-                    .write(&mut file)?;
+                let asset = view.asset(&reference)?;
+                let archive = runtime.block_on(self.assets.archive(&asset))?;
+                archive.write(&mut file)?;
                 file
             }
             Content::Bundle => {
@@ -103,6 +108,7 @@ impl Node {
                 file
             }
         };
+
         let size = file
             .rewind()
             .and_then(|()| file.metadata())

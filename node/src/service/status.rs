@@ -27,6 +27,7 @@ impl RunningNode for NodeState {
             // The socket file was deleted and cannot be recreated.
             failed.push(Component::Control);
         }
+
         Ok(RuntimeStatus {
             uptime_seconds: self.started.elapsed().as_secs(),
             network: network.map_err(stopping)?,
@@ -76,6 +77,7 @@ impl NodeState {
             needed.extend([self.home.signing_key_in_use(), self.home.transport_key()]);
         }
         needed.extend([self.home.charter(), self.home.blobs()]);
+
         let lost = self
             .store_view
             .files
@@ -88,13 +90,13 @@ impl NodeState {
 
 /// Maps peer ids to their publishers.
 fn owners(store_view: &StoreView, book: &AddressBook) -> BTreeMap<String, Publisher> {
-    let (derived, membership) = (store_view.derived(), store_view.membership());
+    let derived = store_view.derived();
+    let membership = store_view.membership();
     let owners = book.owners(&membership);
     let owner_of = |peer| {
-        Some((
-            PeerId::to_string(peer),
-            membership.publisher(derived.publisher(owners.of(peer).next()?)?),
-        ))
+        let id = owners.of(peer).next()?;
+        let publisher = membership.publisher(derived.publisher(id)?);
+        Some((PeerId::to_string(peer), publisher))
     };
     owners.peers().filter_map(owner_of).collect()
 }

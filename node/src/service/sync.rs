@@ -70,7 +70,8 @@ struct Turn {
 
 impl Drop for Turn {
     fn drop(&mut self) {
-        let (net, guard) = (self.net.clone(), self.guard.take());
+        let net = self.net.clone();
+        let guard = self.guard.take();
         tokio::spawn(async move {
             // Ignore the error: if the network has stopped, the node is shutting down.
             let _ = net.sync(Some(SyncCommand::End)).await;
@@ -169,7 +170,8 @@ impl Node {
 
     /// Runs the storage sweep, and reports the deleted catalogs to the network task.
     pub(crate) async fn sweep(&self, is_settled: bool) -> Result<(), Failure> {
-        let (storage, net) = (self.storage.clone(), self.net.clone());
+        let storage = self.storage.clone();
+        let net = self.net.clone();
         // Storage reports a deletion only once, so this must complete even if the caller is gone.
         let task = tokio::spawn(async move {
             let deleted = storage.sweep(is_settled).await?;
@@ -190,6 +192,7 @@ impl Node {
         let tally = self.fetch_offered().await?;
         self.sweep(tally.failed == 0 && tally.delivering == 0)
             .await?;
+
         let now = self.now();
         // The adopter counts in the index depend on the date.
         if reader::last_sync(&self.home).map(day_of) != Some(day_of(now)) {
@@ -199,9 +202,11 @@ impl Node {
             self.assets.tidy(self.is_steward()).await;
         }
         self.storage.wait_indexed().await?;
+
         let home = self.home.clone();
         let recorded = spawn_blocking(move || reader::record_sync(&home, now)).await;
         recorded.map_err(Failure::internal)??;
+
         let mut response = self.respond(self.sync_data().await?);
         if !tally.missing.is_empty() {
             let names = self
@@ -219,16 +224,22 @@ impl Node {
     async fn fetch_offered(&self) -> Result<Tally, Failure> {
         let start = Instant::now();
         let mut command = Some(SyncCommand::Start);
-        let (mut progressed, mut retried) = (start, start);
-        let (mut first_response, mut complete_since) = (None, None);
-        let mut seen = (self.store_view.derived(), 0);
+        let mut progressed = start;
+        let mut retried = start;
+        let mut first_response = None;
+        let mut complete_since = None;
+        // The derived state and the number of peers at the last progress.
+        let mut seen_derived = self.store_view.derived();
+        let mut seen_peers = 0;
         // The derived state that admission last ran on.
         let mut admitted: Option<Arc<Derived>> = None;
+
         while start.elapsed() < TOTAL_TIMEOUT {
             let report = self.net.sync(command.take()).await.map_err(stopping)?;
             let status = &report.status;
             // Read these after the report, so that they include everything that it counts as stored.
-            let (derived, membership) = (self.store_view.derived(), self.store_view.membership());
+            let derived = self.store_view.derived();
+            let membership = self.store_view.membership();
             let referenced = membership.register.referenced_publishers();
             let tally = Tally::new(&status.peers, |id| {
                 referenced.contains(id)
@@ -236,15 +247,22 @@ impl Node {
                     && !membership.is_blocked(id)
             });
             self.set_progress(status.peers.len(), tally.missing.len());
-            if status.is_receiving || !Arc::ptr_eq(&seen.0, &derived) || seen.1 < status.peers.len()
+
+            if status.is_receiving
+                || !Arc::ptr_eq(&seen_derived, &derived)
+                || seen_peers < status.peers.len()
             {
-                (seen, progressed) = ((Arc::clone(&derived), status.peers.len()), Instant::now());
+                seen_derived = Arc::clone(&derived);
+                seen_peers = status.peers.len();
+                progressed = Instant::now();
             }
             if !status.peers.is_empty() {
                 first_response.get_or_insert_with(|| start.elapsed());
             }
 
-            let is_admitted = (admitted.as_ref()).is_some_and(|on| Arc::ptr_eq(on, &derived));
+            let is_admitted = admitted
+                .as_ref()
+                .is_some_and(|on| Arc::ptr_eq(on, &derived));
             if !is_admitted && tally.delivering == 0 {
                 admitted = Some(derived);
                 self.storage.readmit().await?;
@@ -274,6 +292,7 @@ impl Node {
                 if !tally.missing.is_empty() && self.disk_space.level() != SpaceLevel::Plenty {
                     return Err(Failure::new(ErrorCode::DiskFull).detail("others"));
                 }
+
                 let idle = progressed.elapsed();
                 // Catalogs from a disconnected peer may still be queued for storage.
                 let may_be_alone =
@@ -292,13 +311,16 @@ impl Node {
                 if is_over {
                     break;
                 }
+
                 if idle.min(retried.elapsed()) >= RETRY_INTERVAL {
                     self.forward().await?;
-                    (command, retried) = (Some(SyncCommand::Retry), Instant::now());
+                    command = Some(SyncCommand::Retry);
+                    retried = Instant::now();
                 }
             }
             sleep(POLL_INTERVAL).await;
         }
+
         let network = self.net.status().await.map_err(stopping)?;
         Err(timeout_failure(&self.progress(), &network))
     }
@@ -307,11 +329,13 @@ impl Node {
     async fn forward(&self) -> Result<(), Failure> {
         let _guard = self.book.lock_forwarding().await;
         let membership = self.store_view.membership();
-        let (book, view) = (self.book.clone(), Arc::clone(&membership));
+        let book = self.book.clone();
+        let view = Arc::clone(&membership);
         let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
         let (contacts, owners) = read.map_err(Failure::internal)?;
         let trustees = AddressBook::unblocked_contacts(&membership);
         let admission = Arc::new(membership.admission.clone());
+
         let forwarded = async {
             let net = &self.net;
             net.set_charter(Arc::clone(&membership.charter)).await?;
@@ -329,7 +353,9 @@ impl Node {
         let mut held = ranks(&self.store_view.derived());
         held.retain(|id, _| membership.is_member_or_own(id));
         let progress = self.progress();
-        let updated = (held.iter()).filter(|(id, rank)| progress.baseline.get(id) != Some(rank));
+        let updated = held
+            .iter()
+            .filter(|(id, rank)| progress.baseline.get(id) != Some(rank));
         Ok(SyncData {
             peers: progress.peers as u64,
             catalogs: held.len() as u64,
@@ -345,13 +371,15 @@ impl Node {
         if !std::mem::take(&mut progress.has_preset_baseline) {
             progress.baseline = ranks(&self.store_view.derived());
         }
-        (progress.peers, progress.missing) = (0, 0);
+        progress.peers = 0;
+        progress.missing = 0;
         progress.is_embedded
     }
 
     fn set_progress(&self, peers: usize, missing: usize) {
         let mut progress = self.progress();
-        (progress.peers, progress.missing) = (peers, missing);
+        progress.peers = peers;
+        progress.missing = missing;
     }
 
     fn progress(&self) -> MutexGuard<'_, Progress> {

@@ -95,19 +95,30 @@ impl UnwatchedTimer {
     /// Returns whether the timer has expired, starting it first if it is not running. Call this
     /// only while an audit is pending.
     pub(super) fn poll(&mut self, now: Instant, members: usize, random: u64) -> bool {
-        let due = *self.due.get_or_insert_with(|| {
-            let spread = members.saturating_sub(UNWATCHED_BURST) as u64;
-            let spread = spread.min(UNWATCHED_INTERVAL.as_secs());
-            let delay = Duration::from_secs(random % (spread + 1));
-            let earliest = self.last_audit.map_or(now, |at| at + UNWATCHED_INTERVAL);
-            let warm_up_end = self.warm_up_end.filter(|_| members > UNWATCHED_BURST);
-            let start = warm_up_end.map_or(now, |end| end.max(now));
-            earliest.max(start + delay)
-        });
-        if due <= now {
-            (self.last_audit, self.due) = (Some(now), None);
+        let due = self
+            .due
+            .unwrap_or_else(|| self.next_due(now, members, random));
+        if due > now {
+            self.due = Some(due);
+            return false;
         }
-        due <= now
+
+        self.last_audit = Some(now);
+        self.due = None;
+        true
+    }
+
+    fn next_due(&self, now: Instant, members: usize, random: u64) -> Instant {
+        let spread = members.saturating_sub(UNWATCHED_BURST) as u64;
+        let spread = spread.min(UNWATCHED_INTERVAL.as_secs());
+        let delay = Duration::from_secs(random % (spread + 1));
+
+        let earliest = self.last_audit.map_or(now, |at| at + UNWATCHED_INTERVAL);
+        let start = match self.warm_up_end {
+            Some(end) if members > UNWATCHED_BURST => end.max(now),
+            _ => now,
+        };
+        earliest.max(start + delay)
     }
 
     /// Returns the expiry time, if the timer is running.
@@ -199,6 +210,7 @@ impl Schedule {
     pub(super) fn plan(&mut self, watched: &[WatchedAsset], now: Instant) -> Vec<DueAudit> {
         self.synchronize(watched);
         let renewals = self.renewals(watched, now);
+
         let mut candidates = Vec::new();
         self.retry_at = None;
         for asset in watched {
@@ -216,14 +228,21 @@ impl Schedule {
             candidates.push(((failures, !asset.is_own), due));
         }
         candidates.sort_by_key(|(order, _)| *order);
+
         // One asset is enough to find out whether a member is still unreachable.
         let mut probed = Members::new();
-        let round = candidates.into_iter().filter_map(|(_, mut due)| {
+        let mut round = Vec::new();
+        for (_, mut due) in candidates {
             due.members
                 .retain(|id| !self.is_unreachable(id) || probed.insert(*id) || due.is_full);
-            (due.is_full || !due.members.is_empty()).then_some(due)
-        });
-        let round: Vec<DueAudit> = round.take(ROUND_ASSETS_MAX).collect();
+            if due.is_full || !due.members.is_empty() {
+                round.push(due);
+            }
+            if round.len() == ROUND_ASSETS_MAX {
+                break;
+            }
+        }
+
         if round.iter().any(|due| renewals.contains(&due.key)) {
             self.renewals_until = Some(self.renewals_until.unwrap_or(now).max(now) + RENEW_PAUSE);
         }
@@ -236,8 +255,11 @@ impl Schedule {
         results: &[ChallengeResults],
         now: Instant,
     ) {
-        let [mut unreachable, mut reached, mut lacking, mut changed] =
-            [(); 4].map(|()| Members::new());
+        let mut unreachable = Members::new();
+        let mut reached = Members::new();
+        let mut lacking = Members::new();
+        let mut changed = Members::new();
+
         for (due, results) in round.iter().zip(results) {
             let Some(asset) = self.assets.get_mut(&due.key) else {
                 continue;
@@ -246,14 +268,18 @@ impl Schedule {
             for (id, replica) in &mut asset.replicas {
                 match results.get(id) {
                     Some(true) => {
-                        changed.extend((!replica.is_confirmed).then_some(*id));
+                        if !replica.is_confirmed {
+                            changed.insert(*id);
+                        }
                         *replica = Replica {
                             is_confirmed: true,
                             ..Replica::default()
                         };
                     }
                     Some(false) => {
-                        changed.extend(replica.missing_since.is_none().then_some(*id));
+                        if replica.missing_since.is_none() {
+                            changed.insert(*id);
+                        }
                         lacking.insert(*id);
                         replica.is_confirmed = false;
                         replica.missing_since.get_or_insert(now);
@@ -263,17 +289,20 @@ impl Schedule {
                         unreachable.insert(*id);
                         replica.is_confirmed = false;
                     }
-                    None => replica.is_confirmed &= !due.is_full,
+                    None if due.is_full => replica.is_confirmed = false,
+                    None => {}
                 }
             }
             reached.extend(results.keys());
         }
+
         // Reset the back-off only after a change. While the network is idle, the back-off keeps
         // growing.
         self.peers.retain(|id, _| !changed.contains(id));
         for (_, peer) in self.peers.iter_mut().filter(|(id, _)| reached.contains(id)) {
             peer.unreachable_since = None;
         }
+
         for id in unreachable.union(&lacking) {
             let peer = self.peers.entry(*id).or_insert(PeerState {
                 failed_at: now,
@@ -305,7 +334,11 @@ impl Schedule {
     }
 
     fn members(&self, key: &AssetKey, filter: impl Fn(&Replica) -> bool) -> Members {
-        let replicas = self.assets.get(key).into_iter().flat_map(|it| &it.replicas);
+        let replicas = self
+            .assets
+            .get(key)
+            .into_iter()
+            .flat_map(|asset| &asset.replicas);
         let chosen = replicas.filter(|(_, replica)| filter(replica));
         chosen.map(|(id, _)| *id).collect()
     }
@@ -331,9 +364,15 @@ impl Schedule {
                     is_confirmed: holders.contains(id),
                     ..Replica::default()
                 });
-                let peer = self.peers.get(id).filter(|_| !self.connected.is_empty());
-                replica.is_excluded |=
-                    !replica.is_confirmed && peer.is_some_and(|it| it.has_exceeded_grace(replica));
+
+                // Failures while this node is offline do not count.
+                if !self.connected.is_empty()
+                    && !replica.is_confirmed
+                    && let Some(peer) = self.peers.get(id)
+                    && peer.has_exceeded_grace(replica)
+                {
+                    replica.is_excluded = true;
+                }
             }
             self.assets.insert(*key, asset);
         }
@@ -344,9 +383,12 @@ impl Schedule {
         if self.renewals_until > Some(now + RENEW_BURST * RENEW_PAUSE) {
             return BTreeSet::new();
         }
+
         let is_due = |asset: &&WatchedAsset| {
             let is_audited = self.assets[&asset.key].is_audited;
-            (asset.age).is_some_and(|age| age > RENEW_SECONDS || !is_audited)
+            asset
+                .age
+                .is_some_and(|age| age > RENEW_SECONDS || !is_audited)
         };
         let mut due: Vec<&WatchedAsset> = watched.iter().filter(is_due).collect();
         due.sort_by_key(|asset| Reverse(asset.age));
@@ -373,12 +415,15 @@ impl Schedule {
         let holders = self.holders(&asset.key);
         let is_complete = asset.stewards.iter().all(|id| holders.contains(id))
             && holders.len() >= asset.targets.len().min(STEWARDS);
-        let (mut failures, mut members) = (u32::MAX, Members::new());
+
+        let mut failures = u32::MAX;
+        let mut members = Members::new();
         for (id, replica) in &self.assets[&asset.key].replicas {
             let is_retry = replica.missing_since.is_some() || self.is_unreachable(id);
             if replica.is_confirmed || (is_retry && is_complete) {
                 continue;
             }
+
             let peer_until = self.peers.get(id).and_then(|peer| peer.backoff.until);
             match peer_until.max(replica.backoff.until) {
                 Some(at) if is_retry && at > now => {

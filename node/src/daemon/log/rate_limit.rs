@@ -88,7 +88,8 @@ impl LogLimiter {
             .into_values()
             .filter(|count| count.lines > count.allowed)
         {
-            let (times, line) = (count.lines - count.allowed, count.example);
+            let times = count.lines - count.allowed;
+            let line = count.example;
             if count.level <= Level::WARN {
                 tracing::warn!(
                     event = "repeated",
@@ -109,7 +110,8 @@ impl LogLimiter {
 
     /// Counts a line and returns whether it should be written.
     fn count(&self, event: &Event<'_>) -> bool {
-        let (metadata, mut fields) = (event.metadata(), Fields::default());
+        let metadata = event.metadata();
+        let mut fields = Fields::default();
         event.record(&mut fields);
         let is_own = metadata.target().starts_with("kreisnetz");
         let allowed = if is_own && !fields.is_about_peer {
@@ -117,6 +119,7 @@ impl LogLimiter {
         } else {
             EXTERNAL_LINES_MAX
         };
+
         let mut counts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let kind = Kind(Some((metadata.callsite(), fields.kind)));
         let kind = if counts.len() < KINDS_MAX || counts.contains_key(&kind) {
@@ -130,6 +133,7 @@ impl LogLimiter {
             level: *metadata.level(),
             example: String::new(),
         });
+
         count.lines += 1;
         if count.lines == count.allowed + 1 {
             count.example = fields.message.chars().take(EXAMPLE_MAX).collect();

@@ -169,14 +169,19 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
     if addresses == LogAddresses::Full {
         return Cow::Borrowed(line);
     }
+
     let is_part = |byte: &u8| byte.is_ascii_hexdigit() || matches!(*byte, b':' | b'.');
     let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
-    let (mut text, mut copied, mut at) = (String::new(), 0, 0);
+
+    let mut text = String::new();
+    let mut copied = 0;
+    let mut at = 0;
     while let Some(found) = line.as_bytes()[at..].iter().position(is_part) {
         let start = at + found;
         let (before, rest) = line.split_at(start);
         let length = rest.bytes().take_while(|byte| is_part(byte)).count();
         let (part, after) = rest.split_at(length);
+
         // In coloured output, a value directly follows the reset sequence.
         let at_boundary =
             before.ends_with(COLOUR_END) || !before.as_bytes().last().is_some_and(is_word);
@@ -190,6 +195,7 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
         }
         at = start + length;
     }
+
     if copied == 0 {
         Cow::Borrowed(line)
     } else {

@@ -50,10 +50,12 @@ impl Call {
                 .with("field", "path")
                 .with("value", parts.uri.path()));
         };
+
         let (json, stream) = match expected {
             endpoint::Body::Json => (read_body(body, limit).await?, Body::empty()),
             endpoint::Body::None | endpoint::Body::Bundle => (Bytes::new(), body),
         };
+
         Ok(Self {
             path_parameters: parameters
                 .iter()

@@ -51,6 +51,7 @@ pub(super) fn router(node: Node, access: Access) -> Router {
         slots: Arc::new(Semaphore::new(REQUESTS_MAX)),
         long_slots: Arc::new(Semaphore::new(REQUESTS_MAX / 2)),
     });
+
     let mut router = Router::new();
     for mut endpoint in endpoints.0 {
         if access == Access::ReadOnly && endpoint.route == OpenApiRequest::ROUTE {
@@ -59,6 +60,7 @@ pub(super) fn router(node: Node, access: Access) -> Router {
         if access == Access::ReadOnly && endpoint.route == ExportRequest::ROUTE {
             endpoint.serve = |node, call| Box::pin(read_only_export(node, call));
         }
+
         let method = match (endpoint.route.method, access) {
             (endpoint::Method::Get, _) => MethodFilter::GET,
             (endpoint::Method::Post, Access::Full) => MethodFilter::POST,
@@ -68,6 +70,7 @@ pub(super) fn router(node: Node, access: Access) -> Router {
         let handler = move |request| async move { socket.respond(endpoint, request).await };
         router = router.route(endpoint.route.path, on(method, handler));
     }
+
     router
         .fallback(unknown_route)
         .method_not_allowed_fallback(wrong_method)

@@ -41,9 +41,9 @@ impl Serve<Stream> for ExportRequest {
             .ok()
             .and_then(|plan| HeaderValue::from_str(&plan).ok());
         let mut reply = reply::octet_stream(export.chunks);
-        reply
-            .headers_mut()
-            .extend(plan.map(|plan| (PLAN_HEADER, plan)));
+        if let Some(plan) = plan {
+            reply.headers_mut().insert(PLAN_HEADER, plan);
+        }
         Ok(reply)
     }
 }
@@ -77,7 +77,8 @@ impl Serve<Stream> for ImportRequest {
 /// Keeps reading even if `chunks` is closed, because clients only read the response once they have
 /// sent the whole body.
 async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
-    let (mut body, mut size) = (body.into_data_stream(), 0);
+    let mut body = body.into_data_stream();
+    let mut size = 0;
     while let Some(chunk) = body.next().await {
         size += chunk.as_ref().map_or(0, |chunk| chunk.len() as u64);
         let chunk = if size > BUNDLE_BYTES_MAX {
@@ -100,6 +101,7 @@ impl Serve<Stream> for FetchRequest {
         // A disconnect aborts the fetch. Data fetched so far is kept.
         let fetch = tokio::spawn(async move { node.fetch(request, sender).await });
         let mut fetch = AbortOnDropHandle::new(fetch);
+
         // Delay the response until a transfer has started, so that early errors get a status code.
         let started = async {
             tokio::time::sleep(PROGRESS_INTERVAL).await;
@@ -112,6 +114,7 @@ impl Serve<Stream> for FetchRequest {
             }
             true = started => fetch_lines(fetch, progress).right_stream(),
         };
+
         let body = lines.map(|line| serde_json::to_string(&line).map(|text| text + "\n"));
         let body = Body::from_stream(body);
         Ok(reply::with_type(StatusCode::OK, "application/jsonl", body))

@@ -53,13 +53,15 @@ impl Access {
 
     fn check(&self, request: &Request) -> Result<(), Refusal> {
         let peer = request.extensions().get::<Peer>().and_then(|peer| peer.0);
-        let (host, is_loopback) = (host(request), peer.is_some_and(|ip| ip.is_loopback()));
+        let host = host(request);
+        let is_loopback = peer.is_some_and(|ip| ip.is_loopback());
         // Only a proxy connects to the socket, or asks for another name over loopback.
         let is_proxied =
             peer.is_none() || is_loopback && !is_loopback_name(host) || shows_proxy(request);
         if is_loopback && !is_proxied {
             return Ok(());
         }
+
         if !self.hosts.is_configured(host) {
             return Err(Refusal::Host);
         }
@@ -67,14 +69,15 @@ impl Access {
         if is_proxied && forwarded.is_empty() {
             return Err(Refusal::Forwarding);
         }
+
         // A client can prepend addresses to the one that the proxy appends, so all must pass.
         let is_allowed =
             |ip: IpAddr| is_private(ip) || self.clients.iter().any(|range| range.contains(&ip));
         let mut addresses = forwarded.into_iter().chain(peer);
-        addresses
-            .all(is_allowed)
-            .then_some(())
-            .ok_or(Refusal::Address)
+        if !addresses.all(is_allowed) {
+            return Err(Refusal::Address);
+        }
+        Ok(())
     }
 }
 

@@ -17,8 +17,7 @@ use axum::response::{IntoResponse, Redirect};
 use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_authoring::desk::Submission;
-use kreisnetz_authoring::desk::{Rejection, User};
+use kreisnetz_authoring::desk::{Rejection, Submission, User};
 use kreisnetz_web::Outcome;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
@@ -68,13 +67,14 @@ fn router(node: Node, fetches: Arc<Fetches>) -> Router {
 /// Middleware that rejects unauthenticated requests and cross-origin form submissions.
 async fn guard(State(node): State<Node>, mut request: Request, next: Next) -> Reply {
     let identified = request.extensions_mut().remove::<Identified>();
-    let user = identified.map_or(Err(Rejection::Login), |it| it.0);
+    let user = identified.map_or(Err(Rejection::Login), |Identified(user)| user);
     let user = user.and_then(|user| match *request.method() {
         Method::GET | Method::HEAD => Ok(user),
         Method::POST if is_same_origin(request.headers()) => Ok(user),
         Method::POST => Err(Rejection::Origin),
         _ => Err(Rejection::Method),
     });
+
     let mut reply = match user {
         Ok(user) => {
             request.extensions_mut().insert(user);
@@ -90,6 +90,7 @@ async fn guard(State(node): State<Node>, mut request: Request, next: Next) -> Re
             reject(&node, page, reason, form).await
         }
     };
+
     let policy = HeaderValue::from_static(REFERRER_POLICY);
     reply.headers_mut().insert(header::REFERRER_POLICY, policy);
     reply
@@ -104,6 +105,7 @@ async fn page(State(node): State<Node>, mut request: Request) -> Reply {
     let Some(user) = request.extensions_mut().remove::<User>() else {
         return reject(&node, page, Rejection::Login, Submission::default()).await;
     };
+
     let mut form = None;
     if request.method() == Method::POST {
         match form::read(&node, request, true).await {
@@ -111,6 +113,7 @@ async fn page(State(node): State<Node>, mut request: Request) -> Reply {
             Err(reason) => return reject(&node, page, reason, Submission::default()).await,
         }
     }
+
     match node.edit(page, user, form).await {
         Ok(Outcome::Page(page)) => bounded_reply(page),
         Ok(Outcome::SeeOther(address)) => Redirect::to(&address).into_response(),
@@ -170,7 +173,10 @@ async fn picture(State(node): State<Node>, Path((id, name)): Path<(String, Strin
     };
     let fallback = ([(header::CONTENT_TYPE, "image/svg+xml")], NO_PICTURE);
     let picture = convert(file, Role::Screenshot).await;
-    let picture = picture.map(|it| ([(header::CONTENT_TYPE, media_type(it.extension))], it.bytes));
+    let picture = picture.map(|picture| {
+        let headers = [(header::CONTENT_TYPE, media_type(picture.extension))];
+        (headers, picture.bytes)
+    });
     picture.ok_or(fallback).into_response()
 }
 
@@ -181,7 +187,7 @@ async fn typed_text(node: &Node, request: Request) -> Submission {
     }
     form::read(node, request, false)
         .await
-        .map(|it| it.0)
+        .map(|(submission, _)| submission)
         .unwrap_or_default()
 }
 
@@ -202,6 +208,7 @@ async fn reject(
         reason = cause,
         "refused a request for the editing pages"
     );
+
     let page = node.rejection_page(page, reason, form).await;
     let mut reply = page.map_or_else(|failure| failed(&failure), pages::to_reply);
     if is_wrong_method {
@@ -228,6 +235,7 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
         let host = host.strip_suffix(default_port).unwrap_or(host);
         origin.eq_ignore_ascii_case(&format!("{scheme}{host}"))
     });
+
     // Browsers send this header only over HTTPS and to loopback. It also settles `Origin: null`,
     // which they send if the web server adds a stricter `Referrer-Policy`.
     let mut sites = headers.get_all("sec-fetch-site").iter().peekable();
@@ -238,7 +246,10 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
 /// Returns the value of a header that occurs exactly once and is UTF-8.
 fn single<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let mut values = headers.get_all(name).iter();
-    let value = values.next().filter(|_| values.next().is_none())?;
+    let value = values.next()?;
+    if values.next().is_some() {
+        return None;
+    }
     str::from_utf8(value.as_bytes()).ok()
 }
 

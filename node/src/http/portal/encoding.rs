@@ -51,6 +51,7 @@ async fn encode_response(request_headers: &HeaderMap, response: Reply) -> Result
     head.headers.remove(header::CONTENT_LENGTH);
     head.headers
         .append(header::VARY, HeaderValue::from_static("Accept-Encoding"));
+
     if head.status == StatusCode::OK {
         // The tag is weak because both encodings share it (RFC 9110, 8.8.1).
         let tag = format!("\"{:.32}\"", Digest::of(&body).to_string());
@@ -63,6 +64,7 @@ async fn encode_response(request_headers: &HeaderMap, response: Reply) -> Result
             return Ok(Reply::from_parts(head, Body::empty()));
         }
     }
+
     if body.len() >= COMPRESSED_BYTES_MIN && accepts_gzip(request_headers) {
         let plain = body.clone();
         let Gzipped(compressed) = match head.extensions.remove() {
@@ -78,6 +80,7 @@ async fn encode_response(request_headers: &HeaderMap, response: Reply) -> Result
             body = compressed;
         }
     }
+
     Ok(Reply::from_parts(head, body.into()))
 }
 

@@ -67,13 +67,15 @@ impl Fetches {
             .files
             .iter()
             .any(|file| path.is_none_or(|path| file.path.as_untrusted() == path));
-        let manifest = list
-            .manifest
-            .filter(|_| is_listed)
-            .ok_or(ErrorCode::NotFound)?;
+        if !is_listed {
+            return Err(ErrorCode::NotFound.into());
+        }
+
+        let manifest = list.manifest.ok_or(ErrorCode::NotFound)?;
         if !self.try_charge(manifest, list.total_bytes, Instant::now()) {
             return Err(ErrorCode::Quota.into());
         }
+
         let request = FetchRequest {
             reference: list.reference,
             path: path.map(str::to_owned),

@@ -91,10 +91,12 @@ pub(super) async fn text(
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
-    let (reference, request) = (format!("{county}/{slug}"), pages::request(&uri, &headers));
+    let reference = format!("{county}/{slug}");
+    let request = pages::request(&uri, &headers);
     let Ok(_permit) = shared.staff_downloads.try_acquire() else {
         return page(&shared, request, Err(ErrorCode::NodeBusy.into())).await;
     };
+
     match open(&shared, &reference, &path).await {
         Ok((file, _)) => {
             let node = shared.node.clone();
@@ -112,7 +114,8 @@ pub(super) async fn archive(
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
-    let (node, reference) = (&shared.node, format!("{county}/{slug}"));
+    let node = &shared.node;
+    let reference = format!("{county}/{slug}");
     let reply = async {
         let permit = Arc::clone(&shared.staff_downloads).try_acquire_many_owned(ARCHIVE_SLOTS);
         let permit = permit.map_err(|_| ErrorCode::NodeBusy)?;
@@ -125,6 +128,7 @@ pub(super) async fn archive(
         };
         Ok::<_, Failure>(zip(archive, permit))
     };
+
     match reply.await {
         Ok(reply) => reply,
         Err(failure) => page(&shared, pages::request(&uri, &headers), Err(failure)).await,
@@ -145,7 +149,9 @@ pub(super) async fn picture(
     State(shared): SharedState,
     Path((publisher, slug, name)): Path<(String, String, String)>,
 ) -> Reply {
-    let path = (shared.node).read(move |view| Ok(view.picture(&publisher, &slug, &name)));
+    let path = shared
+        .node
+        .read(move |view| Ok(view.picture(&publisher, &slug, &name)));
     pictures::reply(path.await).await
 }
 

@@ -33,6 +33,7 @@ pub(super) fn mount(routes: Router, base_path: &str, web: &Web) -> Router {
         base_path: base_path.trim_end_matches('/').to_owned(),
         headers: headers.into(),
     });
+
     // The outer router lets the middleware change the path before `routes` sees it.
     Router::new()
         .fallback_service(routes)
@@ -43,6 +44,7 @@ async fn forward(State(mount): State<Arc<Mount>>, mut request: Request, next: Ne
     if let Some(uri) = strip_prefix(request.uri(), &mount.base_path) {
         *request.uri_mut() = uri;
     }
+
     let is_for_programs = is_for_programs(request.uri().path());
     let mut reply = next.run(request).await;
     if reply.status().as_u16() >= 400 {
@@ -69,9 +71,11 @@ fn explain(reply: &mut Reply, is_for_programs: bool) {
     if media_type.is_some_and(|name| is_for_programs || name.starts_with("text/html")) {
         return;
     }
+
     let stated = reply.extensions().get::<Refusal>().copied();
     let reason = stated.unwrap_or(Refusal::of_status(reply.status().as_u16()));
     *reply.body_mut() = reason.html().into();
+
     let headers = reply.headers_mut();
     for name in [
         header::CONTENT_LENGTH,

@@ -22,6 +22,7 @@ pub(super) async fn reply(path: Result<Option<PathBuf>, Failure>) -> Reply {
     let Ok(path) = path else {
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
+
     let opened = tokio::task::spawn_blocking(move || {
         let path = path?;
         let file = kreisnetz_home::open_file(&path).ok()?;
@@ -31,6 +32,7 @@ pub(super) async fn reply(path: Result<Option<PathBuf>, Failure>) -> Reply {
     let Ok(Some((file, size, content_type))) = opened.await else {
         return StatusCode::NOT_FOUND.into_response();
     };
+
     let chunks = stream::try_unfold(tokio::fs::File::from_std(file), |mut file| async move {
         let mut chunk = Vec::with_capacity(CHUNK_BYTES);
         let length = file.read_buf(&mut chunk).await?;

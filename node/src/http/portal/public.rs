@@ -75,6 +75,7 @@ pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: Cancell
         unsent_bytes: Arc::new(Semaphore::new(UNSENT_BYTES_MAX)),
         downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
     });
+
     let routes = Router::new()
         .route("/entries/{county}/{slug}/files/{*path}", get(file))
         .route("/entries/{county}/{slug}/files.zip", get(archive))
@@ -84,6 +85,7 @@ pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: Cancell
         .layer(middleware::from_fn(encoding::encode))
         .layer(middleware::from_fn_with_state(Arc::clone(&shared), guard))
         .with_state(shared);
+
     let (_, base_path) = web.public_site().unwrap_or_default();
     let routes = mount::mount(routes, base_path, &web);
     http::serve(listener, routes, CONNECTIONS_MAX, stop).await;
@@ -100,7 +102,9 @@ async fn guard(State(shared): State<Arc<Shared>>, request: Request, next: Next) 
             .into_response(),
     };
     for (name, value) in CORS_HEADERS {
-        (reply.headers_mut()).insert(name, HeaderValue::from_static(value));
+        reply
+            .headers_mut()
+            .insert(name, HeaderValue::from_static(value));
     }
     reply
 }
@@ -109,12 +113,14 @@ async fn guard(State(shared): State<Arc<Shared>>, request: Request, next: Next) 
 async fn limited(shared: &Shared, request: Request, next: Next) -> Option<Reply> {
     let worker = timeout(QUEUE_TIMEOUT, Arc::clone(&shared.workers).acquire_owned());
     let worker = worker.await.ok()?.ok()?;
+
     // Blocking work continues if the client disconnects, so hold the permit in a separate task.
     let reply = tokio::spawn(async move {
         let _worker = worker;
         next.run(request).await
     });
     let (head, body) = reply.await.ok()?.into_parts();
+
     let Some(length) = body.size_hint().exact() else {
         return Some(Reply::from_parts(head, body));
     };
@@ -192,15 +198,18 @@ async fn text(
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
-    let (node, reference) = (&shared.node, format!("{county}/{slug}"));
+    let node = &shared.node;
+    let reference = format!("{county}/{slug}");
     let opened = node.public_file(&shared.views, reference.clone(), &path);
     let shown = match opened.await {
         Ok((file, _)) => {
-            let (request, text) = (pages::request(&uri, &headers), ((reference, path), file));
+            let request = pages::request(&uri, &headers);
+            let text = ((reference, path), file);
             node.public_page(&shared.views, request, Some(text)).await
         }
         Err(failure) => Err(failure),
     };
+
     match shown {
         Ok(page) => pages::to_reply(page),
         Err(failure) if failure.http_status() >= 500 => failed(&failure),
@@ -212,7 +221,7 @@ async fn picture(
     State(shared): State<Arc<Shared>>,
     Path((publisher, slug, name)): Path<(String, String, String)>,
 ) -> Reply {
-    let path = (shared.node).read_in_public(&shared.views, move |view| {
+    let path = shared.node.read_in_public(&shared.views, move |view| {
         Ok(view.picture(&publisher, &slug, &name))
     });
     pictures::reply(path.await).await

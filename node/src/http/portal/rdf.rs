@@ -14,7 +14,7 @@ use kreisnetz_interop::dcat::Format;
 
 use super::SharedState;
 use crate::http::download;
-use crate::http::reply::{self};
+use crate::http::reply;
 
 /// The publisher name that stands for the node's own county in queries.
 const OWN: &str = "self";
@@ -31,6 +31,7 @@ pub(super) async fn catalogue(
     let ("catalog", Some(format)) = (name, format(extension, &headers)) else {
         return reply::error(&not_found(&document));
     };
+
     let result = async {
         let after = Some(parse_cursor(uri.query())?);
         shared
@@ -42,14 +43,13 @@ pub(super) async fn catalogue(
             .await
     };
     let result = result.await;
-    if let Ok(Rdf {
-        left_out: files @ 1..,
-        ..
-    }) = result
+
+    if let Ok(rdf) = &result
+        && rdf.left_out > 0
     {
         tracing::warn!(
             event = "dcat_incomplete",
-            files,
+            files = rdf.left_out,
             "the DCAT catalog omits files and their datasets; set export_url with: kreisnetz edit node"
         );
     }
@@ -73,6 +73,7 @@ pub(super) async fn entry(
     let Some(format) = format(extension, &headers) else {
         return reply::error(&not_found(&document));
     };
+
     let request = CatalogueRequest {
         slug: Some(slug.to_string()),
         ..own_catalog_request(format)
@@ -93,6 +94,7 @@ pub(super) async fn file(
     let Ok(slug) = slug.parse::<Slug>() else {
         return reply::error(&not_found(&format!("entry/{slug}/files/{path}")));
     };
+
     let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
         return reply::busy();
     };

@@ -44,21 +44,30 @@ pub(super) async fn read(
     is_trusted: bool,
 ) -> Result<Form, Rejection> {
     let media_type = single(request.headers(), "content-type").ok_or(Rejection::Body)?;
-    let (node, media_type, runtime) = (node.clone(), media_type.to_owned(), Handle::current());
+    let media_type = media_type.to_owned();
+    let node = node.clone();
+    let runtime = Handle::current();
     let mut stream = request.into_body().into_data_stream();
+
     let reading = tokio::task::spawn_blocking(move || {
-        let (started, mut received) = (Instant::now(), 0);
+        let started = Instant::now();
+        let mut received = 0;
         let mut body = || {
             let next = runtime.block_on(async { timeout(STALL_TIMEOUT, stream.next()).await });
             let bytes = next.map_err(|_| Rejection::Body)?.transpose();
             let bytes = bytes.map_err(|_| Rejection::Body)?;
             received += bytes.as_ref().map_or(0, |bytes| bytes.len() as u64);
-            let is_over = received > BODY_BYTES_MAX || started.elapsed() > DURATION_MAX;
-            (!is_over).then_some(bytes).ok_or(Rejection::Size)
+            if received > BODY_BYTES_MAX || started.elapsed() > DURATION_MAX {
+                return Err(Rejection::Size);
+            }
+            Ok(bytes)
         };
-        let receive = |name: &str, earlier: &[ReceivedFile]| match is_trusted {
-            true => node.proposals().receive(name, earlier),
-            false => Err(ErrorCode::PermissionDenied.into()),
+        let receive = |name: &str, earlier: &[ReceivedFile]| {
+            if is_trusted {
+                node.proposals().receive(name, earlier)
+            } else {
+                Err(ErrorCode::PermissionDenied.into())
+            }
         };
         parse(&media_type, &mut body, &receive)
     });
@@ -70,16 +79,21 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
     if essence.eq_ignore_ascii_case("application/x-www-form-urlencoded") {
         return Ok((url_encoded(body)?, Vec::new()));
     }
+
     let boundary = multer::parse_boundary(media_type).map_err(|_| Rejection::Body)?;
     let (sender, receiver) = unbounded();
-    let (mut parts, mut feeder) = (Multipart::new(receiver, boundary), Feeder { body, sender });
-    let (mut form, mut text_bytes) = (Form::default(), 0);
+    let mut parts = Multipart::new(receiver, boundary);
+    let mut feeder = Feeder { body, sender };
+
+    let mut form = Form::default();
+    let mut text_bytes = 0;
     for _ in 0..FIELDS_MAX {
         let Some(mut field) = feeder.run(parts.next_field())? else {
             return Ok(form);
         };
         let input = field.name().unwrap_or_default().to_owned();
         text_bytes += input.len();
+
         if let Some(name) = field.file_name().map(str::to_owned) {
             upload(&mut feeder, &mut field, (input, &name), receive, &mut form)?;
         } else {
@@ -90,7 +104,9 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
                 text_bytes += bytes.len();
                 value.extend_from_slice(&bytes);
             }
-            (form.0.fields).push((input, String::from_utf8_lossy(&value).into_owned()));
+            let value = String::from_utf8_lossy(&value).into_owned();
+            let (submission, _) = &mut form;
+            submission.fields.push((input, value));
         }
         if text_bytes > TEXT_BYTES_MAX {
             break;
@@ -107,8 +123,9 @@ fn url_encoded(body: &mut Body<'_>) -> Result<Submission, Rejection> {
             return Err(Rejection::Size);
         }
     }
+
     let pairs = form_urlencoded::parse(&encoded).into_owned();
-    let fields = Vec::from_iter(pairs.take(FIELDS_MAX + 1));
+    let fields: Vec<_> = pairs.take(FIELDS_MAX + 1).collect();
     if fields.len() > FIELDS_MAX {
         return Err(Rejection::Size);
     }
@@ -135,14 +152,21 @@ fn upload(
             file = Some(Err(refusal));
         }
     }
-    if let Some(file) = file {
-        submission.uploads.push(Upload {
-            input,
-            name: safe_file_name(name),
-            renamed_from: None,
-            refusal: file.map(|file| files.push(file)).err(),
-        });
-    }
+
+    let refusal = match file {
+        None => return Ok(()),
+        Some(Ok(file)) => {
+            files.push(file);
+            None
+        }
+        Some(Err(refusal)) => Some(refusal),
+    };
+    submission.uploads.push(Upload {
+        input,
+        name: safe_file_name(name),
+        renamed_from: None,
+        refusal,
+    });
     Ok(())
 }
 
@@ -154,7 +178,8 @@ struct Feeder<'a, 'b> {
 
 impl Feeder<'_, '_> {
     fn run<T>(&mut self, step: impl Future<Output = multer::Result<T>>) -> Result<T, Rejection> {
-        let (mut step, mut buffered) = (pin!(step), 0);
+        let mut step = pin!(step);
+        let mut buffered = 0;
         loop {
             if let Some(result) = step.as_mut().now_or_never() {
                 return result.map_err(|_| Rejection::Body);
@@ -165,7 +190,9 @@ impl Feeder<'_, '_> {
             match (self.body)()? {
                 Some(bytes) => {
                     buffered += bytes.len();
-                    (self.sender.unbounded_send(Ok(bytes))).map_err(|_| Rejection::Body)?;
+                    self.sender
+                        .unbounded_send(Ok(bytes))
+                        .map_err(|_| Rejection::Body)?;
                 }
                 None => self.sender.close_channel(),
             }

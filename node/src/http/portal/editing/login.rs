@@ -65,12 +65,13 @@ fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
         single(headers, "remote-groups").unwrap_or_default(),
         &web.group_separator,
     );
+
     let is_same = |one: &str, other: &str| one.to_lowercase() == other.to_lowercase();
     let has_role = |members: &[String]| {
         members.iter().any(|member| match member.strip_prefix('@') {
             Some(group) => groups
                 .iter()
-                .any(|it| is_same(it, group.trim_start_matches('/'))),
+                .any(|own_group| is_same(own_group, group.trim_start_matches('/'))),
             None => member == "*" || is_same(member, name),
         })
     };
@@ -81,6 +82,7 @@ fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
             groups,
         });
     }
+
     Ok(User {
         name: name.to_owned(),
         is_approver,
@@ -96,9 +98,10 @@ fn groups(header: &str, separator: &str) -> Vec<String> {
         "" => vec![header],
         separator => header.split(separator).collect(),
     };
-    let names = parts.into_iter().map(|it| it.trim_start_matches('/'));
-    names
-        .filter(|it| !it.is_empty())
+    parts
+        .into_iter()
+        .map(|group| group.trim_start_matches('/'))
+        .filter(|group| !group.is_empty())
         .map(str::to_owned)
         .collect()
 }

@@ -64,6 +64,7 @@ impl Secrets {
         let lines = headers.get_all(header::COOKIE).iter();
         let mut cookies = lines.flat_map(|line| line.to_str().unwrap_or_default().split(';'));
         let prefix = path.get(..self.base_path.len()).unwrap_or_default();
+
         if !single(headers, "host").is_some_and(is_loopback_name) {
             Admission::Refused
         } else if is_equal(prefix, &self.base_path)
@@ -99,6 +100,7 @@ impl Handler for EditRequest {
             url: Some(format!("http://{address}{}", secrets.link)),
             socket: None,
         };
+
         let (pages, end) = node.start_session(&secrets.base_path)?;
         let mut web = node.web_config();
         web.frame_ancestors.clear();
@@ -107,6 +109,7 @@ impl Handler for EditRequest {
         let state = (node.clone(), Arc::clone(&secrets));
         let routes = Router::new().fallback_service(mounted);
         let routes = routes.layer(middleware::from_fn_with_state(state, admit));
+
         let running = node.clone();
         tokio::spawn(async move {
             let ending = async {
@@ -122,6 +125,7 @@ impl Handler for EditRequest {
                 http::serve(listener, routes, CONNECTIONS_MAX, end.clone())
             );
         });
+
         Ok(ApiResponse::new(data, moment_of(node.now()), Source::Node))
     }
 }
@@ -141,7 +145,8 @@ async fn admit(
             return next.run(request).await;
         }
         Admission::Link => {
-            let (cookie, path) = (&secrets.cookie, &secrets.base_path);
+            let cookie = &secrets.cookie;
+            let path = &secrets.base_path;
             let cookie = format!("{cookie}; Path={path}; HttpOnly; SameSite=Lax");
             let start = Redirect::to(&format!("{path}/edit/"));
             ([(header::SET_COOKIE, cookie)], start).into_response()
@@ -153,11 +158,13 @@ async fn admit(
             if let Some(asset) = kreisnetz_web::asset(path.unwrap_or(&page.path)) {
                 return ([(header::CONTENT_TYPE, asset.content_type)], asset.bytes).into_response();
             }
+
             page.path = "/edit/".to_owned();
             let form = super::typed_text(&node, request).await;
             reject(&node, page, Rejection::Link, form).await
         }
     };
+
     for (name, value) in kreisnetz_web::HEADERS {
         reply
             .headers_mut()
