@@ -46,6 +46,7 @@ pub(crate) async fn fetch(
                 .update(&mut session.output, done);
         }
     };
+
     if let Some(bar) = bar {
         bar.finish(&mut session.output, fetched.is_ok());
     }
@@ -87,13 +88,15 @@ pub(crate) async fn export(
     if Some(manifest.digest().to_string()) != fetched.manifest {
         return Err(Failure::new(ErrorCode::HashMismatch));
     }
-    let (written, folder, runtime) = (
-        Arc::new(AtomicU64::new(0)),
-        to.to_owned(),
-        Handle::current(),
-    );
-    let (client, counter, fetched) = (client.clone(), Arc::clone(&written), fetched.clone());
-    let (total, home) = (manifest.bytes(), kreisnetz_home::Home::new(session.home()));
+
+    let total = manifest.bytes();
+    let written = Arc::new(AtomicU64::new(0));
+    let counter = Arc::clone(&written);
+    let folder = to.to_owned();
+    let runtime = Handle::current();
+    let client = client.clone();
+    let fetched = fetched.clone();
+    let home = kreisnetz_home::Home::new(session.home());
     let mut write_task = tokio::task::spawn_blocking(move || {
         let export = home
             .as_user(&folder, || Export::open(&folder, &manifest))
@@ -101,10 +104,9 @@ pub(crate) async fn export(
         let missing = home
             .as_user(&folder, || export.missing())
             .map_err(|error| export_failure(&folder, error))?;
-        counter.store(
-            total - missing.iter().map(|file| file.size()).sum::<u64>(),
-            Ordering::Relaxed,
-        );
+        let missing_bytes: u64 = missing.iter().map(|file| file.size()).sum();
+        counter.store(total - missing_bytes, Ordering::Relaxed);
+
         for file in missing {
             let source = runtime.block_on(client.file(&FileRequest {
                 reference: fetched.reference.clone(),
@@ -118,6 +120,7 @@ pub(crate) async fn export(
         home.as_user(&folder, || export.finish())
             .map_err(|error| export_failure(&folder, error))
     });
+
     let mut progress = Progress::start("write", Unit::Bytes, Some(total));
     let result = loop {
         tokio::select! {

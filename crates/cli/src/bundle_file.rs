@@ -48,6 +48,7 @@ impl Download {
         let file = NamedTempFile::new().map_err(to_failure)?;
         let scratch = Scratch::mark(file.path());
         let target = tokio::fs::File::from_std(file.reopen().map_err(to_failure)?);
+
         let bytes = download(outbound::proxy(loaded)?, url, BUNDLE_BYTES_MAX, target).await;
         if bytes.map_err(to_failure)? > BUNDLE_BYTES_MAX {
             return Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX));
@@ -86,12 +87,14 @@ pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
     let to_failure = |error: io::Error| io_failure(path, &error);
     let mut file = open_file(path).map_err(to_failure)?;
     let length = file.metadata().map_err(to_failure)?.len();
+
     let mut magic = Vec::new();
     (&file)
         .take(MAGIC.len() as u64)
         .read_to_end(&mut magic)
         .map_err(to_failure)?;
     file.seek(SeekFrom::Start(0)).map_err(to_failure)?;
+
     if !is_bundle(&magic) {
         return Err(Failure::new(ErrorCode::ImportInvalid)
             .detail("bundle")
@@ -120,6 +123,7 @@ pub(crate) fn receive(
     let report = Bundle::verify_with_progress(source, None, |catalogs| progress(catalogs as u64))
         .map_err(verify_failure)?;
     check_report(&report)?;
+
     Ok(VerifiedBundle {
         bytes: report.bytes,
         catalogs: report.catalogs.len() as u64,

@@ -130,6 +130,7 @@ impl Client {
             .map_err(http_failure)?;
         tokio::spawn(connection);
         let response = sender.send_request(request).await.map_err(http_failure)?;
+
         let status = response.status();
         if status.is_success() {
             return Ok(response);
@@ -194,6 +195,7 @@ fn http_request<E: Endpoint>(request: &E) -> Result<Request<Full<Bytes>>, Failur
         endpoint::Body::None => (JSON, Vec::new()),
         endpoint::Body::Bundle => ("application/octet-stream", Vec::new()),
     };
+
     Request::builder()
         .method(method)
         .uri(request.to_uri())
@@ -223,10 +225,12 @@ pub(crate) fn map_lost_response<T>(
     dry_run: bool,
     check_command: &str,
 ) -> Result<T, Failure> {
+    if dry_run {
+        return response;
+    }
     response.map_err(|failure| {
         let unknown = Failure::new(ErrorCode::OutcomeUnknown).with("check", check_command);
         match failure.context().get("seconds") {
-            _ if dry_run => failure,
             Some(seconds) if failure.code() == ErrorCode::Timeout => {
                 unknown.with("seconds", seconds)
             }

@@ -166,6 +166,7 @@ pub(crate) fn parse(words: &[String]) -> Result<ArgMatches, clap::Error> {
         let Some(index) = index else {
             return Err(error);
         };
+
         let mut words = words.to_vec();
         words[index] = slugify(&words[index]);
         parse(&words)
@@ -207,7 +208,9 @@ pub(crate) fn positionals(words: &[String]) -> Vec<usize> {
                 command = GRAMMAR.find_subcommand(slugify(word));
             }
             found.push(index);
-        } else if (command.into_iter().chain([&*GRAMMAR]))
+        } else if command
+            .into_iter()
+            .chain([&*GRAMMAR])
             .any(|command| flag_with_value(command, word).is_some())
         {
             words.next();

@@ -56,7 +56,8 @@ impl Node {
     /// Fetches the latest catalogs from peers, calling `on_progress` periodically. Ignores
     /// `--timeout`.
     pub(super) async fn sync(&self, mut on_progress: impl FnMut(&SyncData)) -> ApiResult<SyncData> {
-        let (client, request) = (self.client.clone().without_timeout(), SyncRequest {});
+        let client = self.client.clone().without_timeout();
+        let request = SyncRequest {};
         let mut sync = pin!(client.call(&request));
         loop {
             let progress = async {
@@ -90,7 +91,8 @@ impl Node {
 ///
 /// Waits up to `--timeout` if another command is using the home.
 pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Failure> {
-    let (home, client) = (Home::new(session.home()), session.client());
+    let home = Home::new(session.home());
+    let client = session.client();
     if is_running(home.root()) {
         return Ok(Node::running(client));
     }
@@ -98,6 +100,7 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
     if !home.is_own() || !home.is_initialised() {
         return require_node(session).await.map(Node::running);
     }
+
     let start = Instant::now();
     loop {
         let attempt = match HomeLock::try_acquire_for_command(&home)? {
@@ -107,7 +110,10 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
                 .and_then(|()| Ok((Guard::start(session.loaded, Vec::new())?, Some(lock)))),
             None => Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display())),
         };
-        let has_time = (session.timeout()).is_none_or(|limit| start.elapsed() < limit);
+
+        let has_time = session
+            .timeout()
+            .is_none_or(|limit| start.elapsed() < limit);
         match attempt {
             Err(failure) if failure.code() == ErrorCode::HomeInUse && has_time => {}
             attempt => {

@@ -13,6 +13,7 @@ pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Fai
     let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {
         return failure;
     };
+
     // The output adds `--home` to every suggested command.
     let is_home = |index: usize| {
         words[index] == "--home"
@@ -25,6 +26,7 @@ pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Fai
     let Some(at) = matches.min_by_key(|index| words[index - 1].starts_with('-')) else {
         return failure;
     };
+
     let line = |publisher: &str| {
         let word = |index: usize| match &words[index] {
             word if index == at => shell_quote(&format!("{publisher}/{word}")),

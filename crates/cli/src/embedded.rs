@@ -24,7 +24,8 @@ impl Guard {
 
     /// Starts an in-process node. Ctrl-C takes effect only after the startup.
     pub(crate) fn start(loaded: &LoadedConfig, contacts: Vec<Contact>) -> Result<Self, Failure> {
-        let (mut nodes, home) = (nodes(), loaded.home().to_owned());
+        let mut nodes = nodes();
+        let home = loaded.home().to_owned();
         nodes.insert(home.clone(), Embedded::start(loaded.clone(), contacts)?);
         Ok(Self(home))
     }

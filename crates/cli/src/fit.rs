@@ -72,6 +72,7 @@ fn wrap_line(line: &str, width: usize) -> String {
     let Some((name, description)) = text.split_once(GAP) else {
         return fill(margin, text, width);
     };
+
     let description = description.trim_start();
     let column = &line[..line.len() - description.len()];
     if display_width(column) + COLUMN_MIN <= width {

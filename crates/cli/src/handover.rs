@@ -59,7 +59,8 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
 /// Syncs with a peer. A failure only prints a note.
 pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     let language = session.output.language;
-    let (has_peer, has_timeout) = (AtomicBool::new(false), session.global.timeout.is_some());
+    let has_peer = AtomicBool::new(false);
+    let has_timeout = session.global.timeout.is_some();
     let give_up = async {
         tokio::time::sleep(OFFLINE_AFTER).await;
         if has_timeout || has_peer.load(Ordering::Relaxed) {
@@ -73,6 +74,7 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
             failure = give_up => Err(failure),
         }
     });
+
     let result = match tokio::time::timeout(NOTE_DELAY, &mut syncing).await {
         Ok(result) => result,
         Err(_) => {
@@ -83,6 +85,7 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
             syncing.await
         }
     };
+
     // After Ctrl-C the node is stopping, and the command does not continue.
     if let Err(failure) = result
         && failure.code() != ErrorCode::NodeStarting
@@ -138,24 +141,30 @@ async fn wait(
         None => STALL_TIMEOUT,
     };
     let client = Client::clone(node).with_timeout(STALL_TIMEOUT);
-    let (started, mut pause) = (Instant::now(), PAUSE_MIN);
-    let (mut best, mut advanced) = ((0, 0), started);
+
+    let started = Instant::now();
+    let mut pause = PAUSE_MIN;
+    let mut best = (0, 0);
+    let mut advanced = started;
     let mut bar: Option<Progress> = None;
     let result = loop {
         *data = match client.call(&HandoverRequest {}).await {
             Ok(response) => response.data,
             Err(failure) => break Err(failure),
         };
+
         let sum = |field: fn(&HandoverAsset) -> u64| data.assets.iter().map(field).sum::<u64>();
         let sent = sum(|asset| asset.sent_bytes);
         let copies = sum(|asset| asset.held_by.len() as u64) + data.held_by.len() as u64;
         if (sent, copies) > best {
-            (best, advanced) = ((sent, copies), Instant::now());
+            best = (sent, copies);
+            advanced = Instant::now();
         }
         if advanced.elapsed() >= patience(data, stall_timeout) || started.elapsed() >= DURATION_MAX
         {
             break Ok(());
         }
+
         let total = Some(sum(|asset| asset.total_bytes)).filter(|total| *total > 0);
         if total.is_some() || started.elapsed() >= NOTE_DELAY {
             bar.get_or_insert_with(|| Progress::start("handover", Unit::Bytes, total))
@@ -164,6 +173,7 @@ async fn wait(
         tokio::time::sleep(pause).await;
         pause = PAUSE_MAX.min(2 * pause);
     };
+
     if let Some(bar) = bar {
         bar.finish(&mut session.output, is_complete(data));
     }
@@ -239,18 +249,20 @@ impl Handover {
     }
 
     fn warning(&self) -> Option<Warning> {
-        let data = &self.data;
-        let lacking = data.assets.iter().filter(|asset| asset.held_by.is_empty());
-        let lacking = Vec::from_iter(lacking.map(|asset| asset.slug.as_str()));
-        let (slug, place) = if self.is_complete() {
+        if self.is_complete() {
             return None;
-        } else if self.failure.is_some() {
+        }
+
+        let data = &self.data;
+        let (slug, place) = if self.failure.is_some() {
             ("handover_failed", self.failure.clone())
         } else if !data.is_member {
             ("awaits_admission", None)
         } else if data.held_by.is_empty() {
             ("not_handed_over", None)
         } else {
+            let lacking = data.assets.iter().filter(|asset| asset.held_by.is_empty());
+            let lacking: Vec<_> = lacking.map(|asset| asset.slug.as_str()).collect();
             ("files_not_handed_over", Some(lacking.join(", ")))
         };
         Some(Warning::new(slug, place))
@@ -286,6 +298,8 @@ pub(crate) fn stop(session: &mut Session<'_>, node: Node) {
 }
 
 fn names(publishers: &[Publisher]) -> String {
-    let slugs = publishers.iter().map(|one| terminal::line(&one.slug));
-    Vec::from_iter(slugs).join(", ")
+    let slugs = publishers
+        .iter()
+        .map(|publisher| terminal::line(&publisher.slug));
+    slugs.collect::<Vec<_>>().join(", ")
 }

@@ -41,13 +41,18 @@ pub(crate) fn install_handler(
     if !process.owns_signals || is_ignored() {
         return Ok(());
     }
+
     let json = global.json;
     let terminal = File::options().write(true).open(&process.tty_path).ok();
     let mut signals = Signals::new([SIGINT])?;
     std::thread::Builder::new().spawn(move || {
-        (signals.forever()).find(|_| !LEFT_TO_CHILD.load(Ordering::SeqCst));
+        signals
+            .forever()
+            .find(|_| !LEFT_TO_CHILD.load(Ordering::SeqCst));
         IS_INTERRUPTED.store(true, Ordering::SeqCst);
+
         let die = || drop(low_level::emulate_default_handler(SIGINT));
+        // A second thread ends the process if the cleanup hangs.
         let (stopping, stopped) = std::sync::mpsc::channel::<()>();
         let _ = std::thread::Builder::new().spawn(move || {
             let _ = stopped.recv_timeout(STOP_TIMEOUT);
@@ -56,6 +61,7 @@ pub(crate) fn install_handler(
         });
         crate::embedded::stop_all();
         drop(stopping);
+
         // A background job would be stopped if it accessed the terminal.
         if let Some(mut file) = terminal
             && SECRET_VISIBLE.load(Ordering::SeqCst)
@@ -64,12 +70,17 @@ pub(crate) fn install_handler(
             let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
         }
         Scratch::remove_all();
+
         let mut failure = Failure::new(ErrorCode::Interrupted);
         if IS_HOME_NEW.load(Ordering::SeqCst) {
             failure = failure.detail("connect");
         }
         let message = failure.message(language);
-        let document = serde_json::to_string(&failure).ok().filter(|_| json);
+        let document = if json {
+            serde_json::to_string(&failure).ok()
+        } else {
+            None
+        };
         let _ = match document {
             Some(document) => writeln!(io::stdout(), "{document}"),
             None => writeln!(io::stderr(), "\n{message}"),

@@ -93,10 +93,12 @@ impl Invocation<'_, '_> {
         // Install the handler after dropping root, so that its thread runs as the home's owner. The
         // command still works if this fails.
         let _ = interrupt::install_handler(self.process, &self.global, screen.language);
+
         let words = self.process.args.clone();
         let mut session = self.session(loaded, &screen);
         let result = command(&mut session);
         interrupt::yield_to_handler();
+
         match result {
             Err(failure) if !is_broken_pipe(&failure) => {
                 let failure = Home::new(loaded.home()).explain(failure);
@@ -155,6 +157,7 @@ fn load_counties(home: &Home) -> Result<(), Failure> {
         }
         Err(error) => return Err(io_failure(&path, &error)),
     };
+
     let invalid = |error| {
         Failure::new(ErrorCode::ConfigInvalid)
             .detail("counties")

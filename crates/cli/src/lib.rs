@@ -57,7 +57,10 @@ pub fn main() -> ExitCode {
     let sources = kreisnetz_home::config::Sources::from_process(None);
     // Tests can override the clock. An invalid override is reported by the commands that sign.
     let clock = Clock::from_variables(&sources.variables).unwrap_or(Clock::System);
-    let (mut input, mut out, mut err) = (BufReader::new(stdin()), stdout(), stderr());
+
+    let mut input = BufReader::new(stdin());
+    let mut out = stdout();
+    let mut err = stderr();
     let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {
         // A non-UTF-8 argument cannot match anything, so a lossy conversion is enough for error
@@ -101,12 +104,14 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
     {
         return commands::completions::complete(process);
     }
+
     let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
     // `config edit` fails with a hint, but `config edit --help` shows the help of `config`.
     if !wants_help || commands::find_command(&process.args).is_none() {
         process.args = commands::synonyms::resolve(&process.args)
             .inspect_err(|_| invocation::try_drop_root(process))?;
     }
+
     let command = commands::find_command(&process.args);
     if wants_help {
         return pager::run(process, Some("help"), |process| {
@@ -121,6 +126,7 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
         }
         Err(error) => error,
     };
+
     invocation::try_drop_root(process);
     if !parse_errors::lacks_command(&error, &process.args) || process.has_arg(&["--json"]) {
         return Err(parse_errors::failure(&error, &process.args));

@@ -234,6 +234,7 @@ fn name_instance(text: &str, name: &str) -> String {
             Some((unit, rest)) => result.extend([unit, "@", name, rest]),
             None => result.push_str(word),
         }
+
         in_arguments = match word.trim() {
             "systemctl" | "journalctl" => true,
             "" | "-u" | "start" | "stop" | "restart" | "reload" | "status" => in_arguments,
@@ -241,6 +242,7 @@ fn name_instance(text: &str, name: &str) -> String {
             word => in_arguments && word.ends_with(".timer"),
         };
     }
+
     let credential = format!("/etc/kreisnetz/instances/{name}/signing.key.cred");
     result.replace("/etc/kreisnetz/signing.key.cred", &credential)
 }
@@ -253,20 +255,21 @@ pub(super) fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) 
     while let Some(index) = rest.find(PROGRAM) {
         let (before, command) = rest.split_at(index + PROGRAM.len());
         result.push_str(before);
+
         let word = command
             .split(|c: char| !c.is_lowercase())
             .next()
             .unwrap_or_default();
-        if grammar
+        let takes_home = grammar
             .find_subcommand(slugify(word))
-            .is_some_and(|command| command.get_name() != "help")
-            && !command.starts_with("status --all")
-        {
+            .is_some_and(|command| command.get_name() != "help");
+        if takes_home && !command.starts_with("status --all") {
             result.push_str(&format!("--home {home} "));
         }
         rest = command;
     }
     result.push_str(rest);
+
     match home.strip_prefix('@') {
         Some(name) if !name.contains('/') => name_instance(&result, name),
         _ => result,
@@ -300,28 +303,24 @@ pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bo
     let mut text = String::new();
     for (index, line) in failure.message(language).lines().enumerate() {
         let line = args!["text" => line];
-        text.push_str(&language.text(
-            if index == 0 {
-                "failure-first"
-            } else {
-                "failure-more"
-            },
-            &line,
-        ));
+        let key = if index == 0 {
+            "failure-first"
+        } else {
+            "failure-more"
+        };
+        text.push_str(&language.text(key, &line));
         text.push('\n');
     }
+
     for problem in failure.problems() {
-        text.push_str(&format!(
-            "  {}\n",
-            problem_line(problem, language, accessible)
-        ));
+        let line = problem_line(problem, language, accessible);
+        text.push_str(&format!("  {line}\n"));
     }
     for hint in failure.hints(language) {
-        text.push_str(&format!(
-            "  {}\n",
-            language.text("failure-hint", &args!["text" => hint])
-        ));
+        let line = language.text("failure-hint", &args!["text" => hint]);
+        text.push_str(&format!("  {line}\n"));
     }
+
     let help = language.text("failure-help", &args!["topic" => failure.help_topic()]);
     let code = language.text(
         "failure-code",
@@ -343,10 +342,12 @@ pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bo
     } else {
         symbol.to_owned()
     };
+
     let mut location = terminal::line(&problem.file);
     for number in [problem.line, problem.column].into_iter().flatten() {
         location.push_str(&format!(":{number}"));
     }
+
     let sentence = problem.text(language);
     let is_mentioned = |key: &str| {
         sentence.contains(&format!("\"{key}\"")) || sentence.contains(&format!("„{key}“"))

@@ -44,15 +44,17 @@ pub(crate) fn write(
     let size_bytes = bytes.len() as u64;
     let content = match &file {
         None => Some(String::from_utf8(bytes).map_err(Failure::internal)?),
+        Some(_) if dry_run => None,
         Some(path) => {
-            match (dry_run, session.global.yes) {
-                (true, _) => {}
-                (false, true) => session.as_user(path, || replace(path, PLAIN_MODE, &bytes))?,
-                (false, false) => session.as_user(path, || write_new(path, PLAIN_MODE, &bytes))?,
+            if session.global.yes {
+                session.as_user(path, || replace(path, PLAIN_MODE, &bytes))?;
+            } else {
+                session.as_user(path, || write_new(path, PLAIN_MODE, &bytes))?;
             }
             None
         }
     };
+
     let file = file.map(|path| path.display().to_string());
     let mut response = ApiResponse::new(
         DerivedData {
@@ -66,11 +68,13 @@ pub(crate) fn write(
         source,
     );
     response.warnings.extend(warning);
+
     let language = session.output.language;
     if let (OutputFormat::Text, Some(content)) = (session.output.format, &response.data.content) {
         session.output.content(&response, content)?;
         return Ok(0);
     }
+
     session.output.write_response(&response, || {
         let key = if dry_run {
             "derived-would"

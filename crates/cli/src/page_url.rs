@@ -11,19 +11,13 @@ use percent_encoding::percent_decode_str;
 /// `usage` if the URL contains no reference.
 pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
     let url = without_brackets(text);
-    let found = from_page_url(url).or_else(|| publisher(url).map(|name| format!("{name}/county")));
-    let found = found.or_else(|| {
-        let (_, address) = url
-            .split(['?', '#'])
-            .next()?
-            .split_once("/product/")
-            .filter(|_| url.contains("://"))?;
-        Some(format!(
-            "product/{}",
-            percent_decode_str(address).decode_utf8_lossy()
-        ))
-    });
-    let found = found.map_or_else(|| query_references(url), |reference| vec![reference]);
+    let in_path = from_page_url(url)
+        .or_else(|| publisher(url).map(|name| format!("{name}/county")))
+        .or_else(|| product(url));
+    let found = match in_path {
+        Some(reference) => vec![reference],
+        None => query_references(url),
+    };
     if found.is_empty() && url.contains("://") {
         return Err(not_an_entry(text));
     }
@@ -58,15 +52,28 @@ pub(crate) fn publisher(text: &str) -> Option<&str> {
     (!name.contains('/') && from_page_url(url).is_none()).then_some(name)
 }
 
+/// Returns the product's reference if `url` is the URL of a product's page.
+fn product(url: &str) -> Option<String> {
+    if !url.contains("://") {
+        return None;
+    }
+    let path = url.split(['?', '#']).next()?;
+    let (_, address) = path.split_once("/product/")?;
+    let address = percent_decode_str(address).decode_utf8_lossy();
+    Some(format!("product/{address}"))
+}
+
 /// Returns the values of the URL's `ref` query parameters.
 fn query_references(url: &str) -> Vec<String> {
     let url = url.split('#').next().unwrap_or_default();
     let query = url.split_once('?').map_or("", |(_, query)| query);
     let escapes = [("%2F", "/"), ("%2f", "/"), ("%40", "@")];
     let decode = |value: &str| {
-        (escapes.iter()).fold(value.to_owned(), |text, (escape, plain)| {
-            text.replace(escape, plain)
-        })
+        escapes
+            .iter()
+            .fold(value.to_owned(), |text, (escape, plain)| {
+                text.replace(escape, plain)
+            })
     };
     let values = query
         .split('&')

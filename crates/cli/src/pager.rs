@@ -36,10 +36,13 @@ pub(crate) fn run(
     body: impl FnOnce(&mut Process<'_>) -> Result<u8, Failure>,
 ) -> Result<u8, Failure> {
     let is_paged = command.is_some_and(|name| PAGED.contains(&name));
-    let pager = pager(process).filter(|_| is_paged);
-    let Some((pager, height)) = pager.zip(style::height(process)) else {
+    if !is_paged {
+        return body(process);
+    }
+    let Some((pager, height)) = pager(process).zip(style::height(process)) else {
         return body(process);
     };
+
     let mut buffer = Vec::new();
     let result = body(&mut process.with_stdout(&mut buffer));
     let text = String::from_utf8_lossy(&buffer);
@@ -79,6 +82,7 @@ fn show(process: &Process<'_>, pager: &str, text: &str) -> bool {
     if process.env_var("SUDO_USER").is_some() {
         command.env("LESSSECURE", "1");
     }
+
     interrupt::leave_to_child();
     let Ok(mut child) = command.stdin(Stdio::piped()).spawn() else {
         return false;
@@ -88,5 +92,7 @@ fn show(process: &Process<'_>, pager: &str, text: &str) -> bool {
         let _ = input.write_all(text.as_bytes());
     }
     // Codes above 128 report a signal, such as Ctrl-C.
-    (child.wait()).is_ok_and(|status| !matches!(status.code(), Some(1..=128)))
+    child
+        .wait()
+        .is_ok_and(|status| !matches!(status.code(), Some(1..=128)))
 }

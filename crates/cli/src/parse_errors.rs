@@ -46,6 +46,7 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
         | ErrorKind::NoEquals => usage("no_value").with("flag", flag(error)),
         _ => Failure::new(ErrorCode::Usage),
     };
+
     match command {
         Some(command) if !failure.context().contains_key("hint") => {
             failure.hint("command").with("command", command)
@@ -98,8 +99,10 @@ fn without_flag(flag: &str, command: &str, words: &[String]) -> Option<String> {
     match command {
         "compare" if is_county => Some(format!("compare COUNTY {}", shell_quote(value))),
         "show" | "list" if is_county => Some(format!("show {}", shell_quote(value))),
-        _ => (actions(command).iter().any(|action| action == value))
-            .then(|| format!("{command} {value}")),
+        _ if actions(command).iter().any(|action| action == value) => {
+            Some(format!("{command} {value}"))
+        }
+        _ => None,
     }
 }
 
@@ -114,6 +117,7 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
             _ => extra_argument(argument, command),
         };
     }
+
     let failure = usage("unknown_flag").with("flag", name);
     let word = name.trim_start_matches('-');
     let is_list = View::by_name(word).is_some() || ["installed", "upgradable"].contains(&word);
@@ -122,6 +126,7 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
             .hint("nearest")
             .with("nearest", format!("kreisnetz list {word}"));
     }
+
     let has_output = |command: &clap::Command| {
         command
             .get_arguments()
@@ -134,6 +139,7 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
     {
         return failure.hint("nearest").with("nearest", "-o");
     }
+
     let flags = flags(command);
     let synonym =
         synonyms::flag(name).and_then(|own| flags.iter().find(|flag| *flag == own).cloned());
@@ -177,24 +183,23 @@ fn invalid_value(error: &clap::Error) -> Failure {
     {
         return failure.clone();
     }
-    let (flag, value) = (flag(error), context_text(error, ContextKind::InvalidValue));
+
+    let flag = flag(error);
+    let value = context_text(error, ContextKind::InvalidValue);
     if value.is_empty() {
         return usage("no_value").with("flag", flag);
     }
+
     let allowed = context_text(error, ContextKind::ValidValue);
-    let failure = usage(if allowed.is_empty() {
-        "value"
-    } else {
-        "values"
-    })
-    .with("flag", flag)
-    .with("value", &value);
     let suggestion = nearest(&value, allowed.split(", ").map(str::to_owned))
         .filter(|suggestion| !suggestion.is_empty());
     let failure = if allowed.is_empty() {
-        failure
+        usage("value").with("flag", flag).with("value", &value)
     } else {
-        failure.with("allowed", allowed)
+        usage("values")
+            .with("flag", flag)
+            .with("value", &value)
+            .with("allowed", allowed)
     };
     match suggestion {
         Some(suggestion) => failure.hint("nearest").with("nearest", suggestion),
@@ -203,7 +208,8 @@ fn invalid_value(error: &clap::Error) -> Failure {
 }
 
 fn conflict(error: &clap::Error) -> Failure {
-    let (flag, other) = (flag(error), context_text(error, ContextKind::PriorArg));
+    let flag = flag(error);
+    let other = context_text(error, ContextKind::PriorArg);
     let other = other.split_whitespace().next().unwrap_or_default();
     if other.is_empty() || other == flag {
         return usage("repeated").with("flag", flag);

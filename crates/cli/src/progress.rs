@@ -75,7 +75,9 @@ impl Progress {
         if let Some(bar) = self.bar {
             bar.finish_and_clear();
         } else if is_done && self.last_report.is_some() {
-            let msg_args = args!["phase" => phase(output.language, self.phase), "seconds" => self.started.elapsed().as_secs()];
+            let phase = phase(output.language, self.phase);
+            let seconds = self.started.elapsed().as_secs();
+            let msg_args = args!["phase" => phase, "seconds" => seconds];
             output.note(&output.language.text("progress-done", &msg_args));
         }
     }
@@ -94,18 +96,21 @@ impl Progress {
         output: &mut Output<'_>,
     ) -> Result<T, Failure> {
         let mut work = std::pin::pin!(work);
-        let (mut last, mut last_change) = (0, Instant::now());
+        let mut last = 0;
+        let mut last_change = Instant::now();
         let done = loop {
             tokio::select! {
                 done = &mut work => break done,
                 () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
+
             let now = counter.load(Ordering::Relaxed);
             if now != last {
-                (last, last_change) = (now, Instant::now());
+                last = now;
+                last_change = Instant::now();
             }
-            if let Some(stall_timeout) =
-                stall_timeout.filter(|stall_timeout| last_change.elapsed() > *stall_timeout)
+            if let Some(stall_timeout) = stall_timeout
+                && last_change.elapsed() > stall_timeout
             {
                 return Err(
                     Failure::new(ErrorCode::Timeout).with("seconds", stall_timeout.as_secs())
@@ -113,6 +118,7 @@ impl Progress {
             }
             self.update(output, now);
         };
+
         self.finish(output, done.is_ok());
         done
     }
@@ -151,9 +157,12 @@ impl Progress {
         {
             return;
         }
-        (self.last_report, self.decile) = (Some(Instant::now()), decile);
+        self.last_report = Some(Instant::now());
+        self.decile = decile;
+
         let language = output.language;
-        let msg_args = args!["phase" => phase(language, self.phase), "figures" => format_snapshot(language, self.unit, snapshot)];
+        let figures = format_snapshot(language, self.unit, snapshot);
+        let msg_args = args!["phase" => phase(language, self.phase), "figures" => figures];
         output.note(&language.text("progress-line", &msg_args));
     }
 }
@@ -191,6 +200,7 @@ fn format_snapshot(language: Language, unit: Unit, snapshot: &Snapshot) -> Strin
             &args!["done" => format_amount(snapshot.done), "rate" => rate],
         );
     };
+
     let mut msg_args = Args::default();
     msg_args.set("share", snapshot.done * 100 / total.max(1));
     msg_args.set("done", format_amount(snapshot.done));

@@ -34,11 +34,12 @@ struct Rows {
 /// Saves the references of a printed list, so that later commands can refer to them by row number.
 /// Errors are ignored.
 pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>) {
-    let Ok(text) = serde_json::to_string(&Rows {
+    let rows = Rows {
         at: now,
         list,
         refs,
-    }) else {
+    };
+    let Ok(text) = serde_json::to_string(&rows) else {
         return;
     };
     remove_expired(home);
@@ -92,6 +93,7 @@ pub(super) fn resolve(
             .with("value", row)
             .hint("row"));
     }
+
     let rows = read_text(&path(home), BYTES_MAX)
         .ok()
         .and_then(|text| serde_json::from_str::<Rows>(&text).ok());
@@ -127,11 +129,13 @@ fn session_id() -> Option<u32> {
         let stat = read_text(Path::new(&format!("/proc/{process}/stat")), BYTES_MAX).ok()?;
         let (start, fields) = stat.rsplit_once(')')?;
         let mut fields = fields.split_whitespace().skip(1);
-        let (parent, sid) = (fields.next()?.parse().ok()?, fields.nth(1)?.parse().ok()?);
-        if !start
+        let parent = fields.next()?.parse().ok()?;
+        let sid = fields.nth(1)?.parse().ok()?;
+
+        let is_wrapper = start
             .split_once('(')
-            .is_some_and(|(_, name)| WRAPPERS.contains(&name))
-        {
+            .is_some_and(|(_, name)| WRAPPERS.contains(&name));
+        if !is_wrapper {
             return Some(sid);
         }
         process = parent;

@@ -103,6 +103,7 @@ impl SheetPresenter for SecretScreen {
                 tcflush(terminal.0.get_ref(), QueueSelector::IFlush)?;
                 terminal.prompt(&format!("\n\n{}", self.language.say("init-copied")))
             })?;
+
             let group = usize::from(std::process::id().to_le_bytes()[0]) % RecoveryKey::GROUPS + 1;
             let question = self.language.text("init-group", &args!["group" => group]);
             let is_correct = self.with_alternate_screen(&mut terminal, |terminal| {

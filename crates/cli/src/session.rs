@@ -46,6 +46,7 @@ impl<'a> Session<'a> {
         let has_alternate_screen = term.is_some_and(|term| term != "dumb") && !screen.accessible;
         let show_progress_bars =
             process.terminals.stderr && !screen.accessible && !global.quiet && term != Some("dumb");
+
         let output = Output {
             format: OutputFormat::new(global.json),
             language: screen.language,
@@ -64,6 +65,7 @@ impl<'a> Session<'a> {
             stdout: process.stdout,
             stderr: process.stderr,
         };
+
         Self {
             loaded,
             global,
@@ -157,9 +159,11 @@ impl<'a> Session<'a> {
         let resolved =
             row_numbers::resolve(self.home(), self.output.now, self.output.is_terminal, text)?;
         if let Some(list) = &resolved.list {
-            let note = self.output.language.text(
+            let language = self.output.language;
+            let list = command_names::translate(language, list);
+            let note = language.text(
                 "note-row",
-                &args!["row" => text, "list" => command_names::translate(self.output.language, list), "ref" => &resolved.reference],
+                &args!["row" => text, "list" => list, "ref" => &resolved.reference],
             );
             self.output.note(&note);
         }

@@ -37,6 +37,7 @@ impl Client {
             &self.read
         };
         let response = Self::send_to(socket, http_request(request)?).await?;
+
         let plan = response
             .headers()
             .get(PLAN_HEADER)

@@ -27,6 +27,7 @@ pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result
         }
         count = Some(heads.count);
     }
+
     let response = send(session, count, session.global.dry_run).await?;
     session.print(&response, |response, screen| render(&response.data, screen))?;
     Ok(0)
@@ -37,10 +38,12 @@ async fn send(
     count: Option<u64>,
     dry_run: bool,
 ) -> ApiResult<AcknowledgeData> {
-    let (request, client) = (AcknowledgeRequest { count, dry_run }, session.client());
+    let request = AcknowledgeRequest { count, dry_run };
+    let client = session.client();
     if client.is_running().await {
         return client.call(&request).await;
     }
+
     let now = session.loaded.clock()?.now();
     acknowledge_stopped(&Home::new(session.home()), request, now)
 }

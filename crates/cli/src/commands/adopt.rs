@@ -70,14 +70,15 @@ pub(super) struct AdoptArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
-    let mut request = AdoptRequest {
-        reference: match args.reference.as_deref() {
-            None => String::new(),
-            Some(text) => match page_url::outside(text) {
-                Some(url) => url.to_owned(),
-                None => session.reference(text)?,
-            },
+    let reference = match args.reference.as_deref() {
+        None => String::new(),
+        Some(text) => match page_url::outside(text) {
+            Some(url) => url.to_owned(),
+            None => session.reference(text)?,
         },
+    };
+    let mut request = AdoptRequest {
+        reference,
         title: args.title,
         vendor: args.vendor,
         summary: args.summary,
@@ -101,10 +102,12 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         lang: session.lang(),
         dry_run: session.global.dry_run,
     };
+
     let client = handover::connect(session).await?;
     if session.needs_confirmation() {
         request.shown = Some(confirm(session, &client, &request).await?);
     }
+
     // Listing the files may need the network, which a dry run without a server does not wait for.
     let fetched = if request.dry_run && client.is_embedded() {
         None
@@ -112,20 +115,21 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         fetch_files(session, &client, &request, args.to.as_deref()).await?
     };
 
-    let entry = fetched.as_ref().map(|(entry, _)| entry.clone());
+    let digest = fetched.as_ref().map(|(digest, _)| digest.clone());
     let mut response = client
         .call(&AdoptRequest {
-            shown: request.shown.clone().or(entry),
+            shown: request.shown.clone().or(digest),
             ..request
         })
         .await?;
     if let Some((_, fetched)) = fetched {
-        response.data.to = args
-            .to
-            .filter(|_| fetched.manifest.is_some())
-            .map(|to| to.display().to_string());
+        response.data.to = match args.to {
+            Some(to) if fetched.manifest.is_some() => Some(to.display().to_string()),
+            _ => None,
+        };
         response.data.merge_fetch(fetched);
     }
+
     let is_temporary = handover::is_temporary(session, &client);
     let has_values = !session.needs_confirmation();
     let render_result = |response: &ApiResponse<AdoptData>, screen: &Screen| {
@@ -154,12 +158,15 @@ async fn confirm(
         ..request.clone()
     };
     let response = client.call(&preview).await?;
-    let (planned, screen) = (response.data, session.screen);
+
+    let planned = response.data;
+    let screen = session.screen;
     let mut summary = render_plan(&planned, screen);
     for warning in &response.warnings {
         let text = terminal::line(&warning.text(screen.language));
         summary += &hanging(screen, "", 0, &text, None);
     }
+
     session.confirm_plan(&summary, "adopt-go-on")?;
     Ok(planned.publication.shown)
 }
@@ -174,30 +181,24 @@ async fn fetch_files(
     adoption: &AdoptRequest,
     to: Option<&Path>,
 ) -> Result<Option<(String, FetchData)>, Failure> {
-    let plan = client
-        .call(&AdoptRequest {
-            dry_run: true,
-            ..adoption.clone()
-        })
-        .await?
-        .data;
+    let preview = AdoptRequest {
+        dry_run: true,
+        ..adoption.clone()
+    };
+    let plan = client.call(&preview).await?.data;
+
     if plan.product.is_some() && to.is_some() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("product_version")
             .with("flag", "--to"));
     }
     if let (Some(offered), Some(to)) = (&plan.offered, to) {
-        let failure = Failure::new(ErrorCode::Usage)
+        let version = plan.version.as_ref().map(|version| version.as_untrusted());
+        return Err(Failure::new(ErrorCode::Usage)
             .detail("offered")
             .with("offered", offered.as_untrusted())
-            .with("path", to.display());
-        return Err(failure.with(
-            "version",
-            plan.version
-                .as_ref()
-                .map(|version| version.as_untrusted())
-                .unwrap_or_default(),
-        ));
+            .with("path", to.display())
+            .with("version", version.unwrap_or_default()));
     }
     if to.is_some() && plan.total_bytes == 0 {
         reject_withdrawn(client, &plan.reference).await?;
@@ -207,9 +208,11 @@ async fn fetch_files(
                 .with("ref", &plan.reference));
         }
     }
+
     if adoption.no_files || plan.total_bytes == 0 {
         return Ok(None);
     }
+
     let request = FetchRequest {
         reference: plan.reference,
         entry: Some(plan.digest),
@@ -217,7 +220,10 @@ async fn fetch_files(
         dry_run: adoption.dry_run,
     };
     let fetched = fetch(session, client, &request).await?;
-    if let Some(to) = to.filter(|_| !adoption.dry_run && fetched.manifest.is_some()) {
+    if let Some(to) = to
+        && !adoption.dry_run
+        && fetched.manifest.is_some()
+    {
         export(session, client, &fetched, to).await?;
     }
     Ok(Some((plan.publication.shown, fetched)))
@@ -244,39 +250,34 @@ pub(super) fn render(
     is_temporary: bool,
     screen: &Screen,
 ) -> String {
-    let (published, files_key) = (
-        &data.publication,
-        if is_temporary {
-            "adopt-files-local"
-        } else {
-            "adopt-files"
-        },
-    );
+    let published = &data.publication;
     if published.dry_run {
         return render_plan(data, screen)
             + &message_line(screen, "nothing-written", &Args::default());
     }
+
     let mut out = String::new();
     if !data.files.is_empty() {
+        let files_key = if is_temporary {
+            "adopt-files-local"
+        } else {
+            "adopt-files"
+        };
         let msg_args =
             args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
         out.push_str(&marked_line(screen, Mark::Success, files_key, &msg_args));
     }
-    match data
-        .version
-        .as_ref()
-        .filter(|_| !data.version_public && published.changes.is_empty())
+
+    if let Some(version) = &data.version
+        && !data.version_public
+        && published.changes.is_empty()
     {
-        Some(version) => {
-            out += &marked_line(
-                screen,
-                Mark::Success,
-                "adopt-recorded",
-                &args!["version" => version],
-            )
-        }
-        None => out += &preview::render(published, has_values, screen),
+        let msg_args = args!["version" => version];
+        out += &marked_line(screen, Mark::Success, "adopt-recorded", &msg_args);
+    } else {
+        out += &preview::render(published, has_values, screen);
     }
+
     out.push_str(&undo(screen, published.undo.as_deref()));
     out + &next_hint(screen, "adopt-next", &Args::default())
 }
@@ -288,8 +289,11 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
     if is_fetched {
         text.push_str(&render_planned_files(data, screen));
     }
+
     let mut rows = Vec::new();
-    if let Some(version) = data.version.as_ref().filter(|_| !data.version_public) {
+    if let Some(version) = &data.version
+        && !data.version_public
+    {
         let text = screen.language.say("adopt-version-private");
         rows.push(Fact::new(
             screen,
@@ -298,13 +302,9 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
         ));
     }
     if let Some(offered) = &data.offered {
-        rows.push(Fact::new(
-            screen,
-            "adopt-offered",
-            screen
-                .language
-                .text("adopt-offered-what", &args!["version" => offered]),
-        ));
+        let msg_args = args!["version" => offered];
+        let text = screen.language.text("adopt-offered-what", &msg_args);
+        rows.push(Fact::new(screen, "adopt-offered", text));
     }
     if let Some(licence) = &data.licence {
         rows.push(Fact::new(screen, "adopt-licence", licence.as_untrusted()));
@@ -319,6 +319,7 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
             size(screen.language, data.total_bytes),
         ));
     }
+
     text + &facts(screen, &rows)
 }
 

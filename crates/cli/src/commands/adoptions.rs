@@ -39,14 +39,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
         let table = sheet::adoptions::sheet(&response.data, session.output.language);
         return output_file::write_table(session, file, response.source, &table);
     }
-    session.remember_rows(
-        "adoptions",
-        response
-            .data
-            .items
-            .iter()
-            .map(|item| item.reference.clone()),
-    );
+
+    let items = &response.data.items;
+    session.remember_rows("adoptions", items.iter().map(|item| item.reference.clone()));
     session.print(&response, render)?;
     Ok(0)
 }
@@ -67,6 +62,7 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
     for (index, item) in items.iter().enumerate() {
         table.row(row(index + 1, item, screen));
     }
+
     let mut out = table.render();
     if screen.layout() == Layout::Pipe {
         return out;
@@ -75,12 +71,14 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
         return message_line(screen, "adoptions-none", &Args::default())
             + &next_hint(screen, "adoptions-next-none", &Args::default());
     }
+
     if screen.layout() == Layout::Accessible {
         out.push('\n');
     }
     for item in items {
         out.push_str(&super::inbox::render_notices(&item.notices, screen));
     }
+
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
     out.push_str(&message_line(
         screen,
@@ -99,11 +97,11 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         .as_ref()
         .map(|version| terminal::line(version.as_untrusted()))
         .unwrap_or_default();
-    let latest = item
-        .latest_version
-        .as_ref()
-        .filter(|_| item.newer)
-        .map(|version| terminal::line(version.as_untrusted()));
+    let latest = match &item.latest_version {
+        Some(latest) if item.newer => Some(terminal::line(latest.as_untrusted())),
+        _ => None,
+    };
+
     let language = screen.language;
     let revised = (latest.as_ref() == Some(&version)).then(|| language.say("inbox-what-revised"));
     let state = notices::provider_state(language, item).or(revised);
@@ -118,6 +116,7 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
             &args!["before" => before, "after" => after],
         )
     };
+
     // A recall concerns the version in use; the other marks concern the offer.
     let is_recalled = item.provider_state.as_deref() == Some("recalled");
     let version_text = match latest.filter(|latest| *latest != version) {
@@ -125,6 +124,7 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         Some(latest) => mark(&change(&version, latest)),
         None => mark(&version),
     };
+
     vec![
         Cell::literal(number.to_string()),
         Cell::literal(&item.reference),

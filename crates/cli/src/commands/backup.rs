@@ -78,12 +78,14 @@ fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, 
                 + &message_line(screen, "nothing-written", &Args::default())
         });
     }
+
     if session.global.yes {
         let data = restore.apply(session.output.now)?;
         return print(session, data, |response, screen| {
             render_unsigned(&response.data, screen) + &render_restored(response, screen)
         });
     }
+
     let preview = render_preview(&restore.preview, session.screen);
     session.confirm_plan(&preview, "backup-go-on")?;
     let data = restore.apply(session.output.now)?;
@@ -94,20 +96,19 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     if kreisnetz_home::Home::new(session.home()).is_reader() {
         return Err(kreisnetz_home::reader::needs_identity());
     }
+
     let is_configured = dir.is_none();
     let folder = folder(session, dir)?;
     let backend = open(session).await?;
-    let own = backend
-        .call(&PublisherRequest {
-            county: SELF_ALIAS.to_owned(),
-        })
-        .await?
-        .data
-        .publisher;
+    let request = PublisherRequest {
+        county: SELF_ALIAS.to_owned(),
+    };
+    let own = backend.call(&request).await?.data.publisher;
     let target = folder.join(file_name(own.stable_slug(), session.output.now));
     if target.exists() {
         return Err(Failure::new(ErrorCode::Exists).with("path", target.display()));
     }
+
     if session.global.dry_run {
         let data = BackupData {
             dry_run: true,
@@ -118,6 +119,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         };
         return print(session, data, render_created);
     }
+
     let export: Export = backend
         .export(&ExportRequest {
             publisher: vec![own.id.clone()],
@@ -128,6 +130,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
             ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
             _ => failure,
         })?;
+
     // Only create folders inside the home. Elsewhere, a missing folder may be an unmounted disk.
     if is_configured && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
@@ -139,16 +142,17 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         .transpose()
         .map_err(Failure::internal)?;
     let catalog = catalog.ok_or_else(|| Failure::internal("spool file is not open"))?;
-    let (reader, copy) = (
-        ChunkReader::new(export.chunks),
-        catalog.try_clone().map_err(Failure::internal)?,
-    );
+    let reader = ChunkReader::new(export.chunks);
+    let copy = catalog.try_clone().map_err(Failure::internal)?;
     tokio::task::spawn_blocking(move || copy_to_file(reader, copy))
         .await
         .map_err(Failure::internal)??;
-    let (slug, now) = (own.stable_slug(), session.output.now);
+
+    let slug = own.stable_slug();
+    let now = session.output.now;
     let mut data = backup::create(session.loaded, slug, catalog, &target, now)?;
     drop(spool);
+
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
     if status.keys.foreign_heads.count > 0 {
@@ -156,6 +160,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         let response = response.warn("backup_during_alarm", None);
         return session.print(&response, render_created).map(|()| 0);
     }
+
     data.removed = prune(session, &folder, &data)?;
     print(session, data, render_created)
 }
@@ -177,6 +182,7 @@ fn prune(
     if settings.dir.as_os_str().is_empty() || session.home().join(&settings.dir) != folder {
         return Ok(Vec::new());
     }
+
     let is_own = |path: &Path| {
         path.file_name()
             .and_then(|name| name.to_str())
@@ -186,10 +192,10 @@ fn prune(
     let others = backup::list(folder)?.into_iter().filter(|backup_file| {
         backup_file.file != created.file && is_own(Path::new(&backup_file.file))
     });
+
+    let others_kept = usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX);
     let mut removed = Vec::new();
-    for backup_file in
-        others.skip(usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX))
-    {
+    for backup_file in others.skip(others_kept) {
         std::fs::remove_file(&backup_file.file)
             .map_err(|error| kreisnetz_home::io_failure(Path::new(&backup_file.file), &error))?;
         removed.push(backup_file.file);
@@ -212,10 +218,8 @@ fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
         .into_iter()
         .map(|backup_file| PathBuf::from(backup_file.file))
         .max_by_key(|file| {
-            (
-                file.metadata().and_then(|file| file.modified()).ok(),
-                file.clone(),
-            )
+            let modified = file.metadata().and_then(|metadata| metadata.modified());
+            (modified.ok(), file.clone())
         })
         .ok_or_else(|| {
             Failure::new(ErrorCode::NotFound)
@@ -250,6 +254,7 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
         return message_line(screen, "backup-would", &args!["file" => &data.file])
             + &message_line(screen, "nothing-written", &Args::default());
     }
+
     let mut text = marked_line(
         screen,
         Mark::Success,
@@ -276,6 +281,7 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
             &args!["file" => terminal::line(file)],
         ));
     }
+
     text + &next_hint(screen, "backup-next", &args!["file" => &data.file])
 }
 
@@ -320,6 +326,7 @@ fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> Strin
     if let Some(replaced) = &data.replaced {
         details.push(Fact::new(screen, "backup-replaced", replaced));
     }
+
     marked_line(
         screen,
         Mark::Success,

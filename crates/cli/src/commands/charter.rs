@@ -109,6 +109,7 @@ async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure
             without_majority,
         }) => (Action::Take, take(session, &file, without_majority).await?),
     };
+
     response.data.dry_run = session.global.dry_run;
     session.print(&response, |response, screen| {
         render(&response.data, action, screen)
@@ -130,12 +131,8 @@ async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<Chart
 
 /// Describes the charter `chain`, using the local node's data if possible.
 async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData> {
-    match send(
-        session,
-        &CharterOperation::Examine(hex::encode(chain.encode())),
-    )
-    .await
-    {
+    let operation = CharterOperation::Examine(hex::encode(chain.encode()));
+    match send(session, &operation).await {
         Err(failure)
             if matches!(
                 failure.code(),
@@ -157,7 +154,11 @@ fn resolve_hosts(inputs: Vec<String>) -> Result<Vec<String>, Failure> {
         match input.split_once('=') {
             Some((county, host)) if !host.is_empty() && !host.starts_with('/') => {
                 let addresses = founding::resolve(host, founding::DEFAULT_PORT)?;
-                resolved.extend(addresses.iter().map(|it| format!("{county}={it}")));
+                resolved.extend(
+                    addresses
+                        .iter()
+                        .map(|address| format!("{county}={address}")),
+                );
             }
             _ => resolved.push(input),
         }
@@ -171,23 +172,24 @@ async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterD
     let (files, trustee): (Vec<_>, _) = args.trustee.into_iter().partition(is_file);
     let read = |path: &String| Ok(hex::encode(identity_file::read(path.as_ref())?.bytes()));
     let merged = args.merge.as_deref().map(charter_file::read).transpose()?;
-    let mut response = send(
-        session,
-        &CharterOperation::Propose(CharterProposal {
-            name: args.name,
-            trustee,
-            identities: files.iter().map(read).collect::<Result<_, Failure>>()?,
-            remove_trustee: args.remove_trustee,
-            drop: args.drop,
-            address: resolve_hosts(args.address)?,
-            block: (args.block.into_iter())
-                .map(|name| kreisnetz_entries::reference::from_page_url(&name).unwrap_or(name))
-                .collect(),
-            unblock: args.unblock,
-            merge: merged.map(|chain| hex::encode(chain.encode())),
-        }),
-    )
-    .await?;
+
+    let proposal = CharterProposal {
+        name: args.name,
+        trustee,
+        identities: files.iter().map(read).collect::<Result<_, Failure>>()?,
+        remove_trustee: args.remove_trustee,
+        drop: args.drop,
+        address: resolve_hosts(args.address)?,
+        block: args
+            .block
+            .into_iter()
+            .map(|name| kreisnetz_entries::reference::from_page_url(&name).unwrap_or(name))
+            .collect(),
+        unblock: args.unblock,
+        merge: merged.map(|chain| hex::encode(chain.encode())),
+    };
+
+    let mut response = send(session, &CharterOperation::Propose(proposal)).await?;
     write(session, &args.output, &mut response.data)?;
     Ok(response)
 }
@@ -202,6 +204,7 @@ async fn sign(
     let mut sheets: Vec<_> = sheets.collect::<Result<_, Failure>>()?;
     let mut response = examine(session, &chain).await?;
     charter::require_signable(&chain, &response.data)?;
+
     if !session.global.dry_run {
         confirm(session, &response.data, "charter-sign-go-on")?;
         let secret = SecretScreen::new(session);
@@ -231,6 +234,7 @@ async fn take(
     if session.global.dry_run {
         return Ok(plan);
     }
+
     if let Some(effect) = plan.data.effect.as_ref().filter(|effect| effect.by_hand) {
         confirm(session, &plan.data, "charter-take-go-on").map_err(|failure| {
             match failure.code() {
@@ -242,6 +246,7 @@ async fn take(
         })?;
         request.replaces = Some(effect.held.clone());
     }
+
     request.dry_run = false;
     send(session, &CharterOperation::Take(request)).await
 }
@@ -278,11 +283,8 @@ fn confirm(session: &mut Session<'_>, data: &CharterData, prompt_key: &str) -> R
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 enum Action {
     Show,
-
     Propose,
-
     Sign,
-
     Take,
 }
 
@@ -290,10 +292,14 @@ enum Action {
 fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
     let file = data.file.as_deref().map(shell_quote).unwrap_or_default();
     let args = args!["file" => file, "version" => data.version];
-    let is_current = (data.effect.as_ref()).is_some_and(|it| it.relation == CharterRelation::Held);
+    let is_current = data
+        .effect
+        .as_ref()
+        .is_some_and(|effect| effect.relation == CharterRelation::Held);
     if action == Action::Take && is_current {
         return message_line(screen, "charter-held", &args);
     }
+
     let out = render_details(data, screen);
     let done = match action {
         Action::Show if data.file.is_none() => return out,
@@ -303,7 +309,9 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
         Action::Take => "charter-taken",
     };
     let done_text = out + &marked_line(screen, Mark::Success, done, &args);
-    let is_approved = |it: &CharterPredecessor| it.signed.len() as u64 >= it.needed;
+
+    let is_approved =
+        |predecessor: &CharterPredecessor| predecessor.signed.len() as u64 >= predecessor.needed;
     let next = match action {
         Action::Show | Action::Take => return done_text,
         _ if data.predecessors.is_empty() => "charter-next-found",
@@ -318,6 +326,7 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
     if data.trustees.is_empty() && data.predecessors.is_empty() {
         return message_line(screen, "charter-unfounded", &Args::default());
     }
+
     let mut text = facts(
         screen,
         &[
@@ -330,16 +339,25 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
     for predecessor in &data.predecessors {
         text += &render_predecessor(predecessor, screen);
     }
+
     let warn = |key: &str, args: &Args| marked_line(screen, Mark::Warning, key, args);
-    if data.trustees.iter().all(|it| it.addresses.is_empty()) {
+    if data
+        .trustees
+        .iter()
+        .all(|trustee| trustee.addresses.is_empty())
+    {
         text += &warn("charter-unreachable", &Args::default());
     }
     if let Some(rival) = &data.rival {
         let args = args!["version" => rival.version, "digits" => &rival.check_digits];
         text += &warn("check-charter_rival", &args);
     }
+
     if let Some(effect) = &data.effect {
-        let changes = effect.changes.iter().map(|it| change(it, screen));
+        let changes = effect
+            .changes
+            .iter()
+            .map(|change| change_text(change, screen));
         text += &render_list(
             screen,
             &screen.language.say("charter-changes-held"),
@@ -361,18 +379,21 @@ fn render_terms(data: &CharterData, screen: &Screen) -> String {
     let mut text = screen.bold(&heading("charter-trustees")) + "\n";
     for trustee in &data.trustees {
         text += &indented(screen, 2, &name_with_digits(&trustee.party));
-        text.extend(trustee.addresses.iter().map(|it| indented(screen, 4, it)));
+        for address in &trustee.addresses {
+            text += &indented(screen, 4, address);
+        }
     }
+
     let former = data.further_members.iter().map(name_with_digits);
-    let entries = data.blocked_entries.iter();
-    let entries = entries.map(|it| format!("{}: {}", name(&it.party), it.slug));
-    text + &render_list(screen, &heading("charter-former"), former)
-        + &render_list(
-            screen,
-            &heading("charter-blocked"),
-            data.blocked.iter().map(name_with_digits),
-        )
-        + &render_list(screen, &heading("charter-blocked-entries"), entries)
+    let blocked = data.blocked.iter().map(name_with_digits);
+    let entries = data
+        .blocked_entries
+        .iter()
+        .map(|entry| format!("{}: {}", name(&entry.party), entry.slug));
+    text += &render_list(screen, &heading("charter-former"), former);
+    text += &render_list(screen, &heading("charter-blocked"), blocked);
+    text += &render_list(screen, &heading("charter-blocked-entries"), entries);
+    text
 }
 
 fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> String {
@@ -385,19 +406,24 @@ fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> Stri
         "signed" => names(&predecessor.signed),
         "unsigned" => names(&predecessor.unsigned),
     ];
-    let signatures = [
-        ("charter-signatures", true),
-        ("charter-signers", !predecessor.signed.is_empty()),
-        ("charter-not-signed", !predecessor.unsigned.is_empty()),
-    ];
-    let signatures = (signatures.into_iter().filter(|(_, applies)| *applies))
-        .map(|(key, _)| screen.language.text(key, &args));
-    let changes = predecessor.changes.iter().map(|it| change(it, screen));
+
+    let mut signatures = vec![screen.language.text("charter-signatures", &args)];
+    if !predecessor.signed.is_empty() {
+        signatures.push(screen.language.text("charter-signers", &args));
+    }
+    if !predecessor.unsigned.is_empty() {
+        signatures.push(screen.language.text("charter-not-signed", &args));
+    }
+
+    let changes = predecessor
+        .changes
+        .iter()
+        .map(|change| change_text(change, screen));
     let heading = screen.language.text("charter-changes", &args);
     render_list(screen, &heading, changes.chain(signatures))
 }
 
-fn change(change: &CharterChange, screen: &Screen) -> String {
+fn change_text(change: &CharterChange, screen: &Screen) -> String {
     // Omit the check digits for address changes; the trustee list already shows them.
     let describe = if change.kind.starts_with("address") {
         name
@@ -433,7 +459,10 @@ fn indented(screen: &Screen, indent: usize, line: &str) -> String {
 }
 
 fn name(party: &CharterParty) -> String {
-    (party.publisher.as_ref()).map_or_else(|| party.id.clone(), labels::publisher)
+    party
+        .publisher
+        .as_ref()
+        .map_or_else(|| party.id.clone(), labels::publisher)
 }
 
 /// Formats a publisher's name with the check digits of its ID. The digits distinguish identities

@@ -77,6 +77,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
         }
     };
     let references = references.into_iter().map(entry).collect();
+
     let request = CompareRequest {
         references,
         only_diff: args.only_diff,
@@ -96,12 +97,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
                 failure
             }
         })?;
+
     if let Some(file) = args.file {
         let table = sheet::comparison::sheet(&response.data, session.output.language);
         return output_file::write_table(session, file, response.source, &table);
     }
+
     let mut screen = *session.screen;
-    screen.height = screen.height.filter(|_| !args.all);
+    if args.all {
+        screen.height = None;
+    }
     session
         .output
         .write_response(&response, || render(&response, &screen))?;
@@ -115,18 +120,16 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     if screen.layout() == Layout::Pipe {
         let mut table = empty_table(data, screen);
         for row in rows {
-            table.row(
-                once(row.key.to_owned())
-                    .chain(row.texts)
-                    .map(Cell::literal)
-                    .collect(),
-            );
+            let texts = once(row.key.to_owned()).chain(row.texts);
+            table.row(texts.map(Cell::literal).collect());
         }
         return table.render();
     }
+
     if screen.layout() == Layout::Terminal && data.items.iter().all(Entry::is_adoptable) {
         rows.retain(|row| !WIDE_ROWS.contains(&row.key));
     }
+
     let mut out = render_page(data, &rows, false, screen);
     while screen.layout() == Layout::Terminal && rows.len() > ROWS_MIN && !screen.fits(&out) {
         let least_important = (0..rows.len()).max_by_key(|index| drop_order(rows[*index].key));
@@ -161,18 +164,19 @@ fn render_page(
     let language = screen.language;
     let mut table = empty_table(data, screen);
     for row in rows.iter().filter(|row| row.common.is_none()) {
-        table.row(
-            once(&row.label)
-                .chain(&row.texts)
-                .map(Cell::literal)
-                .collect(),
-        );
+        let texts = once(&row.label).chain(&row.texts);
+        table.row(texts.map(Cell::literal).collect());
     }
-    let common: Vec<_> = rows.iter().filter_map(|it| it.common.as_deref()).collect();
     let mut text = table.render_wrapped();
+
     for note in age_notes(language, &data.items) {
         text.push_str(&hanging(screen, "", 0, &note, None));
     }
+
+    let common: Vec<_> = rows
+        .iter()
+        .filter_map(|row| row.common.as_deref())
+        .collect();
     if !common.is_empty() {
         text.push_str(&message_line(
             screen,
@@ -187,18 +191,19 @@ fn render_page(
             &args!["count" => data.equal],
         ));
     }
-    if data
+
+    let has_costs = data
         .rows
         .iter()
-        .any(|row| matches!(row.key.as_str(), "year" | "once"))
-    {
+        .any(|row| matches!(row.key.as_str(), "year" | "once"));
+    if has_costs {
         text.push_str(&message_line(screen, "cost-compared", &Args::default()));
     }
-    if data
+    let has_counties = data
         .items
         .iter()
-        .any(|item| item.kind == Kind::County.name())
-    {
+        .any(|item| item.kind == Kind::County.name());
+    if has_counties {
         text.push_str(&sources(screen));
     }
     if is_truncated {
@@ -208,6 +213,7 @@ fn render_page(
             &Args::default(),
         ));
     }
+
     if data.items.iter().all(Entry::is_adoptable) {
         let references = data
             .items

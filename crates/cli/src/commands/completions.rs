@@ -79,12 +79,16 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: CompletionsArgs) -> Res
 
 /// Prints the completion candidates for a partial command line. Prints nothing if an error occurs.
 pub(crate) fn complete(process: &mut Process<'_>) -> Result<u8, Failure> {
-    let (mut out, mut err) = (sink(), sink());
+    let mut out = sink();
+    let mut err = sink();
     let mut silent = process.with_stdout(&mut out);
     silent.stderr = &mut err;
     silent.owns_signals = false;
+
     let found = candidates::find(&mut silent);
-    let lines: String = (found.into_iter().filter(|word| is_inert(word)))
+    let lines: String = found
+        .into_iter()
+        .filter(|word| is_inert(word))
         .map(|word| word + "\n")
         .collect();
     write_out(process.stdout, &lines).map(|()| 0)

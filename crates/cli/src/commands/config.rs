@@ -64,53 +64,24 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
     if !is_root {
         require_readable(&home)?;
     }
+
     match args.action {
         None => show(session, false)?,
         Some(ConfigAction::Show { origin }) => show(session, origin)?,
         Some(ConfigAction::Get { key }) => {
             let data = loaded.describe(Some(find(&key)?));
-            let text = data
-                .items
-                .first()
-                .map(|item| unquoted(&item.value))
-                .unwrap_or_default();
+            let text = first_value(&data);
             print_data(session, data, text)?;
         }
         Some(ConfigAction::Set { key, value, system }) => {
-            let changed = loaded.set(&key, &value, system, session.global.dry_run)?;
-            let key = find(&key)?;
-            let before = loaded
-                .describe(Some(key))
-                .items
-                .first()
-                .map(|item| unquoted(&item.value))
-                .unwrap_or_default();
-            let language = session.output.language;
-            let flag = if system { " --system" } else { "" };
-            let before = format!("{}{flag}", shell_quote(&before));
-            let msg_args = args!["key" => key.name, "value" => &value, "before" => before];
-            let text = if session.global.dry_run {
-                language.text("config-would-set", &msg_args)
-            } else {
-                let effect_key = if key.reload {
-                    "config-set-reload"
-                } else {
-                    "config-set-restart"
-                };
-                format!(
-                    "{}\n{}",
-                    language.text("config-set", &msg_args),
-                    language.say(effect_key)
-                )
-            };
-            print_data(session, changed.describe(Some(key)), text)?;
+            let changed = set(session, &key, &value, system)?;
             if !session.global.dry_run
                 && !is_root
                 && let Err(failure) = check_settings(&changed)
             {
-                session.output.note(
-                    &language.text("config-set-but", &args!["why" => failure.message(language)]),
-                );
+                let language = session.output.language;
+                let why = args!["why" => failure.message(language)];
+                session.output.note(&language.text("config-set-but", &why));
             }
         }
         Some(ConfigAction::Check) => {
@@ -120,6 +91,38 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         }
     }
     Ok(0)
+}
+
+/// Changes a setting and prints the change. Returns the new settings.
+fn set(
+    session: &mut Session<'_>,
+    key: &str,
+    value: &str,
+    system: bool,
+) -> Result<LoadedConfig, Failure> {
+    let loaded = session.loaded;
+    let changed = loaded.set(key, value, system, session.global.dry_run)?;
+    let key = find(key)?;
+
+    let before = first_value(&loaded.describe(Some(key)));
+    let flag = if system { " --system" } else { "" };
+    let before = format!("{}{flag}", shell_quote(&before));
+    let msg_args = args!["key" => key.name, "value" => value, "before" => before];
+
+    let language = session.output.language;
+    let text = if session.global.dry_run {
+        language.text("config-would-set", &msg_args)
+    } else {
+        let effect_key = if key.reload {
+            "config-set-reload"
+        } else {
+            "config-set-restart"
+        };
+        let done = language.text("config-set", &msg_args);
+        format!("{done}\n{}", language.say(effect_key))
+    };
+    print_data(session, changed.describe(Some(key)), text)?;
+    Ok(changed)
 }
 
 /// Validates the settings and the files they refer to, as the node does at startup.
@@ -153,6 +156,13 @@ fn print_data(session: &mut Session<'_>, data: ConfigData, text: String) -> Resu
     // Settings are never stale, so report the node as their source even if it is not running.
     let response = ApiResponse::new(data, session.output.now, Source::Node);
     session.print(&response, |_, _| text)
+}
+
+fn first_value(data: &ConfigData) -> String {
+    data.items
+        .first()
+        .map(|item| unquoted(&item.value))
+        .unwrap_or_default()
 }
 
 fn unquoted(value: &serde_json::Value) -> String {

@@ -67,7 +67,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Res
 }
 
 async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
-    let (loaded, input) = (session.loaded, Input::of(text)?);
+    let loaded = session.loaded;
+    let input = Input::of(text)?;
     let home = Home::new(loaded.home());
     home.require_owner()?;
     interrupt::set_home_new(!home.is_initialised());
@@ -75,24 +76,27 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         // Only checks the URL.
         loaded.set("network.site", url, false, true)?;
     }
-    let mut site = None;
+
+    let mut site: Option<Download> = None;
     let network = match input {
         Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
         Input::Page(url) => match Network::from_page(loaded, url).await {
             Ok(network) => network,
-            Err(failure) => Network::from_bundle(
-                site.insert(sync::site_instead(loaded, url, failure).await?)
-                    .path(),
-            )?,
+            Err(failure) => {
+                let download = site.insert(sync::site_instead(loaded, url, failure).await?);
+                Network::from_bundle(download.path())?
+            }
         },
         Input::Bundle(path) => Network::from_bundle(path)?,
     };
+
     let is_new = !home.is_initialised();
     if !is_new
         && let Some(own) = network.other_charter(&home, matches!(input, Input::Invitation(_)))?
     {
         replace_charter(session, &own, &network.charter).await?;
     }
+
     let mut data = ConnectData {
         dry_run: session.global.dry_run,
         network: network.charter.name.clone(),
@@ -101,17 +105,24 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         entries: 0,
         private_ranges: network.private_ranges.clone(),
     };
-    let (mut imported, mut warnings) = (None, Vec::new());
+    let mut imported = None;
+    let mut warnings = Vec::new();
     if !data.dry_run {
-        let new_home = is_new.then(|| uninterrupted(|| NewHome::create(&home, &network.charter)));
-        let new_home = new_home.transpose()?;
-        let source = site
-            .as_ref()
-            .map(Download::path)
-            .map_or(input, Input::Bundle);
+        let new_home = if is_new {
+            Some(uninterrupted(|| NewHome::create(&home, &network.charter))?)
+        } else {
+            None
+        };
+        let source = match &site {
+            Some(download) => Input::Bundle(download.path()),
+            None => input,
+        };
         let (totals, report) = fill(session, &network, source).await?;
-        (data.catalogs, data.entries) = (totals.data.catalogs, totals.data.entries);
-        (imported, warnings) = (report, totals.warnings);
+        data.catalogs = totals.data.catalogs;
+        data.entries = totals.data.entries;
+        imported = report;
+        warnings = totals.warnings;
+
         uninterrupted(|| {
             network.save(loaded)?;
             if let Input::Page(url) = input {
@@ -124,16 +135,19 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
             Ok::<_, Failure>(())
         })?;
     }
+
     let has_digest = !is_new || matches!(input, Input::Invitation(_));
-    let flawed =
-        imported.filter(|it| !it.data.refused.is_empty() || it.data.end != BundleIntegrity::Whole);
+    let flawed = imported.filter(|report| {
+        !report.data.refused.is_empty() || report.data.end != BundleIntegrity::Whole
+    });
     let mut response = ApiResponse::new(data, session.output.now, Source::Node);
     response.warnings = warnings;
     if let (Some(_), Input::Page(url)) = (site, input) {
         response = response.warn("from_site", Some(url.to_owned()));
     }
+
     session.print(&response, |response, screen| {
-        let flaws = flawed.as_ref().map(|it| import::render(it, screen));
+        let flaws = flawed.as_ref().map(|report| import::render(report, screen));
         flaws.unwrap_or_default() + &render(&response.data, has_digest, screen)
     })?;
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
@@ -155,11 +169,12 @@ async fn replace_charter(
         "connect-other-charter",
         &values,
     );
-    if !session.needs_confirmation() {
-        session.output.note(both.trim_end());
-    } else {
+    if session.needs_confirmation() {
         session.confirm_statement(&both, "connect-replace")?;
+    } else {
+        session.output.note(both.trim_end());
     }
+
     let request = ApplyCharter {
         contents: hex::encode(new.encode()),
         replaces: Some(own.digest().to_string()),
@@ -217,6 +232,7 @@ fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {
         "digits" => &data.check_digits,
         "ranges" => data.private_ranges.join(", ")
     ];
+
     let mut out = if data.dry_run {
         message_line(screen, "connect-would", &values)
     } else {
@@ -226,6 +242,7 @@ fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {
         out += &message_line(screen, "connect-digits", &values);
         out += &message_line(screen, "connect-compare", &values);
     }
+
     if data.dry_run {
         return out;
     }

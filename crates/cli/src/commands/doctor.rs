@@ -46,6 +46,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     if let Some(path) = &args.report {
         require_absent(path)?;
     }
+
     let mut targets = Vec::new();
     for text in &args.targets {
         targets.extend(Target::from_argument(text)?);
@@ -53,7 +54,9 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     if args.targets.is_empty() {
         targets = Target::configured(session.loaded)?;
     }
-    let (mut node, mut failed_checks) = (None, Vec::new());
+
+    let mut node = None;
+    let mut failed_checks = Vec::new();
     if !args.pre {
         let backend = try_open(&session.client(), session.loaded).await?;
         failed_checks = failing_checks(&backend, session.lang()).await?;
@@ -66,6 +69,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
             node = Some(client.with_timeout(REACHABILITY_TIMEOUT));
         }
     }
+
     let language = session.output.language;
     session.output.note(&language.say("doctor-begins"));
     let now = session.loaded.clock()?.now();
@@ -74,19 +78,28 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     let (checks, reach, mail) = tokio::join!(
         diagnose(&targets, loaded, now, language),
         async { Some(node.as_ref()?.call(&ReachRequest {}).await) },
-        async { sends_mail.then(|| send_test(loaded, now, language))?.await },
+        async {
+            if sends_mail {
+                send_test(loaded, now, language).await
+            } else {
+                None
+            }
+        },
     );
+
     let mut checks = checks?;
     if let Some(reach) = reach.transpose()? {
         checks.push(reachability_check(&reach.data, session.loaded, language));
     }
     // The test and the running node may report the same failure.
     let is_repeated = |check: &Check| {
-        (mail.as_ref()).is_some_and(|test| test.id == check.id && test.hint == check.hint)
+        mail.as_ref()
+            .is_some_and(|test| test.id == check.id && test.hint == check.hint)
     };
     failed_checks.retain(|check| !is_repeated(check));
     checks.extend(mail);
     checks.extend(failed_checks);
+
     let data = DoctorData {
         version: env!("CARGO_PKG_VERSION").to_owned(),
         checks,

@@ -29,6 +29,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
         path: None,
         dry_run: session.global.dry_run,
     };
+
     let node = connect_synced(session).await?;
     let site = &session.loaded.config.network.site;
     let mut fetched =
@@ -44,6 +45,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
             .hint("no_files")
             .with("ref", &fetched.reference));
     }
+
     // A slug consists of letters, digits and hyphens, so it cannot leave the current folder.
     let slug = fetched.reference.rsplit('/').next().unwrap_or_default();
     let to = args.to.unwrap_or_else(|| slug.into());
@@ -51,6 +53,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
         export(session, &node, &fetched, &to).await?;
     }
     fetched.to = Some(to.display().to_string());
+
     let mut response = ApiResponse::new(fetched, session.output.now, Source::Node);
     response.warnings = recall_warnings(session, &node, &response.data.reference).await;
     let is_reader = Home::new(session.home()).is_reader();
@@ -67,7 +70,11 @@ fn render(data: &FetchData, is_reader: bool, screen: &Screen) -> String {
         "to" => data.to.as_deref().unwrap_or_default(),
     ];
     if data.dry_run {
-        let holders = Vec::from_iter(data.holders.iter().map(|holder| holder.slug.as_str()));
+        let holders: Vec<_> = data
+            .holders
+            .iter()
+            .map(|holder| holder.slug.as_str())
+            .collect();
         msg_args.set("missing", size(screen.language, data.fetched_bytes));
         msg_args.set("holders", holders.join(", "));
         let key = if data.fetched_bytes == 0 {
@@ -78,6 +85,7 @@ fn render(data: &FetchData, is_reader: bool, screen: &Screen) -> String {
         return message_line(screen, key, &msg_args)
             + &message_line(screen, "nothing-written", &Args::default());
     }
+
     let done = marked_line(screen, Mark::Success, "download-done", &msg_args);
     if is_reader {
         return done;

@@ -3,21 +3,20 @@
 //! The text is in a file in the current folder until it is published, so nothing typed is lost.
 //! Without a terminal and without `--yes`, the text is printed instead.
 
-use kreisnetz_api::ShowRequest;
-use kreisnetz_entries::task;
-use kreisnetz_present::wording::task::answer_title;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, DraftRequest, DraftText, Source, choice};
+use kreisnetz_api::{ApiResponse, DraftRequest, DraftText, ShowRequest, Source, choice};
 use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::task;
 use kreisnetz_entries::template::Template;
 use kreisnetz_home::system::entropy::token;
 use kreisnetz_home::{SECRET_MODE, write_new};
 use kreisnetz_present::sheet::inventory;
+use kreisnetz_present::wording::task::answer_title;
 
 use super::publish::input::{self, Input};
 use super::publish::{finish, sign};
@@ -66,43 +65,56 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
                 (Source::Files, None),
             );
         }
-        "yml" | "yaml" => input::convert(session, path)?.0,
-        _ => {
-            let mut template = match choice::kind("KIND", kind)? {
-                Kind::Vouch | Kind::Recall | Kind::County | Kind::Node => {
-                    return Err(Failure::new(ErrorCode::Usage).detail("new_kind"));
-                }
-                kind => Template::new(kind),
-            };
-            if let Some(question) = &args.answer {
-                template = answer(session, template, question).await?;
-            }
-            if let Some(name) = &args.task {
-                let unknown = || {
-                    Failure::new(ErrorCode::NotFound)
-                        .detail("task")
-                        .with("task", name)
-                };
-                template =
-                    template.with_item("tasks", task::by_label(name).ok_or_else(unknown)?.id());
-            }
-            if let Some(title) = &args.title {
-                template = template.with_text("title", title);
-            }
-            DraftText {
-                text: template.render(),
-                ..DraftText::default()
-            }
+        "yml" | "yaml" => {
+            let (draft, _problems) = input::convert(session, path)?;
+            draft
         }
+        _ => draft_from_template(session, kind, &args).await?,
     };
+
     if !uses_editor(session) {
         let response = ApiResponse::new(draft, session.output.now, Source::Files);
         return print(session, &response, &response.data.text);
     }
+
     kreisnetz_home::Home::new(session.home()).require_publisher()?;
     // A question needs no more than these two.
     let is_complete = args.title.is_some() && args.task.is_some();
     write(session, &draft, input::parent(path), is_complete).await
+}
+
+/// Returns the template for `kind`, filled in with what the flags provide.
+async fn draft_from_template(
+    session: &mut Session<'_>,
+    kind: &str,
+    args: &NewArgs,
+) -> Result<DraftText, Failure> {
+    let mut template = match choice::kind("KIND", kind)? {
+        Kind::Vouch | Kind::Recall | Kind::County | Kind::Node => {
+            return Err(Failure::new(ErrorCode::Usage).detail("new_kind"));
+        }
+        kind => Template::new(kind),
+    };
+
+    if let Some(question) = &args.answer {
+        template = answer(session, template, question).await?;
+    }
+    if let Some(name) = &args.task {
+        let Some(task) = task::by_label(name) else {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("task")
+                .with("task", name));
+        };
+        template = template.with_item("tasks", task.id());
+    }
+    if let Some(title) = &args.title {
+        template = template.with_text("title", title);
+    }
+
+    Ok(DraftText {
+        text: template.render(),
+        ..DraftText::default()
+    })
 }
 
 /// Fills in everything but the text of an answer to `question`.
@@ -147,9 +159,10 @@ fn print(
     response: &ApiResponse<DraftText>,
     text: &str,
 ) -> Result<u8, Failure> {
-    match session.global.json {
-        true => session.print(response, |_, _| String::new())?,
-        false => session.output.content(response, text)?,
+    if session.global.json {
+        session.print(response, |_, _| String::new())?;
+    } else {
+        session.output.content(response, text)?;
     }
     Ok(0)
 }
@@ -166,18 +179,19 @@ async fn write(
     folder: &Path,
     is_complete: bool,
 ) -> Result<u8, Failure> {
-    let (text, name) = (
-        draft_text::with_header(draft),
-        format!("kreisnetz-{}.toml", &token()?[..6]),
-    );
+    let text = draft_text::with_header(draft);
+    let name = format!("kreisnetz-{}.toml", &token()?[..6]);
     let create = |path: PathBuf| {
         session
             .as_user(&path, || write_new(&path, SECRET_MODE, text.as_bytes()))
             .map(|()| path)
     };
     let path = create(folder.join(&name)).or_else(|_| create(std::env::temp_dir().join(&name)))?;
-    let result = attempt(session, &path, folder, (!is_complete).then_some(&text)).await;
-    let is_edited = input::read_draft(session, &path).is_ok_and(|it| it.text != text);
+
+    let template = if is_complete { None } else { Some(&text) };
+    let result = attempt(session, &path, folder, template).await;
+
+    let is_edited = input::read_draft(session, &path).is_ok_and(|saved| saved.text != text);
     if is_edited && (result.is_err() || session.global.dry_run) {
         session.explain(
             "edit-kept",
@@ -201,6 +215,7 @@ async fn attempt(
         if template == Some(&draft.text) {
             return Err(ErrorCode::Declined.into());
         }
+
         let node = handover::connect(session).await?;
         let mut input = Input::new(session)?;
         input.add_draft(draft, folder)?;

@@ -98,6 +98,7 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
         programme,
         ..CatalogueRequest::default()
     };
+
     let backend = open(session).await?;
     let source = backend.source();
     let Rdf {

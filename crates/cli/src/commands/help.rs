@@ -46,15 +46,13 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8,
     if help_text(topic, Language::English).is_ok() {
         return print(invocation.process, topic);
     }
+
     let words = synonyms::resolve(&args.topic)?;
-    let command = words
-        .first()
-        .filter(|first| *first == "help")
-        .and(words.get(1));
-    print(
-        invocation.process,
-        command.or(words.first()).map(String::as_str),
-    )
+    let topic = match words.as_slice() {
+        [first, second, ..] if first == "help" => Some(second),
+        _ => words.first(),
+    };
+    print(invocation.process, topic.map(String::as_str))
 }
 
 /// Prints the help for `topic`. Works even if the arguments or settings are invalid.
@@ -90,14 +88,17 @@ pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<Strin
     let Some(topic) = topic else {
         return Ok(language.say("help-top"));
     };
+
     if let Some(command) = find_command(&[topic.to_owned()]) {
         let command_help = language.say(&format!("help-command-{command}"));
         let examples = examples(command, language).replace('\n', "\n  ");
-        let [heading, global] = ["help-examples", "help-global"].map(|key| language.say(key));
+        let heading = language.say("help-examples");
+        let global = language.say("help-global");
         return Ok(format!(
             "{command_help}\n\n{heading}\n  {examples}\n\n{global}"
         ));
     }
+
     if let Ok(slug) = ErrorCode::from_str(topic) {
         return Ok(error_help(slug, language));
     }
@@ -112,19 +113,14 @@ pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<Strin
             language.say(&format!("help-check-{check}"))
         ));
     }
-    if topic == "flags" {
-        return Ok(language.say("help-global"));
+
+    match topic {
+        "flags" => Ok(language.say("help-global")),
+        "tasks" => Ok(tasks(language)),
+        "exit-codes" => Ok(exit_codes(language)),
+        _ if TOPICS.contains(&topic) => Ok(language.say(&format!("help-topic-{topic}"))),
+        _ => Err(unknown_topic(topic)),
     }
-    if topic == "tasks" {
-        return Ok(tasks(language));
-    }
-    if topic == "exit-codes" {
-        return Ok(exit_codes(language));
-    }
-    if TOPICS.contains(&topic) {
-        return Ok(language.say(&format!("help-topic-{topic}")));
-    }
-    Err(unknown_topic(topic))
 }
 
 /// Returns the examples of a command, one per line.
@@ -142,6 +138,7 @@ fn error_help(slug: ErrorCode, language: Language) -> String {
             "message" => error.message(language),
         ],
     );
+
     let mut text = format!(
         "{title}\n\n{}\n",
         language.say(&format!("help-slug-{slug}"))
@@ -159,11 +156,10 @@ fn tasks(language: Language) -> String {
     let mut text = language.say("help-topic-tasks") + "\n";
     for (heading, tasks) in task::by_heading(language.tag()) {
         text += &format!("\n{heading}\n");
-        text.extend(
-            tasks
-                .iter()
-                .map(|it| format!("  {:<26} {}\n", it.id(), it.term.label(language.tag()))),
-        );
+        for task in tasks {
+            let label = task.term.label(language.tag());
+            text += &format!("  {:<26} {label}\n", task.id());
+        }
     }
     text
 }

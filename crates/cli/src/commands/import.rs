@@ -36,6 +36,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
         Some(_) => bundle_file::open(path)?,
         None => session.as_user(path, || bundle_file::open(path))?,
     };
+
     let request = ImportRequest {
         check: session.global.dry_run,
     };
@@ -54,6 +55,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
         .track(importing, &sent, session.timeout(), &mut session.output)
         .await;
     let response = map_lost_response(response, request.check, "kreisnetz status")?;
+
     session.print(&response, render)?;
     Ok(exit_code(&response.data))
 }
@@ -65,7 +67,8 @@ pub(super) async fn send(
     path: &Path,
 ) -> Result<ApiResponse<ImportData>, Failure> {
     let (file, bytes) = bundle_file::open(path)?;
-    let (request, sent) = (ImportRequest { check: false }, Arc::new(AtomicU64::new(0)));
+    let request = ImportRequest { check: false };
+    let sent = Arc::new(AtomicU64::new(0));
     let importing = node.import(&request, file, Arc::clone(&sent));
     Progress::start("import", Unit::Bytes, Some(bytes))
         .track(importing, &sent, session.timeout(), &mut session.output)
@@ -103,6 +106,7 @@ pub(super) fn render(response: &ApiResponse<ImportData>, screen: &Screen) -> Str
         (false, 0) => String::new(),
         (false, _) => marked_line(screen, Mark::Success, "import-done", &msg_args),
     };
+
     if !data.refused.is_empty() {
         out.push_str(&marked_line(
             screen,
@@ -110,20 +114,20 @@ pub(super) fn render(response: &ApiResponse<ImportData>, screen: &Screen) -> Str
             "import-refused",
             &args!["count" => counts.refused],
         ));
-        out.extend(
-            data.refused
-                .iter()
-                .map(|refused| render_rejection(refused, screen)),
-        );
+        for refused in &data.refused {
+            out.push_str(&render_rejection(refused, screen));
+        }
     }
-    let end = match data.end {
-        BundleIntegrity::Whole => "",
-        BundleIntegrity::CutOff => "import-cut_off",
-        BundleIntegrity::Altered => "import-altered",
+
+    let warning = match data.end {
+        BundleIntegrity::Whole => None,
+        BundleIntegrity::CutOff => Some("import-cut_off"),
+        BundleIntegrity::Altered => Some("import-altered"),
     };
-    if !end.is_empty() {
-        out.push_str(&marked_line(screen, Mark::Warning, end, &Args::default()));
+    if let Some(key) = warning {
+        out.push_str(&marked_line(screen, Mark::Warning, key, &Args::default()));
     }
+
     if data.check && data.end == BundleIntegrity::Whole {
         out + &next_hint(screen, "import-next", &Args::default())
     } else {
@@ -146,19 +150,13 @@ fn render_rejection(refused: &RejectedCatalog, screen: &Screen) -> String {
         .language
         .try_text(&format!("refused-{}", refused.reason), &Args::default());
     let reason = reason.unwrap_or_else(|| terminal::line(&refused.message));
+
     let indent = if screen.layout() == Layout::Accessible {
         0
     } else {
         2
     };
-    hanging(
-        screen,
-        &" ".repeat(indent),
-        indent,
-        &format!(
-            "{publisher_name}: {reason} [{}]",
-            terminal::line(&refused.reason)
-        ),
-        None,
-    )
+    let code = terminal::line(&refused.reason);
+    let text = format!("{publisher_name}: {reason} [{code}]");
+    hanging(screen, &" ".repeat(indent), indent, &text, None)
 }

@@ -7,6 +7,7 @@ use kreisnetz_api::{
     terminal,
 };
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_present::wording::text::join_nonempty;
 use kreisnetz_present::wording::{labels, notices, recalls};
 
 use crate::connect::{node_or_embedded, open};
@@ -34,34 +35,23 @@ enum InboxAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8, Failure> {
-    let (lang, dry_run) = (session.lang(), session.global.dry_run);
+    let lang = session.lang();
+    let dry_run = session.global.dry_run;
     let response = match args.action {
         None => open(session).await?.call(&InboxRequest { lang }).await?,
         Some(InboxAction::Read { id }) => {
-            node_or_embedded(session)
-                .await?
-                .call(&ReadRequest { id, lang, dry_run })
-                .await?
+            let request = ReadRequest { id, lang, dry_run };
+            node_or_embedded(session).await?.call(&request).await?
         }
         Some(InboxAction::Clear) => {
-            node_or_embedded(session)
-                .await?
-                .call(&ReadRequest {
-                    id: "all".to_owned(),
-                    lang,
-                    dry_run,
-                })
-                .await?
+            let id = "all".to_owned();
+            let request = ReadRequest { id, lang, dry_run };
+            node_or_embedded(session).await?.call(&request).await?
         }
     };
-    session.remember_rows(
-        "inbox",
-        response
-            .data
-            .items
-            .iter()
-            .map(|item| item.reference.clone()),
-    );
+
+    let items = &response.data.items;
+    session.remember_rows("inbox", items.iter().map(|item| item.reference.clone()));
     session.print(&response, render)?;
     Ok(0)
 }
@@ -83,13 +73,10 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
             .title
             .as_ref()
             .map(|title| title.as_untrusted().to_owned());
-        let below: Vec<String> = title
-            .into_iter()
-            .chain([detail(item, screen)])
-            .filter(|part| !part.is_empty())
-            .collect();
-        table.row_with_details(row(item, screen), &below.join(" · "), &[]);
+        let below = join_nonempty([title, Some(detail(item, screen))], " · ");
+        table.row_with_details(row(item, screen), &below, &[]);
     }
+
     let mut out = table.render();
     if screen.layout() == Layout::Pipe {
         return out;
@@ -97,6 +84,7 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
     let Some(first) = data.items.first() else {
         return message_line(screen, "inbox-none", &args!["read" => data.read]);
     };
+
     if screen.layout() == Layout::Accessible {
         out.push('\n');
     }
@@ -106,6 +94,7 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
         "inbox-count",
         &args!["unread" => data.unread],
     ));
+
     let next = translate(screen.language, &first.next);
     out.push_str(&command(screen, "inbox-next", &args!["command" => next]));
     out + &command(screen, "inbox-read", &args!["id" => &first.id])
@@ -136,7 +125,10 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
         }
         _ => notices::text(screen.language, item),
     });
-    let held_back = (items.iter()).filter_map(|item| notices::held_back(screen.language, item));
+
+    let held_back = items
+        .iter()
+        .filter_map(|item| notices::held_back(screen.language, item));
     texts
         .chain(held_back)
         .map(|text| hanging(screen, &screen.mark(Mark::Warning), 2, &text, None))
@@ -180,6 +172,7 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
             problem.text(language)
         );
     }
+
     let line = |text: &Option<UntrustedText>| {
         text.as_ref()
             .map(|text| terminal::line(text.as_untrusted()))
@@ -196,7 +189,6 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
                 .reason
                 .as_ref()
                 .map(|reason| labels::withdrawal(language, reason));
-
             [state, before, reason]
                 .into_iter()
                 .flatten()

@@ -70,6 +70,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
 /// Runs the steps of `init` that may need root. Returns the user's answers as command-line flags.
 fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
     let (request, host) = request(session, args)?;
+
     let home = Home::new(session.home());
     let folder = args.sheet.as_deref().and_then(Path::parent);
     if let Some(folder) = folder.filter(|folder| !folder.as_os_str().is_empty())
@@ -78,22 +79,28 @@ fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<Str
     {
         home.create_for_owner(folder)?;
     }
-    let values = [
-        (
-            "county",
-            args.county.is_some() || args.partner.is_some(),
-            Some(request.county),
-        ),
-        ("name", args.name.is_some(), request.name),
-        ("contact", args.contact.is_some(), Some(request.contact)),
-        ("address", !args.address.is_empty(), host),
-        ("proxy", args.proxy.is_some(), Some(request.proxy)),
-    ];
-    Ok(values
-        .into_iter()
-        .filter(|(_, is_given, _)| !is_given)
-        .filter_map(|(flag, _, value)| Some(format!("--{flag}={}", value?)))
-        .collect())
+
+    let mut flags = Vec::new();
+    if args.county.is_none() && args.partner.is_none() {
+        flags.push(format!("--county={}", request.county));
+    }
+    if args.name.is_none()
+        && let Some(name) = &request.name
+    {
+        flags.push(format!("--name={name}"));
+    }
+    if args.contact.is_none() {
+        flags.push(format!("--contact={}", request.contact));
+    }
+    if args.address.is_empty()
+        && let Some(host) = host
+    {
+        flags.push(format!("--address={host}"));
+    }
+    if args.proxy.is_none() {
+        flags.push(format!("--proxy={}", request.proxy));
+    }
+    Ok(flags)
 }
 
 fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u8, Failure> {
@@ -102,6 +109,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
         request.found = Some(Founder::new(&hosts, session.config())?);
     }
+
     let clock = session.loaded.clock()?;
     let variables = session.loaded.variables();
     let entropy = |label: &str| Entropy::from_variables(variables, label);
@@ -111,6 +119,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
             .output
             .note(&session.screen.language.say("init-unchanged"));
     }
+
     let mut response = ApiResponse::new(result.data, moment_of(clock.now()), Source::Node);
     if let Some(founder) = &request.found {
         for ip in &founder.private_ips {
@@ -118,7 +127,9 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         }
     } else if !request.dry_run && response.data.network.trustees > 0 {
         // The identity exists now, so its check digits are printed whatever fails here.
-        match load(sources).and_then(|it| application::prepare(&it, &response.data, clock.now())) {
+        let prepared = load(sources)
+            .and_then(|loaded| application::prepare(&loaded, &response.data, clock.now()));
+        match prepared {
             Ok(application) => response.data.application = application,
             Err(failure) if result.unchanged && failure.code() == ErrorCode::HomeInUse => {}
             Err(failure) => {
@@ -127,9 +138,11 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
             }
         }
     }
+
     session.print(&response, render)?;
-    let application = response.data.application.as_ref();
-    if let Some(application) = application.filter(|it| !it.members.is_empty()) {
+    if let Some(application) = &response.data.application
+        && !application.members.is_empty()
+    {
         session.print_for_others(&format!("\n{}", application.mail))?;
     }
     Ok(0)
@@ -140,7 +153,11 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
 fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     let is_chosen = args.found || Home::new(session.home()).is_reader();
     let system = session.loaded.system_charter_file();
-    args.network.clone().or(system.filter(|_| !is_chosen))
+    if is_chosen {
+        args.network.clone()
+    } else {
+        args.network.clone().or(system)
+    }
 }
 
 /// Builds the `init` request, prompting for missing values. When founding a network, also returns
@@ -149,11 +166,13 @@ fn request(
     session: &mut Session<'_>,
     args: &InitArgs,
 ) -> Result<(InitRequest, Option<String>), Failure> {
-    let (home, network) = (Home::new(session.home()), network_file(session, args));
+    let home = Home::new(session.home());
+    let network = network_file(session, args);
     // Fail before asking any questions.
     if !args.found && network.is_none() && home.charter().try_exists().is_ok_and(|exists| !exists) {
         return Err(init::no_network());
     }
+
     let lacks_county = args.county.is_none() && args.partner.is_none();
     let is_prompting = session.is_interactive() && (lacks_county || args.contact.is_none());
     if is_prompting {
@@ -162,15 +181,19 @@ fn request(
             session.explain("init-sheet-option", &Args::default());
         }
     }
+
     let start = if args.found { "init --found" } else { "init" };
     let with_example = |failure: Failure| match failure.code() {
         ErrorCode::MissingInput => failure.hint("init").with("start", start),
         _ => failure,
     };
     let is_municipality = |code: &str| parse_ags(code).is_some_and(|ags| ags.is_municipality());
-    let check_county = |answer: &str| match is_municipality(answer) {
-        true => Ok(()),
-        false => init::find_county(answer).map(drop),
+    let check_county = |answer: &str| {
+        if is_municipality(answer) {
+            Ok(())
+        } else {
+            init::find_county(answer).map(drop)
+        }
     };
     let county = match &args.partner {
         Some(_) => String::new(),
@@ -181,20 +204,22 @@ fn request(
     if home.is_reader() && !args.new_identity {
         require_no_member(session, &county)?;
     }
+
     let name = if is_municipality(&county) {
-        Some(
-            session.flag_or_prompt(args.name.clone(), "--name", "init-name", |it| {
-                init::validate_name(it, "--name").map(drop)
-            })?,
-        )
+        let check_name = |answer: &str| init::validate_name(answer, "--name").map(drop);
+        Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name", check_name)?)
     } else {
         args.name.clone()
     };
     let contact = session
-        .flag_or_prompt(args.contact.clone(), "--contact", "init-contact", |it| {
-            init::check_contact(&it.to_lowercase())
-        })
+        .flag_or_prompt(
+            args.contact.clone(),
+            "--contact",
+            "init-contact",
+            |answer| init::check_contact(&answer.to_lowercase()),
+        )
         .map_err(with_example)?;
+
     let host = if is_prompting && args.found && args.address.is_empty() {
         let loaded = session.loaded;
         let check = |host: &str| match host {
@@ -205,6 +230,7 @@ fn request(
     } else {
         None
     };
+
     // The proxy has a default, so only prompt for it along with other values. A reader's works.
     let proxy = match &args.proxy {
         None if is_prompting && !home.is_reader() => {
@@ -213,13 +239,19 @@ fn request(
         }
         proxy => proxy.clone(),
     };
+
     if is_prompting && session.needs_confirmation() {
         if let Ok(county) = find_strict(&county) {
-            let summary = args!["name" => county.full_name(), "land" => county.land(), "ags" => county.ags().to_string()];
+            let summary = args![
+                "name" => county.full_name(),
+                "land" => county.land(),
+                "ags" => county.ags().to_string(),
+            ];
             session.explain("init-for", &summary);
         }
         session.confirm_default_yes("init-plan")?;
     }
+
     let request = InitRequest {
         home: session.home().into(),
         county,
@@ -266,6 +298,7 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
     if data.check_digits.is_empty() {
         return render_plan(data, screen);
     }
+
     let mut out = marked_line(
         screen,
         Mark::Success,
@@ -283,6 +316,7 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
             Some("kreisnetz help admission"),
         ));
     }
+
     out.push_str(&facts(screen, &path_facts(data, screen)));
     if !data.sheets.is_empty() {
         out.push_str(&marked_line(
@@ -292,6 +326,7 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
             &Args::default(),
         ));
     }
+
     out.push_str(&hanging(
         screen,
         "",
@@ -312,17 +347,19 @@ fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
 
 /// Renders instructions for applying for membership.
 fn render_application(application: &Application, screen: &Screen) -> String {
-    let (members, language) = (&application.members, screen.language);
+    let members = &application.members;
+    let language = screen.language;
     let mut text = "\n".to_owned();
     text += &message_line(screen, "join-ask", &args!["count" => members.len()]);
     if members.is_empty() {
         return text;
     }
+
     for member in members {
         let mailbox = member
             .email
             .as_ref()
-            .map(|it| terminal::line(it.as_untrusted()));
+            .map(|email| terminal::line(email.as_untrusted()));
         let mailbox = mailbox.unwrap_or_else(|| language.say("join-no-mailbox"));
         let state = language.say(if member.notified {
             "join-notified"
@@ -349,14 +386,11 @@ fn render_plan(data: &InitData, screen: &Screen) -> String {
 }
 
 fn path_facts(data: &InitData, screen: &Screen) -> Vec<Fact> {
-    let sheets = data
-        .sheets
-        .iter()
-        .map(|sheet| Fact::new(screen, "init-sheet", sheet));
-    [Fact::new(screen, "init-home", &data.home)]
-        .into_iter()
-        .chain(sheets)
-        .collect()
+    let mut rows = vec![Fact::new(screen, "init-home", &data.home)];
+    for sheet in &data.sheets {
+        rows.push(Fact::new(screen, "init-sheet", sheet));
+    }
+    rows
 }
 
 fn render_charter(data: &InitData, screen: &Screen) -> String {

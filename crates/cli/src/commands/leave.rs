@@ -28,8 +28,10 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: LeaveArgs) -> Resul
 }
 
 fn run(session: &mut Session<'_>, args: &LeaveArgs) -> Result<u8, Failure> {
-    let (loaded, home) = (session.loaded, Home::new(session.home()));
+    let loaded = session.loaded;
+    let home = Home::new(session.home());
     home.require_publisher()?;
+
     let sheets = args.sheet.iter().map(|path| read_sheet(session, path));
     let request = RecoverRequest {
         sheets: sheets.collect::<Result<_, Failure>>()?,
@@ -40,6 +42,7 @@ fn run(session: &mut Session<'_>, args: &LeaveArgs) -> Result<u8, Failure> {
     };
     let mut response = recover::run(loaded, request, session, loaded.clock()?)?;
     response.data.next.clear();
+
     if response.data.dry_run {
         session.print(&response, |response, screen| {
             render_preview(&response.data, screen)
@@ -64,6 +67,7 @@ async fn finish(
             .detail("leave")
             .hint("leave"));
     };
+
     home.remove_keys()?;
     session.print(response, |_, screen| {
         handover.render(screen)

@@ -108,6 +108,7 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
     let has_flags = query != Query::default();
+
     // Further words begin with a county after `neighbours` or `others`, and otherwise a topic or a kind.
     let (view, rest) = match words.split_first() {
         None if !has_flags => return overview(session).await,
@@ -118,10 +119,11 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
             (None, None) => (View::All, name.clone()),
         },
     };
+
     let names_county = matches!(view, View::Neighbours | View::Others);
     if !names_county && !rest.is_empty() && !add_filter(&mut query, &rest) {
         let backend = open(session).await?;
-        let publisher = (county::find(&backend, &rest).await).map_err(|failure| {
+        let publisher = county::find(&backend, &rest).await.map_err(|failure| {
             if county::is_official(&rest) || failure.code() != ErrorCode::NotFound {
                 return failure;
             }
@@ -135,6 +137,7 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
         }
         query.publisher.push(publisher.publisher.slug);
     }
+
     match view {
         View::Topics => topics(session, query).await,
         View::Counties => members::all(session, query).await,
@@ -160,12 +163,13 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
     let wanted = slugify(name);
     let is_named = |schema: &&Schema| {
         let labels = Language::ALL.map(|language| schema.label(language.tag()));
-        (labels
+        labels
             .iter()
-            .flat_map(|label| [label.singular, label.plural]))
-        .chain([schema.name])
-        .any(|label| slugify(label) == wanted)
+            .flat_map(|label| [label.singular, label.plural])
+            .chain([schema.name])
+            .any(|label| slugify(label) == wanted)
     };
+
     if let Some(schema) = schema::all().find(is_named) {
         query.kind.push(schema.name.to_owned());
     } else if names_products(name) {
@@ -174,7 +178,9 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
         query.topic.push(topic);
     } else if let Some(task) = task::by_label(name) {
         query.facet.push(format!("task={}", task.id()));
-    } else if let Some(land) = lenient::land(name).filter(|_| !county::is_official(name)) {
+    } else if let Some(land) = lenient::land(name)
+        && !county::is_official(name)
+    {
         query.land.push(land);
     } else {
         return false;
@@ -229,6 +235,7 @@ async fn overview(session: &mut Session<'_>) -> Result<u8, Failure> {
         };
         search::request(session, offers_and_products(query))
     };
+
     let most_used = backend.call(&request(Sort::Adopters, Some(1))).await?;
     let mut newest = backend.call(&request(Sort::Fresh, None)).await?;
     let data = Overview {
@@ -238,6 +245,7 @@ async fn overview(session: &mut Session<'_>) -> Result<u8, Failure> {
         most_used: most_used.data.items,
         newest: std::mem::take(&mut newest.data.items),
     };
+
     remember(session, "list", data.most_used.iter().chain(&data.newest));
     session.print(&derived(data, newest), |response, screen| {
         render_overview(&response.data, screen)
@@ -251,18 +259,23 @@ fn render_overview(data: &Overview, screen: &Screen) -> String {
         (language.say("list-most-used"), data.most_used.as_slice()),
         (language.say("list-newest"), data.newest.as_slice()),
     ];
+
     let counts = args!["entries" => data.entries, "catalogs" => data.catalogs];
     let mut text = message_line(screen, "list-summary", &counts);
     if !data.topics.is_empty() {
-        let topics = data.topics.iter().take(OVERVIEW_TOPICS).map(|topic| {
-            let count = integer(language, topic.count);
-            format!("{} ({count})", labels::term(&TOPIC, language, &topic.value))
-        });
-        let more = (data.topics.len() > OVERVIEW_TOPICS).then(|| "…".to_owned());
-        let topics = join_nonempty(topics.chain(more), " · ");
+        let mut topics = Vec::new();
+        for topic in data.topics.iter().take(OVERVIEW_TOPICS) {
+            let label = labels::term(&TOPIC, language, &topic.value);
+            topics.push(format!("{label} ({})", integer(language, topic.count)));
+        }
+        if data.topics.len() > OVERVIEW_TOPICS {
+            topics.push("…".to_owned());
+        }
+        let topics = join_nonempty(topics, " · ");
         let heading = language.say("list-topics");
         text += &hanging(screen, "", 2, &format!("{heading}: {topics}"), None);
     }
+
     let mut first_row = 1;
     for (heading, hits) in sections.iter().filter(|(_, hits)| !hits.is_empty()) {
         text += &format!(
@@ -272,6 +285,7 @@ fn render_overview(data: &Overview, screen: &Screen) -> String {
         );
         first_row += hits.len();
     }
+
     let next = next_hints(screen, &["list-next-views"], &Args::default());
     if next.is_empty() {
         text
@@ -291,6 +305,7 @@ async fn entries(
     if let Some(file) = query.file.clone() {
         return search::table::run(session, query, file).await;
     }
+
     let request = search::request(session, query);
     let response = open(session).await?.call(&request).await?;
     remember(
@@ -321,6 +336,7 @@ fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String 
     if screen.layout() != Layout::Terminal {
         return search::table(hits, screen);
     }
+
     let language = screen.language;
     let columns = vec![
         Column::row_number(),
@@ -337,10 +353,12 @@ fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String 
             Cell::literal(labels::kind(language, &entry.kind)),
             Cell::literal(ago(language, entry.updated, screen.now)),
         ];
-        let disputed = (entry.publisher.disputed).then(|| language.say("admission-disputed"));
+        let disputed = entry
+            .publisher
+            .disputed
+            .then(|| language.say("admission-disputed"));
         let badges = disputed.into_iter().chain(notices::badges(language, hit));
         let notes = join_nonempty(badges.chain([labels::mirror(language, entry)]), " · ");
-
         table.row_with_details(cells, &line(&entry.title), &[notes]);
     }
     table.render()
@@ -352,7 +370,9 @@ fn remember<'a>(session: &Session<'_>, list: &str, hits: impl Iterator<Item = &'
 
 fn note_omitted(session: &mut Session<'_>, shown: usize, total: u64) {
     if (shown as u64) < total && session.output.format == OutputFormat::Text {
-        let note = (session.output.language)
+        let note = session
+            .output
+            .language
             .text("list-shown", &args!["shown" => shown, "total" => total]);
         if session.output.is_terminal {
             // On stderr it would appear above the pager. A failed write has already been reported.
@@ -370,13 +390,10 @@ async fn count(
     query: &Query,
     view: &str,
 ) -> Result<ApiResponse<SearchData>, Failure> {
-    let flags = [
-        ("-o", query.file.is_some()),
-        ("--sort", query.sort.is_some()),
-    ];
-    for (flag, is_set) in flags {
-        crate::args::reject(is_set, flag, &format!("list {view}"))?;
-    }
+    let command = format!("list {view}");
+    crate::args::reject(query.file.is_some(), "-o", &command)?;
+    crate::args::reject(query.sort.is_some(), "--sort", &command)?;
+
     let query = match view {
         "topics" => offers_and_products(query.clone()),
         _ => offers(query.clone()),
@@ -422,6 +439,7 @@ fn render_topics(topics: &[FacetValue], screen: &Screen) -> String {
             Cell::literal(labels::term(&TOPIC, screen.language, value)),
         ]);
     }
+
     match topics.first() {
         Some(first) => {
             let name = search::shell_safe(&first.value);

@@ -42,7 +42,9 @@ pub(super) struct PaperArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8, Failure> {
     let file = args.file.filter(|file| file != Path::new(DASH));
     let is_docx = file.as_deref().map_or(Ok(false), is_docx)?;
-    let (language, lang) = (session.output.language, session.lang());
+    let language = session.output.language;
+    let lang = session.lang();
+
     if args.search.is_empty() {
         let references = session.references(&args.references)?;
         let request = PaperRequest { references, lang };
@@ -50,6 +52,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
         let paper = Paper::new(&response.data, language);
         return write(session, response, &paper, file, is_docx);
     }
+
     let request = SearchRequest {
         q: args.search.join(" "),
         kind: args.kind,
@@ -84,18 +87,14 @@ fn write<T: Document + Serialize>(
         session.print(&response, |_, _| paper.markdown() + &hint)?;
         return Ok(0);
     }
+
     let (bytes, format) = if is_docx {
         (paper.docx()?, "docx")
     } else {
         (paper.markdown().into_bytes(), "markdown")
     };
-    output_file::write(
-        session,
-        file,
-        bytes,
-        format,
-        (response.source, response.warnings.into_iter().next()),
-    )
+    let warning = response.warnings.into_iter().next();
+    output_file::write(session, file, bytes, format, (response.source, warning))
 }
 
 /// Returns whether the file extension selects a `.docx` document rather than Markdown.

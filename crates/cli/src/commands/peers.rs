@@ -44,6 +44,7 @@ fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
         Column::text(screen, "column-reason").pipe_only(),
         Column::text(screen, "column-version"),
     ];
+
     let mut table = Table::new(screen, columns);
     for item in &response.data.items {
         table.row(row(item, screen));
@@ -61,31 +62,25 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
     let reason_text = screen
         .language
         .try_text(&format!("unreached-{reason}"), &Args::default());
+    let state_text = match reason_text {
+        Some(reason_text) => format!("{}: {reason_text}", screen.language.say(state)),
+        None => screen.language.say(state),
+    };
+
     let (path, path_value) = path_labels(item.path, item.transport);
-    let name = item.publisher.as_ref().map_or_else(
-        || short_id(&item.peer_id),
-        |publisher| publisher.slug.clone(),
-    );
+    let path_text =
+        path.map(|key| screen.language.say(key)).unwrap_or_default() + transport(item.transport);
+
+    let (name, slug) = match &item.publisher {
+        Some(publisher) => (publisher.slug.clone(), publisher.slug.as_str()),
+        None => (short_id(&item.peer_id), ""),
+    };
+
     let at = item.reconciled_at;
     vec![
-        Cell::new(
-            name,
-            item.publisher
-                .as_ref()
-                .map_or("", |publisher| &publisher.slug),
-        ),
-        Cell::new(
-            reason_text.map_or_else(
-                || screen.language.say(state),
-                |reason_text| format!("{}: {reason_text}", screen.language.say(state)),
-            ),
-            state_value,
-        ),
-        Cell::new(
-            path.map(|key| screen.language.say(key)).unwrap_or_default()
-                + transport(item.transport),
-            path_value,
-        ),
+        Cell::new(name, slug),
+        Cell::new(state_text, state_value),
+        Cell::new(path_text, path_value),
         Cell::new(
             item.rtt_ms.map(|ms| format!("{ms} ms")).unwrap_or_default(),
             item.rtt_ms.map(|ms| ms.to_string()).unwrap_or_default(),

@@ -44,6 +44,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<
         let response = node_or_embedded(session).await?.call(&request).await?;
         return session.print(&response, trust::render).map(|()| 0);
     }
+
     let response = open(session)
         .await?
         .call(&PendingRequest { all: args.all })
@@ -107,21 +108,23 @@ fn render_item(item: &PendingItem, screen: &Screen) -> String {
         Layout::Accessible => format!("{name}\n"),
         Layout::Terminal | Layout::Pipe => format!("{}\n", screen.bold(&name)),
     };
+
     let mut rows = vec![Fact::new(screen, "pending-state", language.say(key))];
-    rows.extend((item.held_by.iter()).map(|id| Fact::new(screen, "pending-held", id)));
-    rows.extend(
-        item.lacks
-            .iter()
-            .map(|note| Fact::new(screen, "pending-lacks", describe_requirement(note, screen))),
-    );
-    rows.extend(
-        item.vouchers
-            .iter()
-            .map(|voucher| Fact::new(screen, "pending-voucher", labels::publisher(voucher))),
-    );
+    if let Some(id) = &item.held_by {
+        rows.push(Fact::new(screen, "pending-held", id));
+    }
+    for note in &item.lacks {
+        let requirement = describe_requirement(note, screen);
+        rows.push(Fact::new(screen, "pending-lacks", requirement));
+    }
+    for voucher in &item.vouchers {
+        let voucher = labels::publisher(voucher);
+        rows.push(Fact::new(screen, "pending-voucher", voucher));
+    }
     rows.push(Fact::new(screen, "publisher-digits", &item.check_digits));
     rows.push(Fact::new(screen, "publisher-id", &item.id));
     text.push_str(&facts(screen, &rows));
+
     match &item.next {
         Some(next) => {
             text + &command(
@@ -146,7 +149,7 @@ pub(super) fn describe_requirement(note: &UnmetCondition, screen: &Screen) -> St
         AdmissionCondition::Capacity => "lack-capacity",
     };
     let missing = note.need.saturating_sub(note.have);
-    (screen.language).text(
+    screen.language.text(
         key,
         &args!["missing" => missing, "have" => note.have, "need" => note.need],
     )

@@ -60,7 +60,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
             input.request.slugs = args
                 .paths
                 .iter()
-                .map(|it| it.display().to_string())
+                .map(|path| path.display().to_string())
                 .collect()
         }
         (None, Some(source)) => input.add_mirror(session, &args.paths, source)?,
@@ -77,36 +77,42 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         input.add_document(document, draft)?;
     }
 
-    args.map
-        .iter()
-        .try_for_each(|choice| input.choose(choice))?;
-    (input.request.from, input.request.confirm) = (args.from, args.confirm);
+    for choice in &args.map {
+        input.choose(choice)?;
+    }
+    input.request.from = args.from;
+    input.request.confirm = args.confirm;
     input.request.starter = args.starter;
+
     let response = sign(session, &node, &mut input, args.wait).await?;
     if !response.data.dry_run {
         input.save_bases(session, &node).await;
     }
+
     let is_unread = response
         .data
         .table
         .as_ref()
-        .is_some_and(|it| it.rows.iter().all(|row| row.slug.is_none()));
-    let note = match () {
-        () if args.confirm => message_line(session.screen, "publish-confirms", &Args::default()),
-        () if args.paths.is_empty() && !args.starter && response.data.changes.is_empty() => {
-            message_line(session.screen, "publish-what", &Args::default())
-        }
-        () => String::new(),
+        .is_some_and(|table| table.rows.iter().all(|row| row.slug.is_none()));
+    let note = if args.confirm {
+        message_line(session.screen, "publish-confirms", &Args::default())
+    } else if args.paths.is_empty() && !args.starter && response.data.changes.is_empty() {
+        message_line(session.screen, "publish-what", &Args::default())
+    } else {
+        String::new()
     };
     let handover = finish(session, node, response, &note).await?;
+
     // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
-    let is_incomplete =
-        handover.is_some_and(|it| !it.is_complete()) && args.wait.is_some_and(|wait| wait > 0);
-    Ok(match () {
-        () if is_unread => ErrorCode::ImportInvalid.exit(),
-        () if is_incomplete => ErrorCode::Partial.exit(),
-        () => 0,
-    })
+    let is_incomplete = handover.is_some_and(|handover| !handover.is_complete())
+        && args.wait.is_some_and(|wait| wait > 0);
+    if is_unread {
+        Ok(ErrorCode::ImportInvalid.exit())
+    } else if is_incomplete {
+        Ok(ErrorCode::Partial.exit())
+    } else {
+        Ok(0)
+    }
 }
 
 /// Shows the changes that `input` makes, asks for confirmation and signs them.
@@ -119,23 +125,24 @@ pub(super) async fn sign(
     if input
         .problems
         .iter()
-        .any(|it| it.level == ProblemLevel::Error)
+        .any(|problem| problem.level == ProblemLevel::Error)
     {
         return Err(Failure::new(ErrorCode::DraftInvalid).with_problems(input.problems.clone()));
     }
-    let timeout = input
-        .request
-        .from
-        .as_ref()
-        .map(|_| IMPORT_TIMEOUT)
-        .or(wait.map(|_| WAIT_TIMEOUT));
-    let client = match timeout.filter(|_| session.global.timeout.is_none()) {
-        Some(timeout) => Client::clone(node).with_timeout(timeout),
-        None => Client::clone(node),
-    };
-    let shown = match session.needs_confirmation() {
-        true => Some(review(session, &client, input).await?),
-        false => None,
+
+    let mut client = Client::clone(node);
+    if session.global.timeout.is_none() {
+        if input.request.from.is_some() {
+            client = client.with_timeout(IMPORT_TIMEOUT);
+        } else if wait.is_some() {
+            client = client.with_timeout(WAIT_TIMEOUT);
+        }
+    }
+
+    let shown = if session.needs_confirmation() {
+        Some(review(session, &client, input).await?)
+    } else {
+        None
     };
     let request = PublishRequest {
         // Without `--wait`, send 0, which makes the node wait briefly for the first replica.
@@ -149,6 +156,7 @@ pub(super) async fn sign(
         dry_run: session.global.dry_run,
         ..input.request.clone()
     };
+
     let result = input.call(&client, &request).await;
     if result
         .as_ref()
@@ -168,34 +176,34 @@ async fn review(
     input: &mut Input,
 ) -> Result<String, Failure> {
     let plan = async |input: &Input| {
-        input
-            .call(
-                client,
-                &PublishRequest {
-                    dry_run: true,
-                    ..input.request.clone()
-                },
-            )
-            .await
+        let request = PublishRequest {
+            dry_run: true,
+            ..input.request.clone()
+        };
+        input.call(client, &request).await
     };
     let mut planned = plan(input).await?;
     if input.request.table.is_none() || !session.is_interactive() {
         return confirm(session, planned, "publish-go-on");
     }
+
     session.show(&preview::with_warnings(&planned, session.screen));
     loop {
-        let (answer, before) = (session.prompt("table-go-on")?, input.request.clone());
+        let answer = session.prompt("table-go-on")?;
         if !answer.contains('=') {
-            return is_yes(&answer)
-                .then_some(planned.data.shown)
-                .ok_or(ErrorCode::Declined.into());
+            return if is_yes(&answer) {
+                Ok(planned.data.shown)
+            } else {
+                Err(ErrorCode::Declined.into())
+            };
         }
-        match async {
-            input.choose(&answer)?;
-            plan(input).await
-        }
-        .await
-        {
+
+        let before = input.request.clone();
+        let replanned = match input.choose(&answer) {
+            Ok(()) => plan(input).await,
+            Err(failure) => Err(failure),
+        };
+        match replanned {
             Ok(changed) => {
                 planned = changed;
                 session.show(&preview::with_warnings(&planned, session.screen));
@@ -230,13 +238,11 @@ where
     R: Endpoint<Response = ApiResponse<PublishData>>,
 {
     let node = handover::connect(session).await?;
-    let shown = match session.needs_confirmation() {
-        true => Some(confirm(
-            session,
-            node.call(&request(None, true)).await?,
-            prompt,
-        )?),
-        false => None,
+    let shown = if session.needs_confirmation() {
+        let planned = node.call(&request(None, true)).await?;
+        Some(confirm(session, planned, prompt)?)
+    } else {
+        None
     };
     let response = node.call(&request(shown, session.global.dry_run)).await?;
     finish(session, node, response, "").await.map(|_| 0)
@@ -294,6 +300,7 @@ pub(super) fn render(
             + &undo(screen, data.undo.as_deref())
             + &next_hint(screen, "publish-next-alone", &Args::default());
     }
+
     if data.held_by.is_empty() {
         out.push_str(&marked_line(
             screen,
@@ -310,6 +317,7 @@ pub(super) fn render(
         let held = args!["count" => names.len(), "names" => names.join(", ")];
         out.push_str(&marked_line(screen, Mark::Success, "publish-held", &held));
     }
+
     for change in &data.changes {
         let slug = change.reference.rsplit('/').next().unwrap_or_default();
         if let Some(count) = change.files_held_by {

@@ -66,6 +66,7 @@ pub(super) fn drop_root_with_sheets(
     if !home.is_used_by_root() {
         return home.become_owner(&[]);
     }
+
     let mut copies = Vec::new();
     let mut words: Vec<OsString> = std::env::args_os().skip(1).collect();
     for path in sheets.iter().filter(|path| *path != Path::new(DASH)) {
@@ -75,6 +76,7 @@ pub(super) fn drop_root_with_sheets(
         let copy = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
         let mut copy = File::from(copy);
         copy.write_all(text.as_bytes()).map_err(Failure::internal)?;
+
         let inherited = format!("/proc/self/fd/{}", copy.as_raw_fd());
         let mut joined = OsString::from("--sheet=");
         joined.push(path);
@@ -92,7 +94,8 @@ pub(super) fn drop_root_with_sheets(
 
 pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<Sheet, Failure> {
     let bytes = Zeroizing::new(session.read(path, SHEET_BYTES_MAX)?);
-    Ok(parse_sheet(path, &bytes)?.1)
+    let (_, sheet) = parse_sheet(path, &bytes)?;
+    Ok(sheet)
 }
 
 fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, Sheet), Failure> {
@@ -103,7 +106,10 @@ fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, Sheet), 
 }
 
 fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
-    let (loaded, global, screen) = (session.loaded, session.global, session.screen);
+    let loaded = session.loaded;
+    let global = session.global;
+    let screen = session.screen;
+
     let sheets = args.sheet.iter().map(|path| read_sheet(session, path));
     let request = RecoverRequest {
         sheets: sheets.collect::<Result<_, Failure>>()?,
@@ -117,6 +123,7 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
         dry_run: global.dry_run,
         language: screen.language,
     };
+
     let response = recover::run(loaded, request, session, loaded.clock()?)?;
     session.print(&response, |response, screen| {
         render(&response.data, global.yes, screen)
@@ -175,6 +182,7 @@ fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
         return render_preview(data, screen)
             + &message_line(screen, "nothing-written", &Args::default());
     };
+
     let before = if with_preview {
         render_preview(data, screen)
     } else {
@@ -196,6 +204,29 @@ fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
 }
 
 pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
+    let mut text = render_origin(data, screen) + &render_entries(data, screen);
+
+    if !data.dropped.is_empty() {
+        let listed = &data.dropped[..data.dropped.len().min(LISTED_MAX)];
+        let slugs = args!["slugs" => listed.join(", ")];
+        text += &message_line(screen, "recover-dropped", &slugs);
+        text += &render_unlisted(data.dropped.len(), screen);
+    }
+    if !data.ignored.is_empty() {
+        text += &render_ignored(data, screen);
+    }
+    if !data.ended_vouches.is_empty() {
+        text += &render_ended_vouches(data, screen);
+    }
+
+    if !data.leave && !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
+        text += &message_line(screen, "recover-check", &Args::default());
+    }
+    text
+}
+
+/// Renders whose catalog is recovered, and where it was found.
+fn render_origin(data: &RecoverData, screen: &Screen) -> String {
     let language = screen.language;
     let source = match data.source {
         CatalogSource::Home => "recover-source-home",
@@ -208,103 +239,88 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
         .source_issued
         .map(|issued| utc_day(language, issued))
         .unwrap_or_default();
+    let source = language.text(source, &args!["day" => day]);
     let peers = args!["asked" => data.peers_asked, "answered" => data.peers_answered];
+    let peers = language.text("recover-answered", &peers);
     let digits = args!["digits" => &data.network_check_digits];
-    let mut text = message_line(
-        screen,
-        if data.leave {
-            "leave-title"
-        } else {
-            "recover-title"
-        },
-        &args!["name" => data.name.as_untrusted()],
-    );
-    text += &facts(
-        screen,
-        &[
-            Fact::new(screen, "backup-digits", &data.check_digits),
-            Fact::new(
-                screen,
-                "recover-network",
-                language.text("recover-digits", &digits),
-            ),
-            Fact::new(
-                screen,
-                "recover-source",
-                language.text(source, &args!["day" => day]),
-            ),
-            Fact::new(
-                screen,
-                "recover-peers",
-                language.text("recover-answered", &peers),
-            ),
-        ],
-    );
-    let withdrawn = |reason: &str| {
-        language.text(
-            "recover-withdrawn",
-            &args!["reason" => labels::withdrawal(language, reason)],
-        )
+    let network = language.text("recover-digits", &digits);
+
+    let rows = [
+        Fact::new(screen, "backup-digits", &data.check_digits),
+        Fact::new(screen, "recover-network", network),
+        Fact::new(screen, "recover-source", source),
+        Fact::new(screen, "recover-peers", peers),
+    ];
+    let title = if data.leave {
+        "leave-title"
+    } else {
+        "recover-title"
     };
-    let more = |total: usize| match total.saturating_sub(LISTED_MAX) {
-        0 => String::new(),
-        count => message_line(screen, "recover-more", &args!["count" => count]),
-    };
+    message_line(screen, title, &args!["name" => data.name.as_untrusted()]) + &facts(screen, &rows)
+}
+
+fn render_entries(data: &RecoverData, screen: &Screen) -> String {
     let mut entries: Vec<_> = data.entries.iter().collect();
     entries.sort_by_key(|entry| entry.withdrawn.is_some());
-    let entries =
-        entries
-            .into_iter()
-            .take(LISTED_MAX)
-            .map(|entry| match (&entry.withdrawn, &entry.title) {
-                (Some(reason), _) => Fact::with_label(&entry.slug, withdrawn(reason)),
-                (None, Some(title)) => Fact::with_label(&entry.slug, title.as_untrusted()),
-                (None, None) => Fact::with_label(&entry.slug, &entry.kind),
-            });
-    text += &message_line(
-        screen,
-        "recover-entries",
-        &args!["count" => data.entries.len()],
-    );
-    text += &facts(screen, &entries.collect::<Vec<_>>());
-    text += &more(data.entries.len());
-    if !data.dropped.is_empty() {
-        let listed = &data.dropped[..data.dropped.len().min(LISTED_MAX)];
-        text += &message_line(
-            screen,
-            "recover-dropped",
-            &args!["slugs" => listed.join(", ")],
-        );
-        text += &more(data.dropped.len());
-    }
-    if !data.ignored.is_empty() {
-        let mut changes: Vec<_> = data.ignored.iter().collect();
-        changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
-        let changes = changes.into_iter().take(LISTED_MAX).map(|ignored| {
-            let change = match ignored.change {
-                LeafChange::Added => language.say("recover-added"),
-                LeafChange::Changed => language.say("recover-changed"),
-                LeafChange::Removed => language.say("recover-removed"),
-                LeafChange::Withdrawn => withdrawn(ignored.reason.as_deref().unwrap_or_default()),
-            };
-            Fact::with_label(&ignored.slug, change)
+
+    let mut rows = Vec::new();
+    for entry in entries.into_iter().take(LISTED_MAX) {
+        rows.push(match (&entry.withdrawn, &entry.title) {
+            (Some(reason), _) => Fact::with_label(&entry.slug, describe_withdrawal(reason, screen)),
+            (None, Some(title)) => Fact::with_label(&entry.slug, title.as_untrusted()),
+            (None, None) => Fact::with_label(&entry.slug, &entry.kind),
         });
-        text += &marked_line(screen, Mark::Warning, "recover-ignored", &Args::default());
-        text += &facts(screen, &changes.collect::<Vec<_>>());
-        text += &more(data.ignored.len());
     }
-    if !data.ended_vouches.is_empty() {
-        let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
-        let names = args!["names" => listed.join(", ")];
-        text += &marked_line(screen, Mark::Warning, "recover-vouches", &names);
-        text += &more(data.ended_vouches.len());
-        text += &data.lapsing.as_ref().map_or_else(
-            || message_line(screen, "lapsing-unknown", &Args::default()),
-            |publishers| lapsing(publishers, screen),
-        );
+
+    let count = data.entries.len();
+    message_line(screen, "recover-entries", &args!["count" => count])
+        + &facts(screen, &rows)
+        + &render_unlisted(count, screen)
+}
+
+fn render_ignored(data: &RecoverData, screen: &Screen) -> String {
+    let language = screen.language;
+    let mut changes: Vec<_> = data.ignored.iter().collect();
+    changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
+
+    let mut rows = Vec::new();
+    for ignored in changes.into_iter().take(LISTED_MAX) {
+        let change = match ignored.change {
+            LeafChange::Added => language.say("recover-added"),
+            LeafChange::Changed => language.say("recover-changed"),
+            LeafChange::Removed => language.say("recover-removed"),
+            LeafChange::Withdrawn => {
+                describe_withdrawal(ignored.reason.as_deref().unwrap_or_default(), screen)
+            }
+        };
+        rows.push(Fact::with_label(&ignored.slug, change));
     }
-    if !data.leave && !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
-        text += &message_line(screen, "recover-check", &Args::default());
+
+    marked_line(screen, Mark::Warning, "recover-ignored", &Args::default())
+        + &facts(screen, &rows)
+        + &render_unlisted(data.ignored.len(), screen)
+}
+
+fn render_ended_vouches(data: &RecoverData, screen: &Screen) -> String {
+    let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
+    let names = args!["names" => listed.join(", ")];
+    let mut text = marked_line(screen, Mark::Warning, "recover-vouches", &names);
+    text += &render_unlisted(data.ended_vouches.len(), screen);
+    match &data.lapsing {
+        Some(publishers) => text + &lapsing(publishers, screen),
+        None => text + &message_line(screen, "lapsing-unknown", &Args::default()),
     }
-    text
+}
+
+fn describe_withdrawal(reason: &str, screen: &Screen) -> String {
+    let reason = args!["reason" => labels::withdrawal(screen.language, reason)];
+    screen.language.text("recover-withdrawn", &reason)
+}
+
+/// Renders how many of `total` items exceed [`LISTED_MAX`], if any do.
+fn render_unlisted(total: usize, screen: &Screen) -> String {
+    match total.saturating_sub(LISTED_MAX) {
+        0 => String::new(),
+        count => message_line(screen, "recover-more", &args!["count" => count]),
+    }
 }

@@ -106,21 +106,18 @@ pub(super) async fn run(
     if let Some(file) = args.file.clone() {
         return table::run(session, args, file).await;
     }
+
     // An explicit `--limit` overrides the terminal height.
     let mut screen = *session.screen;
-    screen.height = screen.height.filter(|_| args.limit.is_none());
+    if args.limit.is_some() {
+        screen.height = None;
+    }
+
     let request = request(session, args);
     let response = open(session).await?.call(&request).await?;
     let list = format!("search {}", response.data.query);
-    session.remember_rows(
-        list.trim_end(),
-        response
-            .data
-            .items
-            .iter()
-            .chain(&response.data.related)
-            .map(|hit| hit.entry.reference.clone()),
-    );
+    let hits = response.data.items.iter().chain(&response.data.related);
+    session.remember_rows(list.trim_end(), hits.map(|hit| hit.entry.reference.clone()));
 
     session.print(&response, |response, _| render(response, &screen))?;
     let notes = pipe_notes(&response.data, &screen);
@@ -142,7 +139,6 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         licence: args.licence,
         publisher: args.publisher,
         adopted_by: args.adopted_by,
-
         min_adopters: args.min_adopters,
         has: args.has.into_iter().map(value_name).collect(),
         facet: args.facet,
@@ -160,7 +156,9 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
 pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
     let all = data.items.len();
-    let (task, related) = (render_task(data, screen), render_related(data, screen));
+    let task = render_task(data, screen);
+    let related = render_related(data, screen);
+
     match screen.layout() {
         Layout::Pipe => table(&data.items, screen),
         _ if all == 0 => task + &render_empty(data, screen),
@@ -201,26 +199,21 @@ fn render_task(data: &SearchData, screen: &Screen) -> String {
 
 /// Renders one line for each related entry, numbered after the hits.
 fn render_related(data: &SearchData, screen: &Screen) -> String {
-    let lines = (data.items.len() + 1..)
-        .zip(&data.related)
-        .map(|(number, hit)| {
-            let prefix = if screen.layout() == Layout::Terminal {
-                format!("{number:<3} ")
-            } else {
-                "  - ".to_owned()
-            };
-            hanging(
-                screen,
-                &prefix,
-                4,
-                &format!("{} · {}", line(&hit.entry.title), hit.entry.reference),
-                None,
-            )
-        });
-    match String::from_iter(lines) {
-        lines if lines.is_empty() => lines,
-        lines => format!("\n{}\n{lines}", screen.language.say("search-related")),
+    if data.related.is_empty() {
+        return String::new();
     }
+
+    let mut text = format!("\n{}\n", screen.language.say("search-related"));
+    for (number, hit) in (data.items.len() + 1..).zip(&data.related) {
+        let prefix = if screen.layout() == Layout::Terminal {
+            format!("{number:<3} ")
+        } else {
+            "  - ".to_owned()
+        };
+        let name = format!("{} · {}", line(&hit.entry.title), hit.entry.reference);
+        text += &hanging(screen, &prefix, 4, &name, None);
+    }
+    text
 }
 
 /// Returns the notes to print on stderr when the results are piped.
@@ -269,14 +262,19 @@ pub(super) fn shell_safe(text: &str) -> String {
 }
 
 fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
-    let (entry, language) = (&hit.entry, screen.language);
+    let entry = &hit.entry;
+    let language = screen.language;
+
     let mut facts = vec![
         terminal::line(&entry.reference),
         labels::kind(language, &entry.kind),
     ];
-    facts.extend((entry.publisher.disputed).then(|| language.say("admission-disputed")));
+    if entry.publisher.disputed {
+        facts.push(language.say("admission-disputed"));
+    }
     facts.extend(notices::badges(language, hit));
     facts.push(costs::brief(language, hit));
+
     let width = screen.width.saturating_sub(4);
     let lines = [
         entry
@@ -288,16 +286,14 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
         join_nonempty(facts, " · "),
         labels::mirror(language, entry),
     ];
+
     let mut text = format!(
         "{number:<3} {}\n",
         screen.bold(&truncate(&line(&entry.title), width))
     );
-    text.extend(
-        lines
-            .iter()
-            .filter(|line| !line.is_empty())
-            .map(|line| hanging(screen, "    ", 4, line, None)),
-    );
+    for line in lines.iter().filter(|line| !line.is_empty()) {
+        text += &hanging(screen, "    ", 4, line, None);
+    }
     text
 }
 
@@ -362,7 +358,8 @@ pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
 }
 
 fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
-    let (entry, language) = (&hit.entry, screen.language);
+    let entry = &hit.entry;
+    let language = screen.language;
     let in_use = entry.adopters.confirmed;
     let standing = match entry.freshness {
         _ if entry.publisher.disputed && !entry.recalled => language.say("admission-disputed"),
@@ -371,6 +368,18 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
         }
         _ => labels::freshness(language, entry),
     };
+    let standing_value = match entry.freshness {
+        _ if entry.recalled => "recalled",
+        Freshness::Withdrawn => "recalled",
+        _ if entry.publisher.disputed => "disputed",
+        Freshness::Expired => "expired",
+        Freshness::Silent => "silent",
+        // A mirrored entry is not its publisher's work, so the publisher's membership status is not
+        // shown.
+        _ if entry.mirror.is_some() => "mirrored",
+        _ => labels::admission_json_name(entry.publisher.admission),
+    };
+
     vec![
         Cell::literal(&entry.reference),
         Cell::new(labels::kind(language, &entry.kind), &entry.kind),
@@ -382,20 +391,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
             ago(language, entry.updated, screen.now),
             entry.updated.to_string(),
         ),
-        Cell::new(
-            standing,
-            match entry.freshness {
-                _ if entry.recalled => "recalled",
-                Freshness::Withdrawn => "recalled",
-                _ if entry.publisher.disputed => "disputed",
-                Freshness::Expired => "expired",
-                Freshness::Silent => "silent",
-                // A mirrored entry is not its publisher's work, so the publisher's membership
-                // status is not shown.
-                _ if entry.mirror.is_some() => "mirrored",
-                _ => labels::admission_json_name(entry.publisher.admission),
-            },
-        ),
+        Cell::new(standing, standing_value),
         Cell::literal(entry.title.as_untrusted()),
         Cell::literal(costs::brief(language, hit)),
         Cell::literal(labels::mirror(language, entry)),
@@ -411,15 +407,19 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
             .chain(&data.corrections)
             .map(UntrustedText::as_untrusted),
     );
-    let args = args!["hits" => data.total, "catalogs" => data.catalogs, "ms" => data.took_ms, "words" => words];
-    let found = language.text(
-        if data.words.is_empty() {
-            "search-found"
-        } else {
-            "search-found-words"
-        },
-        &args,
-    );
+    let args = args![
+        "hits" => data.total,
+        "catalogs" => data.catalogs,
+        "ms" => data.took_ms,
+        "words" => words,
+    ];
+    let key = if data.words.is_empty() {
+        "search-found"
+    } else {
+        "search-found-words"
+    };
+    let found = language.text(key, &args);
+
     match data.hidden_expired {
         0 => hanging(screen, "", 0, &found, None),
         count => message_line(
@@ -444,24 +444,24 @@ fn task_brief(data: &TaskData, screen: &Screen) -> String {
         &heading,
         Some(&format!("kreisnetz show {}", data.id)),
     );
+
     if data.used.is_empty() {
         text += &hanging(screen, "    ", 4, &task::used_heading(language, data), None);
     }
-    for it in data.used.iter().take(BRIEF_MAX) {
+    for solution in data.used.iter().take(BRIEF_MAX) {
         let parts = [
-            line(&it.entry.title),
-            task::used_by(language, it),
-            task::price(language, it),
+            line(&solution.entry.title),
+            task::used_by(language, solution),
+            task::price(language, solution),
         ];
         text += &hanging(screen, "  - ", 4, &join_nonempty(parts, " · "), None);
     }
-    text += if data.used.len() > BRIEF_MAX {
-        "    …\n"
-    } else {
-        ""
-    };
-    text.extend(
-        task::offered(language, data, BRIEF_MAX).map(|it| hanging(screen, "    ", 4, &it, None)),
-    );
+    if data.used.len() > BRIEF_MAX {
+        text += "    …\n";
+    }
+
+    if let Some(offered) = task::offered(language, data, BRIEF_MAX) {
+        text += &hanging(screen, "    ", 4, &offered, None);
+    }
     text + "\n"
 }

@@ -70,18 +70,21 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     }
     if let Some(path) = args.output.clone() {
         if output_file::require_xlsx(&path).is_ok() {
-            let (reference, backend) = (session.reference(&args.reference)?, open(session).await?);
+            let reference = session.reference(&args.reference)?;
+            let backend = open(session).await?;
             return users::write_workbook(session, &backend, &reference, path).await;
         }
         return Err(Failure::new(ErrorCode::Usage)
             .detail("show_output")
             .with("ref", shell_quote(&args.reference)));
     }
+
     let wants_entry = args.files || args.diff;
-    if let Some(name) = explicit_county(&args.reference).filter(|_| !wants_entry) {
+    if !wants_entry && let Some(name) = explicit_county(&args.reference) {
         let backend = open(session).await?;
         return show_county(session, &backend, name, &args).await;
     }
+
     let request = ShowRequest {
         reference: session.reference(&args.reference)?,
         diff: args.diff,
@@ -90,6 +93,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     let backend = open(session).await?;
     let name = &request.reference;
     let is_bare = !name.contains(['/', '@', '#']) && !wants_entry;
+
     // An own entry wins, so that no publisher can take over a name by joining.
     let mut response = match backend.call(&request).await {
         Err(failure) if args.all && failure.code() == ErrorCode::Withdrawn => {
@@ -112,18 +116,21 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
         }
         result => result?,
     };
+
     if is_bare && let Ok(found) = county::find(&backend, name).await {
         let note = args!["name" => name, "county" => &found.publisher.slug];
         session
             .output
             .note(&session.screen.language.text("show-also-county", &note));
     }
+
     let ours = if args.versions {
         own_adoption(&backend, &response.data.entry.reference).await?
     } else {
         None
     };
     drop(backend);
+
     let mut exit = 0;
     let has_files = response
         .data
@@ -140,8 +147,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             }
         }
     }
+
     session.print(&response, |_, screen| {
-        let entry = if args.diff {
+        let mut text = if args.diff {
             render_changes(&response, screen)
         } else if args.all {
             render_full(&response, screen)
@@ -152,9 +160,13 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
         } else {
             render(&response, screen)
         };
-        let files = args.files.then(|| file_lines(&response.data, screen));
-        let versions = (args.versions).then(|| versions(&response.data, ours.as_ref(), screen));
-        entry + &files.unwrap_or_default() + &versions.unwrap_or_default()
+        if args.files {
+            text += &file_lines(&response.data, screen);
+        }
+        if args.versions {
+            text += &versions(&response.data, ours.as_ref(), screen);
+        }
+        text
     })?;
     Ok(exit)
 }
@@ -179,6 +191,7 @@ async fn show_county(
         let text = session.screen.language.text("publisher-reader", &network);
         return session.output.wrapped_text(&text).map(|()| 0);
     }
+
     let county = name.to_owned();
     let response = backend.call(&PublisherRequest { county }).await?;
     let admission = response.data.publisher.admission;
@@ -199,8 +212,12 @@ async fn show_other(
     failure: Failure,
 ) -> Result<u8, Failure> {
     let end = format!("/{name}");
-    let entry = (failure.suggestions().iter()).find(|reference| reference.ends_with(&end));
+    let entry = failure
+        .suggestions()
+        .iter()
+        .find(|reference| reference.ends_with(&end));
     let is_task = task::by_label(name).is_some();
+
     match county::find(&backend, name).await {
         // Anybody can choose a partner's name, and a prefix is only a guess.
         Ok(found)
@@ -247,18 +264,20 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
 /// Renders a one-screen overview of an entry.
 pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let data = &response.data;
-    let mut fixed = Vec::from_iter(entry::files(screen.language, data));
+    let mut fixed: Vec<_> = entry::files(screen.language, data).into_iter().collect();
     fixed.extend(entry::contacts(screen.language, data));
+
     // One or two figures are already named in the overview.
     let has_median = [&data.costs.year, &data.costs.once]
         .into_iter()
         .flatten()
-        .any(|it| it.median().is_some());
+        .any(|figures| figures.median().is_some());
     let figures = if has_median {
         users::cost_table(data, screen, ITEMS_MAX)
     } else {
         String::new()
     };
+
     let page = |overview: &[wording::Fact], screen: &Screen| {
         [
             heading(data, screen),
@@ -270,6 +289,7 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
         ]
         .concat()
     };
+
     let measured = Screen {
         width: screen.width.max(COLUMNS_MIN),
         color: false,
@@ -278,15 +298,13 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let rows = |line: &str| line.width().div_ceil(measured.width).max(1);
     // Warnings go to stderr, but take up space on the same screen.
     let notes = response.warnings.iter().map(|warning| {
-        rows(
-            &screen
-                .language
-                .text("note-line", &args!["text" => warning.text(screen.language)]),
-        )
+        let text = args!["text" => warning.text(screen.language)];
+        rows(&screen.language.text("note-line", &text))
     });
     let available_rows = screen.height.unwrap_or_default().max(ROWS_MIN)
         - 1
         - notes.sum::<usize>().min(NOTE_LINES_MAX);
+
     let fits = |overview: &[wording::Fact]| {
         screen.layout() != Layout::Terminal
             || page(overview, &measured).lines().map(rows).sum::<usize>() <= available_rows
@@ -308,6 +326,7 @@ fn fit_overview(
     {
         return untruncated;
     }
+
     let mut facts = overview(1);
     let complete = ["heading-use", "heading-costs"].map(|key| screen.language.say(key));
     for limit in FACT_CHARS.rev().step_by(10) {
@@ -322,13 +341,15 @@ fn fit_overview(
             break;
         }
     }
+
     // For solutions, prefer scrolling to dropping facts.
     while !data.entry.is_adoptable() && !fits(&facts) && facts.pop().is_some() {}
     facts
 }
 
 pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
-    let (data, language) = (&response.data, screen.language);
+    let data = &response.data;
+    let language = screen.language;
     let mut text = heading(data, screen) + &introduction(data, screen);
     if let Some(description) = &data.description {
         text.push_str(&format!(
@@ -341,7 +362,9 @@ pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String 
         render_facts(screen, &entry::all_facts(language, data))
     ));
     text += &users::cost_table(data, screen, usize::MAX);
-    text.extend(data.all_adopters().map(|it| users::section(screen, it)));
+    for adopter in data.all_adopters() {
+        text += &users::section(screen, adopter);
+    }
     text + &credits(data, screen) + &next_steps(data, screen, false)
 }
 
@@ -393,6 +416,7 @@ pub fn heading(data: &ShowData, screen: &Screen) -> String {
     if summary.lang != screen.language.tag() {
         title.push_str(&format!(" ({})", terminal::line(&summary.lang)));
     }
+
     let mut text = if screen.layout() == Layout::Accessible {
         format!("{name}\n{title}\n")
     } else if name.width() + 3 + title.width() <= screen.columns() {
@@ -400,6 +424,7 @@ pub fn heading(data: &ShowData, screen: &Screen) -> String {
     } else {
         format!("{}\n{}", screen.bold(&name), paragraphs(screen, &title))
     };
+
     for warning in entry::warnings(screen.language, data) {
         text.push_str(&hanging(
             screen,
@@ -454,35 +479,42 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         .adopters_list
         .iter()
         .find(|adopter| adopter.publisher.admission == Admission::Own);
+
     // The costs and files of a service or report are found in the entry that it refers to.
     let subject = ["successor", "uses", "about"].iter().find_map(|field| {
         let value = data.body.get(*field)?;
         value.get(0).unwrap_or(value).get("ref")?.as_str()
     });
-    let rivals = data.tasks_list.iter().flat_map(|task| &task.solutions);
-    let rival = rivals
-        .map(|it| it.reference.as_str())
-        .find(|_| entry.is_adoptable());
-    let steps = [
-        ("next-all", is_overview),
-        (
-            "next-files",
-            !is_overview && entry.files.is_some_and(|files| files.count > 0),
-        ),
-        ("next-subject", subject.is_some()),
-        ("next-compare", subject.is_none() && rival.is_some()),
-        ("next-paper", is_offered),
-        ("next-adopt", is_offered && ours.is_none()),
-        (
-            "next-diff",
-            ours.is_some_and(|ours| ours.version != entry.version),
-        ),
-    ];
-    let args = args!["ref" => shell_quote(&entry.reference), "other" => shell_quote(subject.or(rival).unwrap_or_default())];
-    let keys: Vec<&str> = steps
-        .into_iter()
-        .filter_map(|(key, applies)| applies.then_some(key))
-        .collect();
+    let mut rivals = data.tasks_list.iter().flat_map(|task| &task.solutions);
+    let rival = if entry.is_adoptable() {
+        rivals.next().map(|solution| solution.reference.as_str())
+    } else {
+        None
+    };
+
+    let mut keys = Vec::new();
+    if is_overview {
+        keys.push("next-all");
+    } else if entry.files.is_some_and(|files| files.count > 0) {
+        keys.push("next-files");
+    }
+    if subject.is_some() {
+        keys.push("next-subject");
+    } else if rival.is_some() {
+        keys.push("next-compare");
+    }
+    if is_offered {
+        keys.push("next-paper");
+    }
+    if is_offered && ours.is_none() {
+        keys.push("next-adopt");
+    }
+    if ours.is_some_and(|ours| ours.version != entry.version) {
+        keys.push("next-diff");
+    }
+
+    let other = subject.or(rival).unwrap_or_default();
+    let args = args!["ref" => shell_quote(&entry.reference), "other" => shell_quote(other)];
     next_hints(screen, &keys, &args)
 }
 
@@ -512,7 +544,9 @@ async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<Adopt
         Err(failure) if failure.code() == ErrorCode::NotInitialised => Vec::new(),
         Err(failure) => return Err(failure),
     };
-    Ok((items.into_iter()).find(|item| item.reference == reference && item.stage != Stage::Ended))
+    Ok(items
+        .into_iter()
+        .find(|item| item.reference == reference && item.stage != Stage::Ended))
 }
 
 /// Renders a table with the entry's current version and the version that this county uses.
@@ -524,6 +558,7 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         Column::text(screen, "column-updated"),
         Column::text(screen, "column-state"),
     ];
+
     let state = |is_current: bool, is_ours: bool, is_recalled: bool| {
         let marks = [
             (is_current, "show-version-current", "current"),
@@ -534,6 +569,7 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         let codes = marks.map(|(is_set, _, code)| is_set.then(|| code.to_owned()));
         Cell::new(join_nonempty(texts, ", "), join_nonempty(codes, ","))
     };
+
     let in_use = ours.and_then(|item| item.version.as_ref());
     let mut table = Table::new(screen, columns);
     for version in &data.versions {
@@ -548,7 +584,10 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         ]);
     }
     if let Some((item, name)) = ours.zip(in_use)
-        && !(data.versions.iter()).any(|it| it.version.as_ref() == in_use)
+        && !data
+            .versions
+            .iter()
+            .any(|listed| listed.version.as_ref() == in_use)
     {
         let is_recalled = item.provider_state.as_deref() == Some("recalled");
         table.row(vec![
@@ -558,6 +597,7 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
             state(false, true, is_recalled),
         ]);
     }
+
     if screen.layout() == Layout::Pipe {
         return table.render();
     }

@@ -65,6 +65,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     if args.all {
         return all::run(&mut invocation, monitor, args.wait);
     }
+
     let load = |mut sources: Sources| {
         if monitor.is_some() {
             sources.location.prefer_machine(&sources.variables);
@@ -74,6 +75,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     let loaded = invocation
         .drop_root()
         .and_then(|()| invocation.load_with(load));
+
     match (loaded, monitor) {
         // Report early errors, such as unreadable settings, in the monitoring format too.
         (Err(failure), Some(monitor)) => {
@@ -109,6 +111,7 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
         }
     };
     let mut result = result.await;
+
     if let Some(monitor) = args.monitor() {
         if let Ok(response) = &mut result {
             monitoring::require_node(&mut response.data, session.output.language);
@@ -119,6 +122,7 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
         session.output.text(&line)?;
         return Ok(exit);
     }
+
     let response = result?;
     let render = if session.global.quiet {
         render_failing_checks
@@ -134,10 +138,9 @@ async fn wait_until_ready(
     session: &Session<'_>,
     request: StatusRequest,
 ) -> Result<ApiResponse<StatusData>, Failure> {
-    let (client, deadline) = (
-        session.client(),
-        session.timeout().map(|timeout| Instant::now() + timeout),
-    );
+    let client = session.client();
+    let deadline = session.timeout().map(|timeout| Instant::now() + timeout);
+
     loop {
         let result = client.call(&request).await;
         let timed_out = deadline.is_some_and(|deadline| Instant::now() >= deadline);
@@ -165,33 +168,33 @@ async fn wait_until_ready(
 /// Renders the node's state, key facts and failing checks.
 pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
     let data = &response.data;
-    let (state, publisher, program) = (
-        state(data, screen),
-        (data.publisher.as_ref())
-            .map_or_else(|| screen.language.say("status-reader"), labels::publisher),
-        program(data, screen),
-    );
+    let state = state(data, screen);
+    let publisher = match &data.publisher {
+        Some(publisher) => labels::publisher(publisher),
+        None => screen.language.say("status-reader"),
+    };
+    let program = program(data, screen);
+
     let mut out = match screen.layout() {
         Layout::Accessible => {
-            let named = [
-                ("status-state", state),
-                ("status-county", publisher),
-                ("status-program", program),
+            let rows = [
+                Fact::new(screen, "status-state", state),
+                Fact::new(screen, "status-county", publisher),
+                Fact::new(screen, "status-program", program),
             ];
-            facts(
-                screen,
-                &named.map(|(key, value)| Fact::new(screen, key, value)),
-            )
+            facts(screen, &rows)
         }
         Layout::Terminal | Layout::Pipe => {
             format!("{}   {publisher}   {program}\n", screen.bold(&state))
         }
     };
+
     let rows = match data.reader {
         Some(reader) => reader_facts(response, reader, screen),
         None => all_facts(response, screen),
     };
     out.push_str(&facts(screen, &rows));
+
     // Without a running node, only failed checks are listed.
     if data.checks.is_empty() {
         return out;
@@ -249,6 +252,7 @@ fn program(data: &StatusData, screen: &Screen) -> String {
         };
         return screen.language.text(key, &args);
     };
+
     let (key, count) = match seconds {
         0..MINUTE => ("status-up-seconds", seconds),
         MINUTE..HOUR => ("status-up-minutes", seconds / MINUTE),
@@ -264,7 +268,8 @@ fn reader_facts(
     reader: kreisnetz_api::ReaderStatus,
     screen: &Screen,
 ) -> Vec<Fact> {
-    let (data, language) = (&response.data, screen.language);
+    let data = &response.data;
+    let language = screen.language;
     let synced = reader.synced.map_or_else(
         || language.say("status-synced-never"),
         |at| ago(language, at, screen.now),
@@ -281,19 +286,24 @@ fn reader_facts(
 }
 
 fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
-    let (data, language) = (&response.data, screen.language);
+    let data = &response.data;
+    let language = screen.language;
+
     let mut facts = vec![
         Fact::new(screen, "publisher-digits", &data.keys.check_digits),
         network(response, screen),
+        Fact::new(screen, "status-catalog", catalog(data, screen)),
     ];
-    facts.push(Fact::new(screen, "status-catalog", catalog(data, screen)));
-    if let (Some(held_by), true) = (data.catalog.held_by, data.catalog.seq > 0) {
+    if let Some(held_by) = data.catalog.held_by
+        && data.catalog.seq > 0
+    {
         facts.push(Fact::new(
             screen,
             "status-current",
             language.text("status-current-on", &args!["count" => held_by]),
         ));
     }
+
     let is_stopped = response.source == Source::Store;
     let key = match data.replica.reconciled_at {
         // Only commands record their syncs, so a missing time does not mean that there was none.
@@ -303,13 +313,15 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     };
     let replica = replica(data, screen, key);
     facts.push(Fact::new(screen, "status-replica", replica));
-    if let Some(at) = data.replica.reconciled_at.filter(|_| is_stopped) {
+    if is_stopped && let Some(at) = data.replica.reconciled_at {
         let when = args!["ago" => ago(language, at, screen.now)];
         let synced = language.text("status-synced-command", &when);
         facts.push(Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"));
     }
+
     facts.push(members(data, screen));
     facts.extend(membership(&data.members, screen));
+
     let charter = &data.network.charter;
     if charter.trustees > 0 {
         let args = args!["version" => charter.version, "trustees" => charter.trustees];
@@ -329,6 +341,7 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
             facts.push(Fact::new(screen, "status-sole-trustee", alone));
         }
     }
+
     if let Some(count @ 1..) = data.proposals {
         let waiting = language.text("status-proposals-waiting", &args!["count" => count]);
         facts
@@ -351,7 +364,8 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
 
 /// Formats the message `key` with the number of stored entries and publishers.
 fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
-    let (replica, language) = (&data.replica, screen.language);
+    let replica = &data.replica;
+    let language = screen.language;
     let entries = replica.entries.saturating_sub(replica.technical);
     let mut args = args!["entries" => entries, "publishers" => replica.publishers];
     if let Some(at) = replica.reconciled_at {
@@ -368,7 +382,8 @@ fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
 }
 
 fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
-    let (data, language) = (&response.data, screen.language);
+    let data = &response.data;
+    let language = screen.language;
     if response.source == Source::Store && data.state != NodeState::NotReady {
         let text = language.say("status-peers-serverless");
         return Fact::new(screen, "status-network", text).with_hint("kreisnetz sync");
@@ -401,34 +416,41 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
 /// Returns the status lines about network membership.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
-    let listed = |[label, key]: [&str; 2], publishers: &[kreisnetz_api::Publisher], limit| {
+    let listed = |key: &str, publishers: &[kreisnetz_api::Publisher], limit| {
         let names = publishers.iter().map(labels::publisher);
         let names = kreisnetz_present::wording::text::format_list(language, names, limit);
-        let text = language.text(key, &args!["names" => names]);
-        (!publishers.is_empty()).then(|| Fact::new(screen, label, text))
+        language.text(key, &args!["names" => names])
     };
-    let vouches = members.vouches_advised.map(|advised| {
+
+    let mut rows = Vec::new();
+    if let Some(advised) = members.vouches_advised {
         let text = if members.vouches < advised {
             let args = args!["count" => members.vouches, "advised" => advised];
             language.text("status-vouches-few", &args)
         } else {
             members.vouches.to_string()
         };
-        Fact::new(screen, "status-vouches", text)
-    });
-    let supports = listed(
-        ["status-supports", "status-supports-names"],
-        &members.sole_supports,
-        members.sole_supports.len(),
-    );
-    let lapsed = listed(["status-lapsed", "status-lapsed-names"], &members.lapsed, 5);
-    let lapsed = lapsed.map(|fact| fact.with_hint("kreisnetz pending"));
-    [vouches, supports, lapsed].into_iter().flatten().collect()
+        rows.push(Fact::new(screen, "status-vouches", text));
+    }
+    if !members.sole_supports.is_empty() {
+        let supports = &members.sole_supports;
+        let text = listed("status-supports-names", supports, supports.len());
+        rows.push(Fact::new(screen, "status-supports", text));
+    }
+    if !members.lapsed.is_empty() {
+        let text = listed("status-lapsed-names", &members.lapsed, 5);
+        rows.push(Fact::new(screen, "status-lapsed", text).with_hint("kreisnetz pending"));
+    }
+    rows
 }
 
 fn members(data: &StatusData, screen: &Screen) -> Fact {
     let members = &data.members;
-    let msg_args = args!["admitted" => members.admitted, "pending" => members.pending, "disputed" => members.disputed];
+    let msg_args = args![
+        "admitted" => members.admitted,
+        "pending" => members.pending,
+        "disputed" => members.disputed,
+    ];
     let key = if members.disputed > 0 {
         "status-members-trouble"
     } else {
@@ -454,9 +476,15 @@ fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
             .text("status-fine", &args!["count" => response.data.checks.len()]);
         return format!("  {}{message}\n", screen.mark(Mark::Success));
     }
-    let failed = (response.data.checks.iter()).filter(|check| check.level != Level::Ok);
-    let commands = failed.map(|check| format!("kreisnetz help {}", check.id));
-    let commands = args!["commands" => Vec::from_iter(commands).join(", ")];
+
+    let commands: Vec<_> = response
+        .data
+        .checks
+        .iter()
+        .filter(|check| check.level != Level::Ok)
+        .map(|check| format!("kreisnetz help {}", check.id))
+        .collect();
+    let commands = args!["commands" => commands.join(", ")];
     let explained = screen.language.text("status-explained", &commands);
     failing + &hanging(screen, "  ", 4, &explained, None)
 }

@@ -23,6 +23,7 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
     if session.global.dry_run {
         return Err(Failure::new(ErrorCode::Usage).detail("sync_dry_run"));
     }
+
     let node = connect::node_or_embedded(session).await?;
     let site = &session.loaded.config.network.site;
     let response = match with_progress(session, &node).await {

@@ -211,6 +211,7 @@ pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
         }
         return Ok(words);
     }
+
     let typed: Vec<String> = positions.iter().map(|at| normalise(&words[*at])).collect();
     let found = SYNONYMS
         .iter()
@@ -218,6 +219,7 @@ pub(crate) fn resolve(words: &[String]) -> Result<Vec<String>, Failure> {
     let Some((count, meaning)) = found else {
         return Ok(words);
     };
+
     let matched = &positions[..count];
     let name: Vec<&str> = matched.iter().map(|at| words[*at].as_str()).collect();
     let failure = Failure::new(ErrorCode::UnknownCommand).with("command", name.join(" "));

@@ -88,6 +88,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
         Layout::Accessible => format!("{name}\n"),
         Layout::Terminal | Layout::Pipe => format!("{}\n", screen.bold(&name)),
     };
+
     if data.publisher.admission == Admission::Own {
         let rows = [
             Fact::new(screen, "vouch-ours", &data.own_check_digits),
@@ -95,6 +96,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
         ];
         return out + &facts(screen, &rows);
     }
+
     let mut rows = vec![
         Fact::new(screen, "vouch-theirs", &data.check_digits),
         Fact::new(screen, "publisher-id", &data.publisher.id),
@@ -117,6 +119,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
         ));
     }
     out.push_str(&facts(screen, &rows));
+
     if data.decided.is_none() {
         return out + &message_line(screen, "trust-how", &Args::default());
     }

@@ -31,39 +31,46 @@ pub(super) struct VouchArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8, Failure> {
-    let response = match args.county {
-        Some(county) if args.withdraw => {
-            let node = handover::connect(session).await?;
-            let mut response = withdraw(session, &node, county).await?;
-            let handover = publish::hand_over(session, node, &mut response).await;
-            session.print(&response, |response, screen| {
-                publish::render(&response.data, false, handover.as_ref(), screen)
-            })?;
-            return Ok(0);
-        }
-        Some(county) => {
-            let identity = kreisnetz_admin::application::parse(&county)?;
-            let request = VouchRequest {
-                county: (identity.as_ref()).map_or(county, |it| it.publisher().to_string()),
-                identity: identity.map(|it| hex::encode(it.bytes())),
-                dry_run: true,
-            };
-            let node = handover::connect(session).await?;
-            let response = vouch(session, &node, request).await?;
-            let slug = unambiguous_slug(&node, &response.data).await;
-            return handover::print(session, node, response, |response, screen| {
-                render(response, slug.as_deref(), screen)
-            })
-            .await;
-        }
+    match args.county {
+        Some(county) if args.withdraw => run_withdraw(session, county).await,
+        Some(county) => run_vouch(session, county).await,
         None => {
-            open(session)
-                .await?
-                .call(&VouchesRequest::default())
-                .await?
+            let request = VouchesRequest::default();
+            let response = open(session).await?.call(&request).await?;
+            session.print(&response, |response, screen| render(response, None, screen))?;
+            Ok(0)
         }
+    }
+}
+
+async fn run_vouch(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
+    let identity = kreisnetz_admin::application::parse(&county)?;
+    let county = match &identity {
+        Some(identity) => identity.publisher().to_string(),
+        None => county,
     };
-    session.print(&response, |response, screen| render(response, None, screen))?;
+    let request = VouchRequest {
+        county,
+        identity: identity.map(|identity| hex::encode(identity.bytes())),
+        dry_run: true,
+    };
+
+    let node = handover::connect(session).await?;
+    let response = vouch(session, &node, request).await?;
+    let slug = unambiguous_slug(&node, &response.data).await;
+    handover::print(session, node, response, |response, screen| {
+        render(response, slug.as_deref(), screen)
+    })
+    .await
+}
+
+async fn run_withdraw(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
+    let node = handover::connect(session).await?;
+    let mut response = withdraw(session, &node, county).await?;
+    let handover = publish::hand_over(session, node, &mut response).await;
+    session.print(&response, |response, screen| {
+        publish::render(&response.data, false, handover.as_ref(), screen)
+    })?;
     Ok(0)
 }
 
@@ -74,14 +81,13 @@ async fn vouch(
     request: VouchRequest,
 ) -> ApiResult<VouchData> {
     let planned = client.call(&request).await?;
-    let Some(plan) = planned
-        .data
-        .given
-        .as_ref()
-        .filter(|_| !session.global.dry_run)
-    else {
+    if session.global.dry_run {
+        return Ok(planned);
+    }
+    let Some(plan) = &planned.data.given else {
         return Ok(planned);
     };
+
     // Use the ID, since the name could resolve to another publisher after the prompt.
     let request = VouchRequest {
         county: plan.publisher.id.clone(),
@@ -112,6 +118,7 @@ async fn withdraw(
             .hint("vouch")
             .with("county", &target.slug)
     })?;
+
     let request = WithdrawRequest {
         slugs: vec![slug],
         reason: WITHDRAW_REASON.to_owned(),
@@ -122,6 +129,7 @@ async fn withdraw(
     if session.global.dry_run {
         return Ok(planned);
     }
+
     if !session.global.yes {
         let text = session
             .screen
@@ -168,19 +176,17 @@ fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen
                 &args!["seq" => given.seq_after.to_string()],
             );
     }
+
     let msg_args =
         args!["name" => labels::publisher(&given.publisher), "seq" => given.seq_after.to_string()];
     let is_new = given.seq_after > given.seq_before;
-    let mut out = marked_line(
-        screen,
-        Mark::Success,
-        if is_new {
-            "vouch-done"
-        } else {
-            "vouch-unchanged"
-        },
-        &msg_args,
-    );
+    let key = if is_new {
+        "vouch-done"
+    } else {
+        "vouch-unchanged"
+    };
+    let mut out = marked_line(screen, Mark::Success, key, &msg_args);
+
     out.push_str(&render_consequences(given, screen));
     out.push_str(&undo(screen, given.undo.as_deref()));
     let name = slug.unwrap_or(&given.publisher.id);
@@ -203,9 +209,11 @@ fn render_plan(data: &VouchData, screen: &Screen) -> String {
 }
 
 fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
-    let replaces = (given.replaces.as_ref())
-        .map(|id| marked_line(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]));
-    replaces.unwrap_or_default() + &lapsing(&given.lapsing, screen)
+    let mut text = String::new();
+    if let Some(id) = &given.replaces {
+        text += &marked_line(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]);
+    }
+    text + &lapsing(&given.lapsing, screen)
 }
 
 fn plan_facts(data: &VouchData, given: &IssuedVouch, screen: &Screen) -> Vec<Fact> {

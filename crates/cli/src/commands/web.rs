@@ -48,7 +48,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
         }
         connected => drop(connected?),
     }
-    let (web, socket) = (&session.loaded.config.web, session.loaded.web_socket());
+
+    let web = &session.loaded.config.web;
+    let socket = session.loaded.web_socket();
     if !web.enabled && socket.is_none() {
         // Users in the node's group cannot read the home's settings. For those users, we cannot
         // determine whether the listener is enabled.
@@ -58,6 +60,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
             Failure::new(ErrorCode::PermissionDenied).with("path", session.home().display())
         });
     }
+
     let needs_restart = || Failure::new(ErrorCode::NodeNotRunning).detail("web");
     if web.enabled && TcpStream::connect(&web.listen).await.is_err() {
         return Err(needs_restart().with("address", &web.listen));
@@ -67,6 +70,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     {
         return Err(needs_restart().with("address", path.display()));
     }
+
     let data = WebData {
         url: web.enabled.then(|| url(web)),
         socket: socket.map(|path| path.display().to_string()),
@@ -84,6 +88,7 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
     web.base_path.clear();
     let (node, address) = Embedded::start_with_web(loaded)?;
     let guard = Guard::new(session.home(), node);
+
     let data = WebData {
         url: Some(format!("http://{address}/")),
         socket: None,
@@ -91,6 +96,7 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
     print(session, args, data)?;
     let note = session.output.language.say("note-web-foreground");
     session.output.note(&note);
+
     let node = node_or_embedded(session).await?;
     handover::catch_up(session, &node).await;
     while node.is_running().await {
@@ -107,20 +113,24 @@ async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> 
         Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => {}
         client => return print_link(session, args, &client?).await.map(|()| 0),
     }
+
     home.require_publisher()?;
     let guard = Guard::start(session.loaded, Vec::new())?;
     let node = handover::connect(session).await?;
     print_link(session, args, &node).await?;
     let note = session.output.language.say("note-web-edit-foreground");
     session.output.note(&note);
+
     // The first handover completes one that an earlier run may have left unfinished.
-    let (mut handed_over, mut retry_at) = (None, None);
+    let mut handed_over = None;
+    let mut retry_at = None;
     while node.is_running().await {
         let status = node.call(&StatusRequest::default()).await;
         let seq = status.ok().map(|status| status.data.catalog.seq);
         let is_new = seq.is_some() && seq != handed_over;
         if is_new || retry_at.is_some_and(|at| Instant::now() >= at) {
-            (handed_over, retry_at) = (seq, None);
+            handed_over = seq;
+            retry_at = None;
             if let Some(handover) = handover::run(session, &node).await {
                 // The handover may itself have signed a head.
                 handed_over = seq.max(Some(handover.seq()));
@@ -142,15 +152,17 @@ async fn print_link(
     client: &Client,
 ) -> Result<(), Failure> {
     let response = client.call(&EditRequest {}).await?;
-    let (url, language) = (response.data.url.clone(), session.output.language);
-    let url = url.unwrap_or_default();
+    let url = response.data.url.clone().unwrap_or_default();
+    let language = session.output.language;
     session.print(&response, |_, _| format!("{url}\n"))?;
+
     let port = url
         .rsplit(':')
         .next()
         .and_then(|rest| rest.split('/').next());
     let note = language.text("note-web-edit", &args!["port" => port.unwrap_or_default()]);
     session.output.note(&note);
+
     if args.open {
         // Other users can read the arguments of a process, so the browser gets a private file.
         let path = Home::new(session.home()).run_dir().join("edit.html");
@@ -174,7 +186,8 @@ fn loopback_address(configured: &str) -> SocketAddr {
 /// Prints the address, and opens it if requested.
 fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(), Failure> {
     let response = ApiResponse::new(data, session.output.now, Source::Node);
-    let (WebData { url, socket }, language) = (&response.data, session.output.language);
+    let WebData { url, socket } = &response.data;
+    let language = session.output.language;
     session.print(&response, |_, _| {
         url.as_ref()
             .map(|url| format!("{url}\n"))
@@ -185,6 +198,7 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
             .output
             .note(&language.text("note-web-socket", &args!["socket" => socket]));
     }
+
     let browser = browser(session);
     if args.open
         && !session.global.dry_run

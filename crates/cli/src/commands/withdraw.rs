@@ -25,10 +25,15 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
     let reason = args
         .reason
         .ok_or_else(|| choice::missing("--reason", &WITHDRAW_REASON))?;
-    let mut slugs = Vec::from_iter(args.all.then(|| "*".to_owned()));
+
+    let mut slugs = Vec::new();
+    if args.all {
+        slugs.push("*".to_owned());
+    }
     for slug in args.slugs {
         slugs.push(page_url::reference(&slug)?.unwrap_or(slug));
     }
+
     let request = WithdrawRequest {
         slugs,
         source: args.source,

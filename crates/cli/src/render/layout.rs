@@ -103,6 +103,7 @@ pub(crate) fn hanging(
     let hint = hint.map(|hint| translate(screen.language, hint));
     let available = screen.columns().saturating_sub(indent);
     let mut lines = wrapped(text, available);
+
     if let (Layout::Accessible, Some(hint)) = (screen.layout(), &hint) {
         lines.push(
             screen
@@ -119,6 +120,7 @@ pub(crate) fn hanging(
             _ => lines.push(hint),
         }
     }
+
     let line_break = format!("\n{}", " ".repeat(indent));
     format!("{prefix}{}\n", lines.join(&line_break))
 }

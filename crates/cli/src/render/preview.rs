@@ -34,21 +34,21 @@ const PADDING_MAX: usize = 26;
 
 /// Renders the plan that the user is asked to confirm, with its warnings.
 pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
-    let warnings = response.warnings.iter().map(|it| {
-        hanging(
-            screen,
-            &screen.mark(Mark::Warning),
-            2,
-            &it.text(screen.language),
-            None,
-        )
-    });
-    render(&response.data, true, screen) + &String::from_iter(warnings)
+    let mut text = render(&response.data, true, screen);
+    for warning in &response.warnings {
+        let line = warning.text(screen.language);
+        text += &hanging(screen, &screen.mark(Mark::Warning), 2, &line, None);
+    }
+    text
 }
 
 /// Renders the changes, and their values unless the user has already seen them.
 pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> String {
-    let heading = args!["name" => &data.publisher.name, "before" => data.seq_before.to_string(), "after" => data.seq_after.to_string()];
+    let heading = args![
+        "name" => &data.publisher.name,
+        "before" => data.seq_before.to_string(),
+        "after" => data.seq_after.to_string(),
+    ];
     let mut text = match (data.changes.is_empty(), data.dry_run, data.seq_before) {
         (true, _, 0) => message_line(screen, "publish-nothing-ever", &heading),
         (true, ..) => message_line(screen, "publish-nothing", &heading),
@@ -57,19 +57,22 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
         (_, false, 0) => marked_line(screen, Mark::Success, "publish-done-first", &heading),
         (_, false, _) => marked_line(screen, Mark::Success, "publish-done", &heading),
     };
-    let mut changes = BTreeMap::from_iter(data.changes.iter().map(|it| (slug(it), it)));
+
+    let mut changes: BTreeMap<_, _> = data
+        .changes
+        .iter()
+        .map(|change| (slug(change), change))
+        .collect();
     if let Some(table) = &data.table {
-        let rows = Vec::from_iter(
-            table
-                .rows
-                .iter()
-                .map(|row| (row, row.slug.as_deref().and_then(|it| changes.remove(it)))),
-        );
-        text += &if has_values {
-            render_rows(&rows, screen)
-        } else {
-            String::new()
-        };
+        // A change that comes from a row is shown with that row, and not again below.
+        let mut rows = Vec::new();
+        for row in &table.rows {
+            let change = row.slug.as_deref().and_then(|slug| changes.remove(slug));
+            rows.push((row, change));
+        }
+        if has_values {
+            text += &render_rows(&rows, screen);
+        }
     }
 
     // The texts of new mirrors are public already, and would bury the county's own.
@@ -82,11 +85,11 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
         changes.retain(|_, change| !is_new_mirror(change));
     }
 
-    let headlines = changes.values().map(|it| {
+    let headlines = changes.values().map(|change| {
         vec![
-            operation(it, screen),
-            terminal::line(slug(it)),
-            labels::kind(screen.language, &it.kind),
+            operation(change, screen),
+            terminal::line(slug(change)),
+            labels::kind(screen.language, &change.kind),
         ]
     });
     for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
@@ -102,20 +105,15 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     }
 
     if has_values {
-        text.extend(data.profile_contact.iter().map(|it| {
-            message_line(
-                screen,
-                "publish-profile-contact",
-                &args!["contact" => labels::format_contact(it)],
-            )
-        }));
+        if let Some(contact) = &data.profile_contact {
+            let args = args!["contact" => labels::format_contact(contact)];
+            text += &message_line(screen, "publish-profile-contact", &args);
+        }
         text += &problems(&data.problems, screen);
     }
-    text.extend(
-        data.table
-            .iter()
-            .map(|table| render_table(table, data, has_values, screen)),
-    );
+    if let Some(table) = &data.table {
+        text += &render_table(table, data, has_values, screen);
+    }
     text + &lapsing(&data.lapsing, screen)
 }
 
@@ -131,7 +129,7 @@ fn slug(change: &Change) -> &str {
 fn problems<'a>(problems: impl IntoIterator<Item = &'a Problem>, screen: &Screen) -> String {
     problems
         .into_iter()
-        .map(|it| problem::line(it, screen))
+        .map(|problem| problem::line(problem, screen))
         .collect()
 }
 
@@ -140,7 +138,7 @@ fn values(change: &Change, shown: &[&str], screen: &Screen) -> String {
     let fields = change
         .fields
         .iter()
-        .filter(|it| !shown.contains(&it.field.as_str()));
+        .filter(|field| !shown.contains(&field.field.as_str()));
     let lines = fields.filter_map(|field| {
         match difference::labelled(&change.kind, field, screen.language)? {
             (label, [None, Some(value)]) => Some(format!("{label}: {value}")),
@@ -155,73 +153,57 @@ fn values(change: &Change, shown: &[&str], screen: &Screen) -> String {
 /// Returns one line for each row, with its cells in columns.
 fn aligned(rows: Vec<Vec<String>>, screen: &Screen) -> Vec<String> {
     let mut widths = BTreeMap::new();
-    for (index, cell) in rows
-        .iter()
-        .flat_map(|row| row.iter().enumerate())
-        .filter(|_| screen.layout() != Layout::Accessible)
-    {
-        let width = widths.entry(index).or_insert(0);
-        *width = cell.width().min(PADDING_MAX).max(*width);
+    if screen.layout() != Layout::Accessible {
+        for (index, cell) in rows.iter().flat_map(|row| row.iter().enumerate()) {
+            let width = widths.entry(index).or_insert(0);
+            *width = cell.width().min(PADDING_MAX).max(*width);
+        }
     }
+
     let line = |row: &Vec<String>| {
-        Vec::from_iter(
-            row.iter()
-                .enumerate()
-                .map(|(index, cell)| padded(cell, widths.get(&index).copied().unwrap_or(0))),
-        )
+        let cells: Vec<_> = row
+            .iter()
+            .enumerate()
+            .map(|(index, cell)| padded(cell, widths.get(&index).copied().unwrap_or(0)))
+            .collect();
+        format!("  {}\n", cells.join("  ").trim_end())
     };
-    rows.iter()
-        .map(|row| format!("  {}\n", line(row).join("  ").trim_end()))
-        .collect()
+    rows.iter().map(line).collect()
 }
 
 /// Renders a table's rows: the main values in columns, and below each row its other values and problems.
 fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String {
     let language = screen.language;
-    let rows = Vec::from_iter(
-        rows.iter()
-            .filter(|(row, change)| change.is_some() || !row.problems.is_empty()),
-    );
-    let is_new = |change: &&Change| change.op == Operation::Add;
-    let cells = rows.iter().map(|(row, change)| {
-        let value = |name: &str| {
-            let field = change
-                .filter(is_new)?
-                .fields
-                .iter()
-                .find(|it| it.field == name)?;
-            let (_, [_, after]) = difference::labelled("adoption", field, language)?;
-            after
-        };
-        let name = value(COLUMNS[0]).unwrap_or_else(|| terminal::line(row.name.as_untrusted()));
-        let start = [
-            change.map(|it| operation(it, screen)).unwrap_or_default(),
-            row.number.to_string(),
-            name,
-        ];
-        start
-            .into_iter()
-            .chain(
-                COLUMNS[1..]
-                    .iter()
-                    .map(|name| value(name).unwrap_or_default()),
-            )
-            .collect()
-    });
-    let headings = ["name", "vendor", "stage", "yearly", "once"]
-        .map(|it| language.text("table-field", &args!["field" => it]));
-    let headings = [String::new(), language.say("table-row")]
-        .into_iter()
-        .chain(headings)
+    let rows: Vec<_> = rows
+        .iter()
+        .copied()
+        .filter(|(row, change)| change.is_some() || !row.problems.is_empty())
         .collect();
-    let mut lines = aligned(std::iter::once(headings).chain(cells).collect(), screen).into_iter();
-    let mut text = lines
-        .next()
-        .filter(|_| !rows.is_empty())
-        .unwrap_or_default();
-    for ((row, change), line) in rows.iter().zip(lines) {
+    if rows.is_empty() {
+        return String::new();
+    }
+
+    let mut headings = vec![String::new(), language.say("table-row")];
+    for field in ["name", "vendor", "stage", "yearly", "once"] {
+        headings.push(language.text("table-field", &args!["field" => field]));
+    }
+    let mut cells = vec![headings];
+    for &(row, change) in &rows {
+        cells.push(row_cells(row, change, screen));
+    }
+    let mut lines = aligned(cells, screen).into_iter();
+
+    let mut text = lines.next().unwrap_or_default();
+    for ((row, change), line) in rows.into_iter().zip(lines) {
         text += &line;
-        text.extend(change.map(|it| values(it, if is_new(&it) { &COLUMNS } else { &[] }, screen)));
+        if let Some(change) = change {
+            let shown: &[&str] = if change.op == Operation::Add {
+                &COLUMNS
+            } else {
+                &[]
+            };
+            text += &values(change, shown, screen);
+        }
         text += &problems(&row.problems, screen);
         for known in &row.known {
             let key = if known.is_product() {
@@ -229,11 +211,35 @@ fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String
             } else {
                 "table-listed"
             };
-            let args = args!["known" => solution::known(language, known), "row" => row.number.to_string(), "ref" => shell_quote(&known.reference)];
+            let args = args![
+                "known" => solution::known(language, known),
+                "row" => row.number.to_string(),
+                "ref" => shell_quote(&known.reference),
+            ];
             text += &hanging(screen, "      ", 8, &language.text(key, &args), None);
         }
     }
     text
+}
+
+/// Returns the cells of one row. Only a new entry has its values in the columns.
+fn row_cells(row: &TableRow, change: Option<&Change>, screen: &Screen) -> Vec<String> {
+    let added = change.filter(|change| change.op == Operation::Add);
+    let value = |name: &str| {
+        let field = added?.fields.iter().find(|field| field.field == name)?;
+        let (_, [_, after]) = difference::labelled("adoption", field, screen.language)?;
+        after
+    };
+
+    let symbol = change
+        .map(|change| operation(change, screen))
+        .unwrap_or_default();
+    let name = value(COLUMNS[0]).unwrap_or_else(|| terminal::line(row.name.as_untrusted()));
+    let mut cells = vec![symbol, row.number.to_string(), name];
+    for column in &COLUMNS[1..] {
+        cells.push(value(column).unwrap_or_default());
+    }
+    cells
 }
 
 /// Renders how the columns are read, the open questions and the totals.
@@ -243,61 +249,67 @@ fn render_table(
     has_details: bool,
     screen: &Screen,
 ) -> String {
-    let (language, mut text) = (screen.language, String::new());
+    let mut text = String::new();
     if has_details {
-        let headings = [
-            "table-column",
-            "table-heading",
-            "table-read-as",
-            "table-sample",
-        ]
-        .map(|key| language.say(key));
-        let columns = table.columns.iter().map(|column| {
-            let field = match (&column.field, &column.question) {
-                (Some(field), _) => wording::table::field(language, field),
-                (None, Some(_)) => language.say("table-open"),
-                (None, None) => language.say("table-unread"),
-            };
-            vec![
-                column.name.clone(),
-                terminal::line(column.heading.as_untrusted()),
-                field,
-                terminal::line(column.sample.as_untrusted()),
-            ]
-        });
-        text = format!(
-            "\n{}",
-            aligned(
-                std::iter::once(headings.into()).chain(columns).collect(),
-                screen
-            )
-            .concat()
-        );
-        text += &problems(
-            table
-                .columns
-                .iter()
-                .filter_map(|it| it.question.as_ref())
-                .chain(&table.problems),
-            screen,
-        );
+        text.push('\n');
+        text += &render_columns(table, screen);
+        let questions = table
+            .columns
+            .iter()
+            .filter_map(|column| column.question.as_ref());
+        text += &problems(questions.chain(&table.problems), screen);
         text += &message_line(screen, "table-how", &Args::default());
     }
+
     let count = |op| {
         data.changes
             .iter()
-            .filter(|it| it.op == op && it.kind == "adoption")
+            .filter(|change| change.op == op && change.kind == "adoption")
             .count()
     };
-    let (new, changed) = (count(Operation::Add), count(Operation::Change));
+    let new = count(Operation::Add);
+    let changed = count(Operation::Change);
     let read = table.rows.iter().filter(|row| row.slug.is_some()).count();
     let warned = table
         .rows
         .iter()
         .filter(|row| row.slug.is_some() && !row.problems.is_empty())
         .count();
-    let totals = args!["new" => new, "changed" => changed, "unchanged" => read.saturating_sub(new + changed), "left" => table.rows.len() - read, "warned" => warned];
+    let totals = args![
+        "new" => new,
+        "changed" => changed,
+        "unchanged" => read.saturating_sub(new + changed),
+        "left" => table.rows.len() - read,
+        "warned" => warned,
+    ];
     text + &message_line(screen, "table-totals", &totals)
+}
+
+/// Renders each column of the table with the field that it is read as.
+fn render_columns(table: &TableData, screen: &Screen) -> String {
+    let language = screen.language;
+    let headings = [
+        "table-column",
+        "table-heading",
+        "table-read-as",
+        "table-sample",
+    ];
+    let mut rows = vec![headings.map(|key| language.say(key)).to_vec()];
+
+    for column in &table.columns {
+        let field = match (&column.field, &column.question) {
+            (Some(field), _) => wording::table::field(language, field),
+            (None, Some(_)) => language.say("table-open"),
+            (None, None) => language.say("table-unread"),
+        };
+        rows.push(vec![
+            column.name.clone(),
+            terminal::line(column.heading.as_untrusted()),
+            field,
+            terminal::line(column.sample.as_untrusted()),
+        ]);
+    }
+    aligned(rows, screen).concat()
 }
 
 /// Lists the files attached to an entry.
@@ -305,7 +317,8 @@ fn render_files(change: &Change, screen: &Screen) -> String {
     if change.files.is_empty() {
         return String::new();
     }
-    let slug = change.reference.rsplit('/').next().unwrap_or_default();
+
+    let slug = slug(change);
     let mut text = message_line(
         screen,
         "publish-files",
@@ -318,6 +331,7 @@ fn render_files(change: &Change, screen: &Screen) -> String {
             size(screen.language, file.size_bytes)
         ));
     }
+
     let more = change.files.get(FILES_SHOWN_MAX..).unwrap_or_default();
     if more.is_empty() {
         return text;
@@ -329,16 +343,22 @@ fn render_files(change: &Change, screen: &Screen) -> String {
             &args!["count" => more.len(), "slug" => slug]
         )
     ));
+
     // Summarise by folder, so that thousands of generated files cannot hide the others.
     let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
     for file in more {
         let parts: Vec<&str> = file.path.split('/').collect();
         let folder = parts[..parts.len().saturating_sub(1).min(FOLDER_DEPTH)].join("/");
         let (count, bytes) = folders.entry(format!("{folder}/")).or_default();
-        (*count, *bytes) = (*count + 1, *bytes + file.size_bytes);
+        *count += 1;
+        *bytes += file.size_bytes;
     }
     for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
-        let msg_args = args!["folder" => terminal::line(folder), "count" => *count, "size" => size(screen.language, *bytes)];
+        let msg_args = args![
+            "folder" => terminal::line(folder),
+            "count" => *count,
+            "size" => size(screen.language, *bytes),
+        ];
         text.push_str(&format!(
             "    {}\n",
             screen.language.text("publish-files-folder", &msg_args)

@@ -12,10 +12,12 @@ pub(crate) fn line(problem: &Problem, screen: &Screen) -> String {
         ProblemLevel::Warning => Mark::Warning,
         ProblemLevel::Note => Mark::Note,
     });
+
     let mut prefix = terminal::line(&problem.file);
     for number in [problem.line, problem.column].into_iter().flatten() {
         prefix.push_str(&format!(":{number}"));
     }
+
     let sentence = problem.text(screen.language);
     let key = problem
         .key

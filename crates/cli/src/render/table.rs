@@ -193,6 +193,7 @@ impl<'a> Table<'a> {
         if widths.iter().map(|width| width + GAP).sum::<usize>() > self.screen.width + GAP {
             return self.render_stacked();
         }
+
         let visible: Vec<&Column> = self
             .columns
             .iter()
@@ -203,6 +204,7 @@ impl<'a> Table<'a> {
             .map(|column| column.heading.as_str())
             .collect();
         let mut text = self.screen.bold(&join_cells(&visible, &headings, &widths)) + "\n";
+
         let indent = widths.first().map_or(0, |width| width + GAP);
         for (number, row) in self.rows.iter().enumerate() {
             let cells: Vec<&str> = self
@@ -211,17 +213,16 @@ impl<'a> Table<'a> {
                 .collect();
             text.push_str(&join_cells(&visible, &cells, &widths));
             text.push('\n');
+
             let available = self.screen.width.saturating_sub(indent);
             let Some((title, details)) = self.below.get(number) else {
                 continue;
             };
             let lines = std::iter::once(truncate(title, available))
                 .chain(details.iter().flat_map(|text| wrapped(text, available)));
-            text.extend(
-                lines
-                    .filter(|line| !line.is_empty())
-                    .map(|line| format!("{}{line}\n", " ".repeat(indent))),
-            );
+            for line in lines.filter(|line| !line.is_empty()) {
+                text.push_str(&format!("{}{line}\n", " ".repeat(indent)));
+            }
         }
         text
     }
@@ -235,12 +236,15 @@ impl<'a> Table<'a> {
                 .visible_cells(row)
                 .filter(|(_, cell)| !cell.text.is_empty())
                 .collect();
+
             let is_numbered = cells
                 .first()
                 .is_some_and(|(column, _)| column.heading == "#");
-            let (name, others) = cells.split_at(cells.len().min(1 + usize::from(is_numbered)));
+            let name_cells = if is_numbered { 2 } else { 1 };
+            let (name, others) = cells.split_at(cells.len().min(name_cells));
             let name: Vec<&str> = name.iter().map(|(_, cell)| cell.text.as_str()).collect();
             text += &(self.screen.bold(&name.join(" ")) + "\n");
+
             let others: Vec<String> = others
                 .iter()
                 .map(|(column, cell)| format!("{}: {}", column.heading, cell.text))
@@ -251,12 +255,9 @@ impl<'a> Table<'a> {
                 .get(number)
                 .into_iter()
                 .flat_map(|(title, details)| std::iter::once(title).chain(details));
-            text.extend(
-                below
-                    .chain([&others])
-                    .filter(|line| !line.is_empty())
-                    .map(|line| indented(line)),
-            );
+            for line in below.chain([&others]).filter(|line| !line.is_empty()) {
+                text += &indented(line);
+            }
         }
         text
     }
@@ -268,26 +269,9 @@ impl<'a> Table<'a> {
             .enumerate()
             .filter(|(_, column)| column.layouts.contains(&Layout::Terminal));
         let mut widths: Vec<(usize, ColumnKind)> = visible
-            .map(|(index, column)| {
-                let cells = self
-                    .rows
-                    .iter()
-                    .filter_map(|row| row.get(index))
-                    .map(|cell| cell.text.width());
-                let widest = cells
-                    .chain([column.heading.width()])
-                    .max()
-                    .unwrap_or_default();
-                (
-                    if column.kind == ColumnKind::Text {
-                        widest.min(TEXT_MAX.max(self.screen.width / 2))
-                    } else {
-                        widest
-                    },
-                    column.kind,
-                )
-            })
+            .map(|(index, column)| (self.preferred_width(index, column), column.kind))
             .collect();
+
         let total = widths
             .iter()
             .map(|(width, _)| width + GAP)
@@ -302,6 +286,21 @@ impl<'a> Table<'a> {
             }
         }
         widths.into_iter().map(|(width, _)| width).collect()
+    }
+
+    /// Returns the width of `column`, which is at `index`, before the table is shrunk to fit.
+    fn preferred_width(&self, index: usize, column: &Column) -> usize {
+        let cells = self.rows.iter().filter_map(|row| row.get(index));
+        let widest = cells
+            .map(|cell| cell.text.width())
+            .chain([column.heading.width()])
+            .max()
+            .unwrap_or_default();
+        if column.kind == ColumnKind::Text {
+            widest.min(TEXT_MAX.max(self.screen.width / 2))
+        } else {
+            widest
+        }
     }
 }
 

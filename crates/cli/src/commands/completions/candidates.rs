@@ -40,16 +40,17 @@ pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
     let current = words.pop().filter(|word| word != "=").unwrap_or_default();
     words.retain(|word| word != "=");
     process.args = words.clone();
+
     if find_command(&words).is_none() {
         // `info` alone is `status`, so resolve synonyms as if the argument were complete.
         words.push("_".to_owned());
         words = synonyms::resolve(&words).unwrap_or(words);
         words.pop();
     }
+
     let mut start = 0;
-    if let Some((flag, _)) = current
-        .split_once('=')
-        .filter(|_| current.starts_with("--"))
+    if current.starts_with("--")
+        && let Some((flag, _)) = current.split_once('=')
     {
         words.push(flag.to_owned());
         start = flag.len() + 1;
@@ -69,8 +70,11 @@ pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
 fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<String> {
     let mut grammar = GRAMMAR.clone();
     grammar.build();
-    let (mut command, mut name) = (&grammar, "");
-    let (mut flag, mut arguments) = (None, 0);
+
+    let mut command = &grammar;
+    let mut name = "";
+    let mut flag = None;
+    let mut arguments = 0;
     for word in words {
         if flag.take().is_some() {
             continue;
@@ -79,15 +83,14 @@ fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<S
             flag = flag_with_value(command, word);
         } else if let Some(next) = command.find_subcommand(slugify(word)) {
             command = next;
-            name = if name.is_empty() {
-                next.get_name()
-            } else {
-                name
-            };
+            if name.is_empty() {
+                name = next.get_name();
+            }
         } else {
             arguments += 1;
         }
     }
+
     if let Some(flag) = flag {
         return values(process, name, flag, typed);
     }
@@ -98,8 +101,11 @@ fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<S
     if command.has_subcommands() {
         return subcommands(command, style::fallback_language(process), typed);
     }
+
     let repeats = |arg: &&Arg| matches!(arg.get_action(), clap::ArgAction::Append);
-    let argument = (command.get_positionals().nth(arguments))
+    let argument = command
+        .get_positionals()
+        .nth(arguments)
         .or_else(|| command.get_positionals().find(repeats));
     argument.map_or_else(Vec::new, |argument| values(process, name, argument, typed))
 }
@@ -119,6 +125,7 @@ fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String
             return aliases;
         }
     }
+
     if command.get_name() == GRAMMAR.get_name() {
         names.extend(command_names().iter().map(|name| translate(language, name)));
     }
@@ -137,10 +144,12 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
         .get_value_names()
         .and_then(<[_]>::first)
         .map_or("", |name| name.as_str());
+
     match (command, arg.get_id().as_str(), placeholder) {
         ("help", "topic", _) => owned([command_names(), help::TOPICS.to_vec()].concat()),
         ("list", "words", _) => {
-            let column = usize::from(style::fallback_language(process) == Language::German);
+            let is_german = style::fallback_language(process) == Language::German;
+            let column = if is_german { 1 } else { 0 };
             let mut found: Vec<&str> = VIEWS.iter().map(|(_, names)| names[column]).collect();
             if typed.is_empty() {
                 return owned(found);
@@ -156,7 +165,9 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
             stored(process, Stored::Members, typed)
         }
         ("edit" | "withdraw" | "recall", _, "SLUG") => stored(process, Stored::Own, typed),
-        _ => (arg.get_possible_values().iter())
+        _ => arg
+            .get_possible_values()
+            .iter()
             .map(|value| value.get_name().to_owned())
             .collect(),
     }
@@ -166,15 +177,16 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
 fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
     let mut flags = vec!["version".to_owned(), format!("--timeout={TIMEOUT}")];
     // The shell does not expand words for completion.
-    flags.extend(style::flag_value("--home", process).map(|home| {
-        match home.strip_prefix("~/").zip(process.env_var("HOME")) {
+    if let Some(home) = style::flag_value("--home", process) {
+        flags.push(match home.strip_prefix("~/").zip(process.env_var("HOME")) {
             Some((rest, user)) => format!("--home={user}/{rest}"),
             None => format!("--home={home}"),
-        }
-    }));
+        });
+    }
     let Ok(global) = parse(&flags).and_then(|matches| Global::from_arg_matches(&matches)) else {
         return Vec::new();
     };
+
     let mut invocation = Invocation {
         process,
         global,
@@ -197,12 +209,15 @@ async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<St
     let suffix = match (what, typed.split_once('/')) {
         (Stored::Own, _) => {
             let own = entries(session, "self").await?.into_iter();
-            return Ok(own.map(|it| it.replace("self/", "")).collect());
+            return Ok(own
+                .map(|reference| reference.replace("self/", ""))
+                .collect());
         }
         (Stored::References, Some((county, _))) => return entries(session, county).await,
         (Stored::References, None) => "/",
         (Stored::Members, _) => "",
     };
+
     let overview = open(session)
         .await?
         .call(&OverviewRequest::default())
@@ -221,6 +236,7 @@ async fn entries(session: &Session<'_>, county: &str) -> Result<Vec<String>, Fai
     let bytes = open(session).await?.call(&request).await?.0;
     let leaves: Vec<Leaf> =
         kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
+
     let is_listed = |leaf: &&Leaf| {
         leaf.entry().is_some()
             && schema::by_name(leaf.kind()).is_none_or(|schema| schema.listing != Listing::Hidden)

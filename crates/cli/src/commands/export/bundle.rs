@@ -31,8 +31,12 @@ pub(super) async fn run(
             .with("path", file.display())
             .hint("yes"));
     }
+
     let export: Export = open(session).await?.export(&request).await?;
-    let (plan, source, as_of) = (export.plan.clone(), export.source, export.as_of);
+    let plan = export.plan.clone();
+    let source = export.source;
+    let as_of = export.as_of;
+
     let counter = Arc::new(AtomicU64::new(0));
     let target = if dry_run {
         None
@@ -40,7 +44,8 @@ pub(super) async fn run(
         Some(session.as_user(&file, || AtomicFile::create(&file, PLAIN_MODE))?)
     };
     let writing = {
-        let (counter, reader) = (Arc::clone(&counter), ChunkReader::new(export.chunks));
+        let counter = Arc::clone(&counter);
+        let reader = ChunkReader::new(export.chunks);
         tokio::task::spawn_blocking(move || {
             bundle_file::receive(reader, target, |catalogs| {
                 counter.store(catalogs, Ordering::Relaxed)
@@ -48,6 +53,7 @@ pub(super) async fn run(
         })
     };
     let writing = async { writing.await.map_err(Failure::internal)? };
+
     let progress = Progress::start(
         "export",
         Unit::Publishers,
@@ -56,6 +62,7 @@ pub(super) async fn run(
     let received = progress
         .track(writing, &counter, None, &mut session.output)
         .await?;
+
     let data = ExportData {
         dry_run,
         file: file.display().to_string(),
@@ -76,8 +83,13 @@ pub(super) async fn run(
 /// Renders the exported bundle's contents and SHA-256.
 pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &Screen) -> String {
     let data = &response.data;
-    let mut msg_args = args!["catalogs" => data.catalogs, "entries" => data.entries, "size" => size(screen.language, data.bytes)];
-    msg_args.set("file", &data.file);
+    let msg_args = args![
+        "catalogs" => data.catalogs,
+        "entries" => data.entries,
+        "size" => size(screen.language, data.bytes),
+        "file" => &data.file,
+    ];
+
     let mut out = if data.dry_run {
         message_line(screen, "export-would", &msg_args)
             + &message_line(screen, "nothing-written", &Args::default())
@@ -88,6 +100,7 @@ pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &S
         screen,
         &[Fact::new(screen, "export-sha256", &data.sha256)],
     ));
+
     if !data.skipped.is_empty() {
         let names: Vec<_> = data
             .skipped
@@ -101,6 +114,7 @@ pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &S
             &args!["names" => names.join(", ")],
         ));
     }
+
     if data.dry_run {
         out
     } else {

@@ -2,7 +2,6 @@
 //! access to the folder.
 
 use std::collections::BTreeSet;
-
 use std::fs::{self, DirBuilder, File, Permissions, TryLockError};
 use std::io::{self, ErrorKind, Read, Write};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
@@ -29,13 +28,16 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     session.global.reject_dry_run("export site")?;
     let home = Home::new(session.home());
     let node = node_or_embedded(session).await?;
-    let (archive, owner) = (node.site().await?, home.clone());
+    let archive = node.site().await?;
+
+    let owner = home.clone();
     let writing = move || owner.as_user(&folder, || write(archive, &folder));
     let (data, record) = tokio::task::spawn_blocking(writing)
         .await
         .map_err(Failure::internal)??;
     replace(&home.site_record(), PLAIN_MODE, &record)?;
     node.stop()?;
+
     let mut response = ApiResponse::new(data, session.output.now, Source::Node);
     let web = &session.config().web;
     if web.legal_notice.is_empty() || web.privacy_statement.is_empty() {
@@ -48,14 +50,16 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
 /// Replaces the earlier export in `folder`, once the new one is complete. Also returns its record.
 fn write(archive: impl Read, folder: &Path) -> Result<(SiteData, Vec<u8>), Failure> {
     let failed = |error: io::Error| match error.kind() {
-        _ if error.get_ref().is_some_and(|it| it.is::<Failure>()) => {
+        _ if error.get_ref().is_some_and(|inner| inner.is::<Failure>()) => {
             into_failure(error, "exporting the site")
         }
         ErrorKind::PermissionDenied => io_failure(folder, &error).hint("site"),
         _ => io_failure(folder, &error),
     };
+
     create_folders(folder).map_err(failed)?;
     let mut list = FileList::lock(folder).map_err(failed)?;
+
     let staging = folder.join(STAGING);
     let written = remove(&staging).and_then(|()| {
         let site = unpack(archive, &staging)?;
@@ -92,13 +96,16 @@ impl FileList {
         let text = io::read_to_string(&self.0)?;
         let is_inside = |path: &PathBuf| {
             path.components()
-                .all(|it| matches!(it, Component::Normal(_)))
+                .all(|component| matches!(component, Component::Normal(_)))
         };
         Ok(text.lines().map(PathBuf::from).filter(is_inside).collect())
     }
 
     fn append(&mut self, paths: &BTreeSet<PathBuf>) -> io::Result<()> {
-        let lines = String::from_iter(paths.iter().map(|path| format!("{}\n", path.display())));
+        let lines: String = paths
+            .iter()
+            .map(|path| format!("{}\n", path.display()))
+            .collect();
         self.0.write_all(lines.as_bytes())?;
         self.0.sync_all()
     }
@@ -145,6 +152,7 @@ fn install(
                 .with("path", foreign.display()),
         ));
     }
+
     // After an interruption, the next export must know both the old and the new files.
     list.append(paths)?;
     for path in paths {
@@ -152,6 +160,7 @@ fn install(
         create_folders(target.parent().unwrap_or(folder))?;
         fs::rename(staging.join(path), target)?;
     }
+
     for gone in earlier.difference(paths) {
         ignore_absent(fs::remove_file(folder.join(gone)))?;
         // The name of an empty folder could still be that of an erased entry.
@@ -161,15 +170,17 @@ fn install(
             }
         }
     }
+
     list.0.set_len(0)?;
     list.append(paths)
 }
 
 fn create_folders(path: &Path) -> io::Result<()> {
-    let missing = path
+    let missing: Vec<_> = path
         .ancestors()
-        .take_while(|it| !it.as_os_str().is_empty() && !it.exists());
-    for folder in Vec::from_iter(missing).into_iter().rev() {
+        .take_while(|folder| !folder.as_os_str().is_empty() && !folder.exists())
+        .collect();
+    for folder in missing.into_iter().rev() {
         fs::create_dir(folder)?;
         fs::set_permissions(folder, Permissions::from_mode(FOLDER_MODE))?;
     }

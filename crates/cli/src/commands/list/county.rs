@@ -66,6 +66,7 @@ pub(crate) async fn print(
         adopted_by: Some(slug.clone()),
         ..by_use
     };
+
     let mut offered = backend.call(&search::request(session, offered)).await?;
     let used = backend.call(&search::request(session, used)).await?.data;
     remember(
@@ -73,6 +74,7 @@ pub(crate) async fn print(
         &format!("show {slug}"),
         offered.data.items.iter().chain(&used.items),
     );
+
     let data = County {
         identity: found,
         offers: Section {
@@ -92,7 +94,9 @@ pub(crate) async fn print(
 
 fn render(data: &County, screen: &Screen) -> String {
     let mut text = publisher::identity(&data.identity, screen);
-    let (publisher, language) = (&data.identity.publisher, screen.language);
+    let publisher = &data.identity.publisher;
+    let language = screen.language;
+
     let mut first_row = 1;
     let mut next = Vec::new();
     for (key, section) in [("list-offers", &data.offers), ("list-uses", &data.uses)] {
@@ -108,7 +112,10 @@ fn render(data: &County, screen: &Screen) -> String {
             text += &message_line(screen, "list-shown-county", &counts);
         }
     }
-    next.extend((publisher.kind != PublisherKind::Partner).then_some("list-next-profile"));
+    if publisher.kind != PublisherKind::Partner {
+        next.push("list-next-profile");
+    }
+
     match screen.layout() {
         Layout::Pipe => text,
         _ => text + "\n" + &next_hints(screen, &next, &args!["name" => &publisher.slug]),

@@ -60,17 +60,20 @@ pub(super) async fn neighbours(
     } else {
         county::find_by_prefix(name).map_err(|error| unknown_county(name, error))?
     };
+
     let mut items = response.data.items;
     for member in &mut items {
         let is_county = member.publisher.kind == PublisherKind::County;
-        let other =
-            county_of(&member.publisher).filter(|other| is_county && other.ags() != centre.ags());
-        member.distance_km = other.and_then(|other| centre.distance_km(other));
+        member.distance_km = match county_of(&member.publisher) {
+            Some(other) if is_county && other.ags() != centre.ags() => centre.distance_km(other),
+            _ => None,
+        };
     }
     items.retain(|member| member.distance_km.is_some());
     items.sort_by_key(|member| member.distance_km);
     query.limit.get_or_insert(NEIGHBOURS);
     response.data.items = select_rows(items, &query);
+
     session.print(&response, |response, screen| {
         let heading = match screen.layout() {
             Layout::Pipe => String::new(),
@@ -95,35 +98,41 @@ async fn members(
     let mut found = count(session, &backend, query, view).await?;
     let counts = found.data.facets.remove("publisher").unwrap_or_default();
     let overview = backend.call(&OverviewRequest::default()).await?.data;
-    let own = (overview.members.iter()).find(|member| member.admission == Admission::Own);
+    let own = overview
+        .members
+        .iter()
+        .find(|member| member.admission == Admission::Own);
     let own = own.and_then(county_of);
+
     let unfiltered = Query {
         limit: query.limit,
         offset: query.offset,
         all: query.all,
         ..Query::default()
     };
-    let items = overview.members.into_iter().map(|publisher| {
+    let is_unfiltered = *query == unfiltered;
+    // A publisher that is missing from a full facet may still have entries.
+    let is_complete = counts.len() < FACET_VALUES_MAX;
+
+    let mut items = Vec::new();
+    for publisher in overview.members {
         let counted = counts
             .iter()
             .find(|count| count.value == publisher.stable_slug());
-        let entries = counted.map(|counted| counted.count);
-        Member {
-            entries: entries.or((counts.len() < FACET_VALUES_MAX).then_some(0)),
-            publisher,
-            distance_km: None,
+        let entries = match counted {
+            Some(counted) => Some(counted.count),
+            None if is_complete => Some(0),
+            None => None,
+        };
+        if is_unfiltered || entries != Some(0) {
+            items.push(Member {
+                publisher,
+                entries,
+                distance_km: None,
+            });
         }
-    });
-    let items = items.filter(|member| *query == unfiltered || member.entries != Some(0));
-    Ok((
-        derived(
-            Members {
-                items: items.collect(),
-            },
-            found,
-        ),
-        own,
-    ))
+    }
+    Ok((derived(Members { items }, found), own))
 }
 
 fn county_of(publisher: &Publisher) -> Option<&'static County> {
@@ -152,31 +161,34 @@ fn render(members: &[Member], screen: &Screen) -> String {
             _ => message_line(screen, "list-no-members", &Args::default()),
         };
     };
+
     let mut columns = vec![
         Column::reference(screen, "column-publisher"),
         Column::number(screen, "column-entries"),
         Column::text(screen, "list-column-name"),
         Column::text(screen, "list-column-land"),
     ];
-    columns.extend((first.distance_km).map(|_| Column::number(screen, "list-column-distance")));
+    if first.distance_km.is_some() {
+        columns.push(Column::number(screen, "list-column-distance"));
+    }
+
     let mut table = Table::new(screen, columns);
     for member in members {
         let publisher = &member.publisher;
         let land = publisher.land.as_deref().unwrap_or_default();
+        let entries = member.entries.map(|count| count.to_string());
         let mut cells = vec![
             Cell::literal(&publisher.slug),
-            Cell::literal(
-                member
-                    .entries
-                    .map(|count| count.to_string())
-                    .unwrap_or_default(),
-            ),
+            Cell::literal(entries.unwrap_or_default()),
             Cell::literal(publisher.name.as_untrusted()),
             Cell::new(labels::land(land), land),
         ];
-        cells.extend((member.distance_km).map(|km| Cell::literal(km.to_string())));
+        if let Some(km) = member.distance_km {
+            cells.push(Cell::literal(km.to_string()));
+        }
         table.row(cells);
     }
+
     let name = args!["name" => &first.publisher.slug];
     table.render() + &next_hints(screen, &["list-next-show"], &name)
 }

@@ -20,14 +20,13 @@ pub(crate) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> 
 }
 
 pub(super) fn identity(data: &PublisherData, screen: &Screen) -> String {
-    let (name, admission) = (
-        labels::publisher(&data.publisher),
-        labels::admission(screen.language, data.publisher.admission),
-    );
+    let name = labels::publisher(&data.publisher);
+    let admission = labels::admission(screen.language, data.publisher.admission);
     let mut out = match screen.layout() {
         Layout::Accessible => format!("{name}\n{admission}\n"),
         Layout::Terminal | Layout::Pipe => format!("{}   {admission}\n", screen.bold(&name)),
     };
+
     out.push_str(&facts(screen, &all_facts(data, screen)));
     if data.publisher.disputed {
         let no_args = Args::default();
@@ -57,31 +56,28 @@ fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
         Fact::new(screen, "publisher-digits", &data.check_digits),
         Fact::new(screen, "publisher-path", membership_reason(data, screen)),
     ];
-    facts.extend(data.silent_since.map(|since| {
-        let day = kreisnetz_api::i18n::utc_day(screen.language, since);
+
+    if let Some(since) = data.silent_since {
+        let day = utc_day(screen.language, since);
         let key = if data.has_left {
             "publisher-left"
         } else {
             "publisher-silent"
         };
-        Fact::new(screen, key, day)
-    }));
-    facts.extend(data.path.lacks.iter().map(|note| {
-        Fact::new(
-            screen,
-            "publisher-missing",
-            pending::describe_requirement(note, screen),
-        )
-    }));
-    facts.extend(
-        (data.path.vouchers.iter())
-            .map(|voucher| Fact::new(screen, "publisher-voucher", labels::publisher(voucher))),
-    );
-    facts.extend(
-        data.rivals
-            .iter()
-            .map(|rival| Fact::new(screen, "publisher-rival", &rival.id)),
-    );
+        facts.push(Fact::new(screen, key, day));
+    }
+
+    for note in &data.path.lacks {
+        let requirement = pending::describe_requirement(note, screen);
+        facts.push(Fact::new(screen, "publisher-missing", requirement));
+    }
+    for voucher in &data.path.vouchers {
+        let name = labels::publisher(voucher);
+        facts.push(Fact::new(screen, "publisher-voucher", name));
+    }
+    for rival in &data.rivals {
+        facts.push(Fact::new(screen, "publisher-rival", &rival.id));
+    }
     facts
 }
 
@@ -92,7 +88,10 @@ fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
         (AdmissionRule::Founding, _) => "publisher-admitted",
         (AdmissionRule::Allowed, _) => "publisher-allowed",
         (AdmissionRule::Vouched, _) => "publisher-vouched",
-        (AdmissionRule::None, Some(standing)) => pending::standing(standing).0,
+        (AdmissionRule::None, Some(standing)) => {
+            let (key, _) = pending::standing(standing);
+            key
+        }
         (AdmissionRule::None, None) => "standing-pending",
     };
     screen.language.say(key)
@@ -106,6 +105,7 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
         Column::number(screen, "column-entries"),
         Column::reference(screen, "column-link"),
     ];
+
     let mut table = Table::new(screen, columns);
     let limit = if screen.layout() == Layout::Pipe {
         usize::MAX
@@ -115,14 +115,14 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     for head in data.heads.iter().take(limit) {
         table.row(head_cells(head, screen));
     }
+
     match data.heads.len().saturating_sub(limit) {
         0 => table.render(),
         count => {
-            table.render()
-                + &screen
-                    .language
-                    .text("publisher-heads-more", &args!["count" => count])
-                + "\n"
+            let more = screen
+                .language
+                .text("publisher-heads-more", &args!["count" => count]);
+            table.render() + &more + "\n"
         }
     }
 }

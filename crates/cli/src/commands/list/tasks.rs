@@ -31,17 +31,23 @@ pub(crate) async fn show(
         lang: session.lang(),
     };
     let response = backend.call(&request).await?;
+
     let data = &response.data;
     let listed = data
         .groups
         .iter()
         .flat_map(|group| &group.items)
         .map(|hit| &hit.entry);
-    let entries = data.used.iter().map(|it| &it.entry).chain(listed);
+    let entries = data
+        .used
+        .iter()
+        .map(|solution| &solution.entry)
+        .chain(listed);
     session.remember_rows(
         &format!("show {}", data.id),
-        entries.map(|it| it.reference.clone()),
+        entries.map(|entry| entry.reference.clone()),
     );
+
     session.print(&response, |response, screen| render(&response.data, screen))?;
     if data.used.is_empty() {
         crate::commands::first_step::note(session).await;
@@ -59,6 +65,7 @@ fn render(data: &TaskData, screen: &Screen) -> String {
     if data.more_used > 0 {
         text += &message_line(screen, "task-more-used", &args!["count" => data.more_used]);
     }
+
     let mut first_row = data.used.len() + 1;
     for group in &data.groups {
         text += &format!(
@@ -66,20 +73,22 @@ fn render(data: &TaskData, screen: &Screen) -> String {
             screen.bold(&task::group_heading(language, group.what))
         );
         text += &render_hits(&group.items, first_row, screen);
-        text += if group.has_more { "…\n" } else { "" };
+        if group.has_more {
+            text += "…\n";
+        }
         first_row += group.items.len();
     }
+
     let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
-    let steps = [
-        ("task-next-paper", !data.used.is_empty()),
-        ("task-next-all", has_more),
-        ("task-next-ask", true),
-    ];
-    let steps = Vec::from_iter(
-        steps
-            .into_iter()
-            .filter_map(|(key, applies)| applies.then_some(key)),
-    );
+    let mut steps = Vec::new();
+    if !data.used.is_empty() {
+        steps.push("task-next-paper");
+    }
+    if has_more {
+        steps.push("task-next-all");
+    }
+    steps.push("task-next-ask");
+
     let next = next_hints(screen, &steps, &args!["id" => &data.id]);
     if next.is_empty() {
         text
@@ -89,8 +98,10 @@ fn render(data: &TaskData, screen: &Screen) -> String {
 }
 
 fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> String {
-    let (language, entry) = (screen.language, &solution.entry);
+    let language = screen.language;
+    let entry = &solution.entry;
     let mut text = format!("\n{number:<3} {}\n", screen.bold(&line(&entry.title)));
+
     let lines = [
         entry.summary.as_ref().map(line).unwrap_or_default(),
         join_nonempty(
@@ -99,26 +110,16 @@ fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> S
         ),
         task::median(language, solution),
     ];
-    text.extend(
-        lines
-            .iter()
-            .filter(|it| !it.is_empty())
-            .map(|it| hanging(screen, "    ", 4, it, None)),
-    );
-    text.extend(
-        solution
-            .users
-            .iter()
-            .map(|user| hanging(screen, "    - ", 6, &task::user(language, user), None)),
-    );
+    for text_line in lines.iter().filter(|text_line| !text_line.is_empty()) {
+        text += &hanging(screen, "    ", 4, text_line, None);
+    }
+
+    for user in &solution.users {
+        text += &hanging(screen, "    - ", 6, &task::user(language, user), None);
+    }
     if solution.more_users > 0 {
-        text += &hanging(
-            screen,
-            "    ",
-            4,
-            &language.text("task-more-users", &args!["count" => solution.more_users]),
-            None,
-        );
+        let more = language.text("task-more-users", &args!["count" => solution.more_users]);
+        text += &hanging(screen, "    ", 4, &more, None);
     }
     text
 }
@@ -127,19 +128,19 @@ fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> S
 pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> {
     reject_filters(&query, "tasks")?;
     let mut response = open(session).await?.call(&TasksRequest::default()).await?;
+
     let items = &mut response.data.items;
     let total = items.len();
-    if !query.all && items.iter().any(|it| it.counties > 0) {
-        items.retain(|it| it.counties > 0);
-        items.sort_by_key(|it| {
-            (
-                by_id(&it.id).is_some_and(|task| task.is_general()),
-                std::cmp::Reverse(it.counties),
-            )
+    if !query.all && items.iter().any(|item| item.counties > 0) {
+        items.retain(|item| item.counties > 0);
+        items.sort_by_key(|item| {
+            let is_general = by_id(&item.id).is_some_and(|task| task.is_general());
+            (is_general, std::cmp::Reverse(item.counties))
         });
     }
     let is_complete = items.len() == total;
     *items = select_rows(std::mem::take(items), &query);
+
     session.print(&response, |response, screen| {
         let more = (!is_complete).then_some("task-next-list");
         table(&response.data.items, false, screen) + &hints(&response.data.items, more, screen)
@@ -155,15 +156,17 @@ pub(super) async fn of_others(
 ) -> Result<u8, Failure> {
     reject_filters(&query, "others")?;
     let request = TasksRequest {
-        like: Some(county.to_owned()).filter(|it| !it.is_empty()),
+        like: (!county.is_empty()).then(|| county.to_owned()),
     };
     let mut response = open(session).await?.call(&request).await?;
     let intro = task::comparison(session.screen.language, &response.data)
         .ok_or_else(|| Failure::new(ErrorCode::MissingInput).detail("like"))?;
+
     response.data.items = select_rows(
         response.data.of_others().into_iter().cloned().collect(),
         &query,
     );
+
     if session.screen.layout() == Layout::Pipe && !session.global.json {
         session.output.note(&intro);
     }
@@ -178,27 +181,21 @@ fn render_others(data: &TasksData, intro: &str, screen: &Screen) -> String {
     if screen.layout() == Layout::Pipe {
         return rows;
     }
-    let key = if data.items.is_empty() {
-        "others-none"
-    } else {
-        "others-lead"
-    };
-    let lead = (!data.peers.is_empty()).then(|| {
-        message_line(
-            screen,
-            key,
-            &args!["county" => data.county.as_ref().map(line).unwrap_or_default()],
-        )
-    });
-    let rows = if data.items.is_empty() {
-        String::new()
-    } else {
-        format!("\n{rows}")
-    };
-    hanging(screen, "", 0, intro, None)
-        + &lead.unwrap_or_default()
-        + &rows
-        + &hints(&data.items, None, screen)
+
+    let mut text = hanging(screen, "", 0, intro, None);
+    if !data.peers.is_empty() {
+        let key = if data.items.is_empty() {
+            "others-none"
+        } else {
+            "others-lead"
+        };
+        let county = data.county.as_ref().map(line).unwrap_or_default();
+        text += &message_line(screen, key, &args!["county" => county]);
+    }
+    if !data.items.is_empty() {
+        text += &format!("\n{rows}");
+    }
+    text + &hints(&data.items, None, screen)
 }
 
 fn reject_filters(query: &Query, view: &str) -> Result<(), Failure> {
@@ -232,14 +229,13 @@ fn table(items: &[TaskCount], names_peers: bool, screen: &Screen) -> String {
             count,
         ],
     );
+
     for item in items {
-        let who = match names_peers {
-            true => Cell::literal(format_list(
-                language,
-                item.peers.iter().map(line),
-                NAMES_MAX,
-            )),
-            false => Cell::new(integer(language, item.counties), item.counties.to_string()),
+        let who = if names_peers {
+            let names = item.peers.iter().map(line);
+            Cell::literal(format_list(language, names, NAMES_MAX))
+        } else {
+            Cell::new(integer(language, item.counties), item.counties.to_string())
         };
         table.row(vec![
             Cell::literal(&item.id),
@@ -251,16 +247,12 @@ fn table(items: &[TaskCount], names_peers: bool, screen: &Screen) -> String {
 }
 
 fn hints(items: &[TaskCount], more: Option<&str>, screen: &Screen) -> String {
-    let keys = Vec::from_iter(
-        items
-            .first()
-            .map(|_| "list-next-show")
-            .into_iter()
-            .chain(more),
-    );
-    next_hints(
-        screen,
-        &keys,
-        &args!["name" => items.first().map_or("", |it| it.id.as_str())],
-    )
+    let mut keys = Vec::new();
+    if !items.is_empty() {
+        keys.push("list-next-show");
+    }
+    keys.extend(more);
+
+    let name = items.first().map_or("", |item| item.id.as_str());
+    next_hints(screen, &keys, &args!["name" => name])
 }

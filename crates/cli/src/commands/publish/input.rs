@@ -43,13 +43,11 @@ impl Drop for Input {
 
 impl Input {
     pub(crate) fn new(session: &Session<'_>) -> Result<Self, Failure> {
-        let (home, staging) = (
-            Home::new(session.home()),
-            format!("{INCOMING_FOLDER}/{}", token()?),
-        );
+        let home = Home::new(session.home());
+        let staging = format!("{INCOMING_FOLDER}/{}", token()?);
         let bases = read_file(&home.file_bases(), BASES_BYTES_MAX)
             .ok()
-            .and_then(|it| serde_json::from_slice(&it).ok());
+            .and_then(|bytes| serde_json::from_slice(&bytes).ok());
         Ok(Self {
             request: PublishRequest::default(),
             problems: Vec::new(),
@@ -116,19 +114,7 @@ impl Input {
             "xlsx" | "xlsm" | "xls" | "ods" | "csv" | "tsv" | "txt"
                 if !name.ends_with(".toml.txt") =>
             {
-                if self.request.table.is_some() {
-                    return Err(Failure::new(ErrorCode::Usage).detail("one_input"));
-                }
-                files::copy(
-                    &session.read(path, table::BYTES_MAX)?[..],
-                    &self.staged(".table"),
-                )?;
-                self.request.table = Some(TableInput {
-                    path: name,
-                    file: format!("{}/.table", self.staging),
-                    choices: BTreeMap::new(),
-                });
-                Ok(())
+                self.add_table(session, path)
             }
             "zip" | "gz" | "tgz" | "tar" => Err(Failure::new(ErrorCode::MissingInput)
                 .detail("mirror_source")
@@ -138,6 +124,21 @@ impl Input {
                 .detail("file_format")
                 .with("file", name)),
         }
+    }
+
+    fn add_table(&mut self, session: &mut Session<'_>, path: &Path) -> Result<(), Failure> {
+        if self.request.table.is_some() {
+            return Err(Failure::new(ErrorCode::Usage).detail("one_input"));
+        }
+
+        let bytes = session.read(path, table::BYTES_MAX)?;
+        files::copy(&bytes[..], &self.staged(".table"))?;
+        self.request.table = Some(TableInput {
+            path: path.display().to_string(),
+            file: format!("{}/.table", self.staging),
+            choices: BTreeMap::new(),
+        });
+        Ok(())
     }
 
     fn add_toml(
@@ -150,30 +151,18 @@ impl Input {
         draft
             .based_on
             .extend(self.bases.get(&absolute(&draft.path)).cloned());
-        self.add_draft(
-            DraftText {
-                skip_withdrawn,
-                ..draft
-            },
-            parent(path),
-        )
+        draft.skip_withdrawn = skip_withdrawn;
+        self.add_draft(draft, parent(path))
     }
 
     /// Adds a draft, with copies of the files that it lists in `folder`.
     pub(crate) fn add_draft(&mut self, mut draft: DraftText, folder: &Path) -> Result<(), Failure> {
+        let slug = draft.slug.as_deref().unwrap_or("new");
         // The node reports the errors.
-        if let Ok(parsed) = Draft::parse_as(
-            draft.slug.as_deref().unwrap_or("new"),
-            &draft.path,
-            &draft.text,
-        ) {
+        if let Ok(parsed) = Draft::parse_as(slug, &draft.path, &draft.text) {
             let name = self.request.drafts.len().to_string();
-            self.problems.extend(files::stage(
-                &self.home,
-                &parsed,
-                folder,
-                &self.staged(&name),
-            )?);
+            let problems = files::stage(&self.home, &parsed, folder, &self.staged(&name))?;
+            self.problems.extend(problems);
             draft.files = Some(format!("{}/{name}", self.staging));
         }
         self.request.drafts.push(draft);
@@ -203,12 +192,8 @@ impl Input {
                 .detail("table_map")
                 .with("value", choice)
         };
-        let (table, (key, value)) = self
-            .request
-            .table
-            .as_mut()
-            .zip(choice.split_once('='))
-            .ok_or_else(invalid)?;
+        let table = self.request.table.as_mut().ok_or_else(invalid)?;
+        let (key, value) = choice.split_once('=').ok_or_else(invalid)?;
         table
             .choices
             .insert(key.trim().to_owned(), value.trim().to_owned());
@@ -241,35 +226,35 @@ impl Input {
             .drafts
             .iter()
             .filter(|draft| !draft.is_generated);
-        let slugs = BTreeMap::from_iter(
-            drafts.filter_map(|it| Some((it.slug.as_deref()?, absolute(&it.path)))),
-        );
+        let slugs: BTreeMap<_, _> = drafts
+            .filter_map(|draft| Some((draft.slug.as_deref()?, absolute(&draft.path))))
+            .collect();
+
         let save = async {
-            let bytes = client
-                .call(&LeavesRequest {
-                    county: "self".to_owned(),
-                })
-                .await?
-                .0;
+            let request = LeavesRequest {
+                county: "self".to_owned(),
+            };
+            let bytes = client.call(&request).await?.0;
             let leaves: Vec<Leaf> =
                 kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
+
             self.bases.retain(|path, _| {
                 self.home.as_user(Path::new(path), || {
                     !matches!(Path::new(path).try_exists(), Ok(false))
                 })
             });
-            self.bases.extend(leaves.iter().filter_map(|leaf| {
-                Some((
-                    slugs.get(leaf.slug().as_str())?.clone(),
-                    leaf.entry()?.0.to_string(),
-                ))
-            }));
-            replace(
-                &self.home.file_bases(),
-                SECRET_MODE,
-                &serde_json::to_vec(&self.bases).map_err(Failure::internal)?,
-            )
+            for leaf in &leaves {
+                if let Some(path) = slugs.get(leaf.slug().as_str())
+                    && let Some((digest, _)) = leaf.entry()
+                {
+                    self.bases.insert(path.clone(), digest.to_string());
+                }
+            }
+
+            let json = serde_json::to_vec(&self.bases).map_err(Failure::internal)?;
+            replace(&self.home.file_bases(), SECRET_MODE, &json)
         };
+
         if !slugs.is_empty()
             && let Err(failure) = save.await
         {
@@ -285,7 +270,7 @@ impl Input {
 }
 
 fn absolute(path: &str) -> String {
-    std::path::absolute(path).map_or(path.to_owned(), |it| it.display().to_string())
+    std::path::absolute(path).map_or(path.to_owned(), |path| path.display().to_string())
 }
 
 pub(crate) fn extension(path: &Path) -> String {
@@ -297,7 +282,7 @@ pub(crate) fn extension(path: &Path) -> String {
 
 pub(crate) fn parent(path: &Path) -> &Path {
     path.parent()
-        .filter(|it| *it != Path::new(""))
+        .filter(|parent| *parent != Path::new(""))
         .unwrap_or(Path::new("."))
 }
 
@@ -318,10 +303,8 @@ pub(crate) fn convert(
     session: &mut Session<'_>,
     path: &Path,
 ) -> Result<(DraftText, Vec<Problem>), Failure> {
-    let (bytes, ags) = (
-        session.read(path, DRAFT_BYTES_MAX as u64)?,
-        session.config().node.county.parse().ok(),
-    );
+    let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
+    let ags = session.config().node.county.parse().ok();
     session.as_user(path, || {
         publiccode::convert(&path.display().to_string(), &bytes, parent(path), ags)
     })
@@ -332,8 +315,9 @@ pub(crate) fn convert(
 fn list_drafts(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     for entry in std::fs::read_dir(folder)? {
-        let (path, name) =
-            entry.map(|it| (it.path(), it.file_name().to_string_lossy().to_lowercase()))?;
+        let entry = entry?;
+        let path = entry.path();
+        let name = entry.file_name().to_string_lossy().to_lowercase();
         if name.trim_end_matches(".txt").ends_with(".toml") && !is_excluded(&name) && !path.is_dir()
         {
             paths.push(path);

@@ -37,6 +37,7 @@ pub(super) fn render(data: &SearchData, screen: &Screen) -> String {
     if data.total < HITS_MIN {
         return String::new();
     }
+
     let splits_hits = |values: &&Vec<FacetValue>| {
         values
             .iter()
@@ -54,6 +55,7 @@ pub(super) fn render(data: &SearchData, screen: &Screen) -> String {
         .take(FACETS_MAX)
         .map(|(name, flag, values)| Fact::with_label(flag, format_counts(name, values, screen)))
         .collect();
+
     if lines.is_empty() {
         String::new()
     } else {
@@ -73,14 +75,15 @@ fn format_counts(name: &str, values: &[FacetValue], screen: &Screen) -> String {
             format!("{word} ({count})")
         }
     };
+
     let listed = values.iter().filter(|facet_value| {
         name != MIN_ADOPTERS || ADOPTER_THRESHOLDS.contains(&facet_value.value.as_str())
     });
     let shown: Vec<String> = listed.clone().take(VALUES_MAX).map(with_count).collect();
-    shown.join(", ")
-        + if listed.count() > VALUES_MAX {
-            " …"
-        } else {
-            ""
-        }
+    let text = shown.join(", ");
+    if listed.count() > VALUES_MAX {
+        text + " …"
+    } else {
+        text
+    }
 }

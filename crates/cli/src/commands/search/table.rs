@@ -34,7 +34,9 @@ pub(crate) async fn run(
         })
         .await?
         .data;
-    let (mut hits, mut solutions) = (Vec::new(), BTreeSet::new());
+
+    let mut hits = Vec::new();
+    let mut solutions = BTreeSet::new();
     for mut part in split_by_publisher(&request, &results, limit) {
         loop {
             let page_size = limit.map_or(PAGE_SIZE, |limit| {
@@ -56,6 +58,7 @@ pub(crate) async fn run(
             }));
         }
     }
+
     let table = sheet::hits::sheet(&hits, session.output.language);
     output_file::write_table(session, file, source, &table)
 }
@@ -75,6 +78,7 @@ fn split_by_publisher(
     let counted: u64 = publishers.iter().map(|publisher| publisher.count).sum();
     let covers_all_hits = counted == results.total
         || (counted > results.total && publishers.len() < FACET_VALUES_MAX);
+
     if request.offset > 0 || limit.unwrap_or(results.total) <= OFFSET_MAX as u64 || !covers_all_hits
     {
         return vec![request.clone()];

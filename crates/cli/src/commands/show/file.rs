@@ -41,11 +41,13 @@ pub(super) async fn run(
             .with("path", target.display())
             .hint("yes"));
     }
+
     let reference = session.reference(&args.reference)?;
     // Normalise the path, so that macOS-style file names also match.
     let path = SafePath::parse_lenient(path)
         .map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
     let path = path.as_str();
+
     let client = connect_synced(session).await?;
     let request = FetchRequest {
         reference,
@@ -61,6 +63,7 @@ pub(super) async fn run(
         .first()
         .map(|file| file.sha256.clone())
         .ok_or_else(missing)?;
+
     let recall = recall_warnings(session, &client, &fetched.reference).await;
     if !dry_run {
         let reader = client
@@ -79,11 +82,13 @@ pub(super) async fn run(
                 .print_warnings(Source::Node, session.output.now, &recall);
             return session.output.bytes(spooled).map(|()| 0);
         }
-        let (to, home) = (target.to_owned(), kreisnetz_home::Home::new(session.home()));
+        let to = target.to_owned();
+        let home = kreisnetz_home::Home::new(session.home());
         tokio::task::spawn_blocking(move || home.as_user(&to, || write(reader, &sha256, &to)))
             .await
             .map_err(Failure::internal)??;
     }
+
     fetched.to = Some(target.display().to_string());
     let mut response: ApiResponse<FetchData> =
         ApiResponse::new(fetched, session.output.now, Source::Node);
@@ -131,6 +136,7 @@ fn copy_verified(
         file.write_all(&buffer[..length])
             .map_err(|error| io_failure(display_path, &error))?;
     }
+
     if hex::encode(hasher.finalize()) == sha256 {
         Ok(())
     } else {
@@ -147,6 +153,7 @@ fn render(response: &ApiResponse<FetchData>, screen: &Screen) -> String {
         .map(|file| file.path.as_untrusted().to_owned())
         .unwrap_or_default();
     let mut msg_args = args!["path" => path, "size" => size(screen.language, data.total_bytes)];
+
     if data.dry_run {
         let holders: Vec<&str> = data
             .holders
@@ -163,6 +170,7 @@ fn render(response: &ApiResponse<FetchData>, screen: &Screen) -> String {
         return message_line(screen, key, &msg_args)
             + &message_line(screen, "nothing-written", &Args::default());
     }
+
     msg_args.set("to", data.to.as_deref().unwrap_or_default());
     marked_line(screen, Mark::Success, "file-written", &msg_args)
         + &next_hint(screen, "file-next", &args!["ref" => &data.reference])

@@ -41,8 +41,11 @@ pub(super) async fn print_withdrawn(
         _ => return Err(withdrawn),
     };
     session.print(&response, |response, screen| {
-        let users = response.data.items.iter().map(|it| section(screen, it));
-        paragraphs(screen, &withdrawn.message(screen.language)) + &String::from_iter(users)
+        let mut text = paragraphs(screen, &withdrawn.message(screen.language));
+        for adopter in &response.data.items {
+            text += &section(screen, adopter);
+        }
+        text
     })?;
     Ok(0)
 }
@@ -84,23 +87,21 @@ pub(super) fn cost_table(data: &ShowData, screen: &Screen, max: usize) -> String
     if figures.rows.is_empty() {
         return String::new();
     }
-    let mut table = Table::new(
-        screen,
-        figures
-            .headings
-            .iter()
-            .map(|it| Column::named(it))
-            .collect(),
-    );
+
+    let columns = figures
+        .headings
+        .iter()
+        .map(|heading| Column::named(heading));
+    let mut table = Table::new(screen, columns.collect());
     for row in figures.rows.iter().take(max) {
         table.row(row.iter().map(Cell::literal).collect());
     }
-    let more = figures.rows.len().checked_sub(max).filter(|more| *more > 0);
-    let more = more.map(|count| {
-        screen
-            .language
-            .text("sourcing-more", &args!["count" => count])
-            + "\n"
-    });
-    format!("\n{}{}", table.render(), more.unwrap_or_default())
+
+    let mut text = format!("\n{}", table.render());
+    if figures.rows.len() > max {
+        let more = args!["count" => figures.rows.len() - max];
+        text += &screen.language.text("sourcing-more", &more);
+        text.push('\n');
+    }
+    text
 }

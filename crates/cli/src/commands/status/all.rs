@@ -84,7 +84,8 @@ impl Report {
     }
 
     fn json(&self) -> Value {
-        let (name, exit) = (self.name(), self.exit_code());
+        let name = self.name();
+        let exit = self.exit_code();
         match &self.result {
             Ok(response) => json!({"name": name, "exit": exit, "status": response.data}),
             Err(failure) => json!({"name": name, "exit": exit, "error": json!(failure)["error"]}),
@@ -101,7 +102,8 @@ pub(super) fn run(
     crate::args::reject(global.home.is_some(), "--home", "--all")?;
     let default = if wait { DEFAULT_WAIT } else { DEFAULT_TIMEOUT };
     let timeout = global.timeout.map_or(default, |span| span.duration());
-    let (quiet, grammar) = (global.quiet, invocation.grammar);
+    let quiet = global.quiet;
+    let grammar = invocation.grammar;
     let instances = Instance::list(&invocation.process.system_dir)?;
     let mut output = invocation.output();
     let language = output.language;
@@ -118,16 +120,22 @@ pub(super) fn run(
             let items: Vec<Value> = reports.iter().map(Report::json).collect();
             output.json(&json!({"schema": "kreisnetz.status-all/1", "data": {"items": items}}))?;
         } else {
-            let shown = reports.iter().filter(|it| !quiet || it.exit_code() != 0);
+            let shown = reports
+                .iter()
+                .filter(|report| !quiet || report.exit_code() != 0);
             output.text(&table(shown, language, grammar))?;
         }
         return Ok(exit);
     };
+
     let mut lines: Vec<String> = Vec::new();
     let mut exit = 0;
     if monitor == Monitor::Nagios {
         let state = worst.map_or(State::Ok, Report::state);
-        let nodes: Vec<_> = reports.iter().map(|it| (it.name(), it.status())).collect();
+        let nodes: Vec<_> = reports
+            .iter()
+            .map(|report| (report.name(), report.status()))
+            .collect();
         lines.push(monitoring::nagios_summary(state, &nodes, language));
         exit = state as u8;
     }
@@ -151,9 +159,10 @@ fn table<'a>(
     let rows: Vec<[String; 3]> = reports
         .map(|report| {
             let (state, detail) = report.summary(language);
-            [report.name(), state, report.adapt(detail, grammar)].map(|it| terminal::line(&it))
+            [report.name(), state, report.adapt(detail, grammar)].map(|cell| terminal::line(&cell))
         })
         .collect();
+
     let [names, states] = [0, 1].map(|column| {
         let widths = rows.iter().map(|row| row[column].chars().count());
         widths.max().unwrap_or_default()
@@ -178,8 +187,11 @@ fn query(
             .iter()
             .map(|node| Query::start(node.as_ref(), language, timeout, wait))
             .collect();
-        let deadline = Instant::now().checked_add(timeout.saturating_add(GRACE));
-        let deadline = deadline.filter(|_| !timeout.is_zero());
+        let deadline = if timeout.is_zero() {
+            None
+        } else {
+            Instant::now().checked_add(timeout.saturating_add(GRACE))
+        };
         let results = queries.into_iter().map(|query| match query {
             Ok(query) => query.finish(deadline, timeout),
             Err(error) => Err(Failure::internal(format!("starting status: {error}"))),
@@ -189,15 +201,18 @@ fn query(
             .map(|(instance, result)| Report { instance, result })
             .collect()
     };
+
     let mut reports = start(nodes.collect(), false);
     // A machine with instances need not use `kreisnetz.service`.
     reports.retain(|report| {
         let is_unused =
-            matches!(report.status(), Err(it) if it.code() == ErrorCode::NotInitialised);
+            matches!(report.status(), Err(failure) if failure.code() == ErrorCode::NotInitialised);
         !(has_instances && report.instance.is_none() && is_unused)
     });
+
     if wait && reports.iter().any(|report| report.state() != State::Ok) {
-        return start(reports.into_iter().map(|it| it.instance).collect(), true);
+        let nodes = reports.into_iter().map(|report| report.instance).collect();
+        return start(nodes, true);
     }
     reports
 }
@@ -221,11 +236,16 @@ impl Query {
             "--timeout={}s",
             timeout.as_millis().div_ceil(1_000)
         ));
-        command.args(instance.map(|instance| format!("--home={instance}")));
-        command.args(wait.then_some("--wait"));
+        if let Some(instance) = instance {
+            command.arg(format!("--home={instance}"));
+        }
+        if wait {
+            command.arg("--wait");
+        }
         for name in ["KREISNETZ_HOME", "STATE_DIRECTORY", "RUNTIME_DIRECTORY"] {
             command.env_remove(name);
         }
+
         let (mut reader, writer) = io::pipe()?;
         let (sender, output) = mpsc::channel();
         thread::Builder::new().spawn(move || {
@@ -234,6 +254,7 @@ impl Query {
             // The receiver is gone after a timeout.
             let _ = sender.send(read.map(|_| bytes));
         })?;
+
         command.stdin(Stdio::null()).stderr(Stdio::null());
         let child = command.stdout(writer).spawn()?;
         Ok(Self { child, output })
@@ -247,6 +268,7 @@ impl Query {
             }
             None => self.output.recv().ok(),
         };
+
         // The child is not awaited, because one that is stuck on a disk does not exit.
         let _ = self.child.kill();
         let bytes = output

@@ -11,7 +11,10 @@ use kreisnetz_present::wording::heads;
 
 /// Returns the service name to report to the monitoring system.
 pub(super) fn service_name(instance: Option<&Instance>) -> String {
-    instance.map_or_else(|| "kreisnetz".to_owned(), |it| format!("kreisnetz{it}"))
+    match instance {
+        Some(instance) => format!("kreisnetz{instance}"),
+        None => "kreisnetz".to_owned(),
+    }
 }
 
 /// The supported monitoring systems.
@@ -59,15 +62,19 @@ pub(super) fn nagios_summary(
     nodes: &[(String, Result<&StatusData, &Failure>)],
     language: Language,
 ) -> String {
-    let failing = nodes.iter().filter(|node| State::of(node.1) != State::Ok);
+    let failing = nodes
+        .iter()
+        .filter(|(_, status)| State::of(*status) != State::Ok);
     let failing: Vec<&str> = failing.map(|(name, _)| name.as_str()).collect();
     let counts = args!["ready" => nodes.len() - failing.len(), "count" => nodes.len()];
     let ready = language.text("status-all-ready", &counts);
+
     let mut line = format!("KREISNETZ {}: ", state.label());
     if !failing.is_empty() {
         line += &(failing.join(", ") + "; ");
     }
     line += &ready;
+
     let mut separator = " | ";
     for (node, status) in nodes {
         for (name, value, unit) in status.map(collect_metrics).unwrap_or_default() {
@@ -93,6 +100,7 @@ pub(crate) fn line(
     };
     let samples = status.map(collect_metrics).unwrap_or_default();
     let code = state as u8;
+
     match monitor {
         // Always exit with 0, because the Checkmk agent discards the output of a cached check that
         // fails. The state is reported in the output line instead.

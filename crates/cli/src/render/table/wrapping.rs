@@ -46,6 +46,7 @@ impl Table<'_> {
             .zip(&full)
             .map(|(word, full)| word.max(READABLE_WIDTH_MIN.min(*full)))
             .collect();
+
         let gaps = GAP * widths.len().saturating_sub(1);
         let spare = self
             .screen
@@ -92,14 +93,16 @@ impl Table<'_> {
             .iter()
             .map(|line| self.screen.bold(line) + "\n")
             .collect();
+
         for row in &self.rows {
             let cells = row
                 .iter()
                 .zip(widths)
                 .map(|(cell, width)| limit_lines(wrapped(&cell.text, *width)));
-            lines(&cells.collect::<Vec<_>>(), widths)
-                .iter()
-                .for_each(|line| text.extend([line, "\n"]));
+            for line in lines(&cells.collect::<Vec<_>>(), widths) {
+                text.push_str(&line);
+                text.push('\n');
+            }
         }
         text
     }
