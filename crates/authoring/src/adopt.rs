@@ -15,8 +15,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
-use kreisnetz_replica::derived::update::readable_entry;
-use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject};
+use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject, successor_chain};
 
 use crate::desk::Values;
 use crate::plan::{Plan, VersionInUse};
@@ -261,6 +260,8 @@ pub(crate) fn plan(
             warnings.push(Warning::new("recalled", Some(name.clone())));
         }
 
+        warnings.extend(left_behind(&planner.view, before.as_ref(), &target.about));
+
         // What the adoption states needs no record.
         planner.set.version = (!target.is_public || !target.is_exact).then(|| VersionInUse {
             adoption: slug.clone(),
@@ -279,6 +280,31 @@ pub(crate) fn plan(
         entry,
     };
     Ok((planner.finish()?, planned))
+}
+
+/// Returns the warnings for an adoption that moves to the successor `about`. The county may still
+/// run the old entry, but no longer hears of it.
+fn left_behind(view: &View, before: Option<&Entry>, about: &EntryRef) -> Vec<Warning> {
+    let derived = &view.derived;
+    let Some(old) = before.and_then(|before| Some(derived.resolve(before.adoption()?.about()?)))
+    else {
+        return Vec::new();
+    };
+    let (publisher, slug) = &old;
+    let Some(known) = derived.publisher(publisher) else {
+        return Vec::new();
+    };
+    if old == derived.resolve(about) {
+        return Vec::new();
+    }
+
+    let name = format!("{}/{slug}", known.slug());
+    let mut warnings = vec![Warning::new("adoption_moved", Some(name.clone()))];
+    let mut recalls = derived.recalls_of(&old, &view.membership);
+    if recalls.any(|recall| !recall.is_cleared) {
+        warnings.push(Warning::new("recalled", Some(name)));
+    }
+    warnings
 }
 
 /// Finds the product or the entry that `request` is about.
@@ -360,13 +386,8 @@ fn adoption_of_predecessor(
         if adoption.is_product() || adoption.stage == Stage::Ended || has_other_stage {
             continue;
         }
-        let Some(known) = derived.publisher(&subject.0) else {
-            continue;
-        };
-
-        let adopted = readable_entry(known, subject, &planner.sources.store_view.reader)?;
-        let named = adopted.and_then(|(_, entry)| entry.asset()?.successor());
-        if named.is_some_and(|named| derived.resolve(&named) == *successor) {
+        let reader = &planner.sources.store_view.reader;
+        if successor_chain(derived, reader, subject)?.contains(successor) {
             return planner.sources.published(&adoption.slug);
         }
     }
@@ -545,10 +566,12 @@ fn select_version(
     let subject = (publisher, reference.slug().clone());
     let kept = if uses_current { None } else { existing };
     let (about, version) = match kept {
-        // The adoption follows a handover. The county still runs the version that it had.
-        Some((about, version)) if view.derived.resolve(&about) != subject => {
-            (current, offered.and(version))
-        }
+        // The adoption follows a handover. Unless the successor has the version that the county
+        // runs, the version is unknown, so that every recall applies.
+        Some((about, version)) if view.derived.resolve(&about) != subject => (
+            current,
+            version.filter(|version| Some(version.as_str()) == offered),
+        ),
         // If a successor county's entry has the same version and files, the adoption moves to it
         // automatically.
         Some((about, version)) if about.publisher() != publisher => {

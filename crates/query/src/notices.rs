@@ -17,7 +17,9 @@ use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::system::clock::{day_of, midnight, moment_of};
-use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher, Subject, in_use};
+use kreisnetz_replica::derived::{
+    Adoption, AdoptionClass, KnownPublisher, Subject, in_use, successor_chain,
+};
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;
@@ -65,16 +67,10 @@ impl QueryView {
 
         // With a successor, it no longer matters whether the old entry is supported.
         let losses = self.support_losses(&live, changed);
-        if let Some(target) = self.successor(&live)?
+        if let Some(target) = self.successor(subject)?
             && let Some(successor) = self.known_solutions([&target].into_iter(), lang)?.pop()
         {
-            let is_followed = target.0 == self.membership.own
-                || in_use(&self.derived, self.membership.own, &target).is_some();
-            let next = if is_followed {
-                format!("kreisnetz adopt {name} --stage ended")
-            } else {
-                format!("kreisnetz adopt {}", successor.reference)
-            };
+            let next = self.follow_command(adoption, &name, &target);
             let item = notice(
                 InboxKind::HandedOver,
                 changed,
@@ -111,16 +107,34 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the entry that `found` names as its successor, if that is on offer.
-    fn successor(&self, found: &ResolvedEntry<'_>) -> Result<Option<Subject>, Failure> {
-        let Some(reference) = found.entry.asset().and_then(|asset| asset.successor()) else {
-            return Ok(None);
-        };
-        let subject = self.derived.resolve(&reference);
-        let is_offered = self
-            .valid_entry(&subject)?
-            .is_some_and(|successor| !self.is_recalled(&successor));
-        Ok((is_offered && subject != found.subject()).then_some(subject))
+    /// Returns the latest successor of `subject` that is on offer.
+    fn successor(&self, subject: &Subject) -> Result<Option<Subject>, Failure> {
+        let chain = successor_chain(&self.derived, &self.reader, subject)?;
+        for successor in chain.into_iter().rev() {
+            let found = self.valid_entry(&successor)?;
+            if found.is_some_and(|found| !self.is_recalled(&found)) {
+                return Ok(Some(successor));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns the next command by which `adoption`, of the entry `name`, follows a handover.
+    fn follow_command(&self, adoption: &Adoption, name: &str, successor: &Subject) -> String {
+        let own = self.membership.own;
+        let end = format!("kreisnetz adopt {name} --stage ended");
+        let adopt = format!(
+            "kreisnetz adopt {}",
+            self.qualified_name(&successor.0, &successor.1)
+        );
+        match in_use(&self.derived, own, successor) {
+            None if successor.0 == own => end,
+            None => adopt,
+            Some(other) if other.stage < adoption.stage => {
+                format!("{adopt} --stage {}", adoption.stage)
+            }
+            Some(_) => end,
+        }
     }
 
     /// Returns a notice if the publisher has recently ended a long silence during our adoption.

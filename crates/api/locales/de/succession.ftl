@@ -13,7 +13,7 @@ notice-maintenance_ending = Die Wartung von { $entry } endet am { $day }.
 notice-publisher_silent = { $name }, der Herausgeber von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
 notice-publisher_returned = { $name }, der Herausgeber von { $entry }, ist wieder im Netz aktiv. Davor stammte die letzte hier bekannte Veröffentlichung vom { $day }. Bitte fragen Sie dort nach, ob neue Fassungen echt sind, bevor Sie sie einsetzen.
 notice-handed_over = { $name } hat für { $entry } einen Nachfolger benannt: { $successor }.
-notice-with-command = { $text } So stellen Sie um: { $command }
+inbox-follow = Umstellen: { $command }
 notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-new_identity = { $name } veröffentlicht { $entry } jetzt unter einer neuen Identität. Unsere Nachnutzung zählt jetzt dort.
 other-users = Weitere Nachnutzer: { $mailboxes }
@@ -44,6 +44,7 @@ web-news-label-revised = Überarbeitet
 web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
 
 warning-discontinued = Der Herausgeber hat { $where } eingestellt
+warning-adoption_moved = Die Nachnutzung geht von { $where } auf den Nachfolger über. Rückrufe des bisherigen Eintrags erreichen Sie danach nicht mehr
 warning-succeeded = Rechtsnachfolger des Kreises, der diesen Eintrag veröffentlicht hat: { $where }
 warning-continued = Dieser Eintrag führt { $where } fort. Den alten Eintrag sehen Sie, wenn Sie @VERSION an dessen Namen anhängen
 

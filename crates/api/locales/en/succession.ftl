@@ -13,7 +13,7 @@ notice-maintenance_ending = The maintenance of { $entry } ends on { $day }.
 notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
 notice-publisher_returned = { $name }, the publisher of { $entry }, has signed again. Before that, its last signature known here was from { $day }. Ask there whether new versions are genuine before you use them.
 notice-handed_over = { $name } has handed { $entry } over to a successor: { $successor }.
-notice-with-command = { $text } To follow: { $command }
+inbox-follow = To follow: { $command }
 notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
 notice-new_identity = { $name } now publishes { $entry } under a new identity. Our adoption now counts there.
 other-users = Other users: { $mailboxes }
@@ -44,6 +44,7 @@ web-news-label-revised = Revised
 web-news-text-revised = { $name } has changed an entry that we adopted. Its version number is the same.
 
 warning-discontinued = its publisher has discontinued { $where }
+warning-adoption_moved = the adoption moves from { $where } to its successor. After that, recalls of the old entry no longer reach you
 warning-succeeded = the county that published this entry is succeeded by: { $where }
 warning-continued = this entry continues { $where }; add @VERSION to that name to see the old entry
 

@@ -1,7 +1,7 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args, utc_day};
+use kreisnetz_api::i18n::{Args, Language, args, utc_day};
 use kreisnetz_api::{
     ApiResponse, InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
     terminal,
@@ -102,37 +102,43 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
 
 /// Renders the messages that are too long for the table.
 pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
-    let texts = items.iter().filter_map(|item| match item.what {
-        InboxKind::ConfirmDue => Some(
-            screen
-                .language
-                .text("inbox-confirm-how", &args!["ref" => &item.reference]),
-        ),
-        InboxKind::VouchRequest => Some(screen.language.text(
-            "inbox-vouch-request",
-            &args![
+    let language = screen.language;
+    let marked = |text: &str| hanging(screen, &screen.mark(Mark::Warning), 2, text, None);
+
+    let mut out = String::new();
+    for item in items {
+        if let Some(text) = notice_text(item, language) {
+            out += &marked(&text);
+        }
+        if item.what == InboxKind::HandedOver {
+            let next = args!["command" => translate(language, &item.next)];
+            out += &format!("  {}", command(screen, "inbox-follow", &next));
+        }
+    }
+    for text in items
+        .iter()
+        .filter_map(|item| notices::held_back(language, item))
+    {
+        out += &marked(&text);
+    }
+    out
+}
+
+fn notice_text(item: &InboxItem, language: Language) -> Option<String> {
+    match item.what {
+        InboxKind::ConfirmDue => {
+            Some(language.text("inbox-confirm-how", &args!["ref" => &item.reference]))
+        }
+        InboxKind::VouchRequest => {
+            let applicant = args![
                 "name" => item.publisher.as_ref().map(labels::publisher).unwrap_or_default(),
                 "digits" => item.reason.as_deref().unwrap_or_default(),
-            ],
-        )),
-        InboxKind::NewVersion => recalls::release_notes(screen.language, item),
-        InboxKind::HandedOver => {
-            let values = args![
-                "text" => notices::text(screen.language, item)?,
-                "command" => translate(screen.language, &item.next),
             ];
-            Some(screen.language.text("notice-with-command", &values))
+            Some(language.text("inbox-vouch-request", &applicant))
         }
-        _ => notices::text(screen.language, item),
-    });
-
-    let held_back = items
-        .iter()
-        .filter_map(|item| notices::held_back(screen.language, item));
-    texts
-        .chain(held_back)
-        .map(|text| hanging(screen, &screen.mark(Mark::Warning), 2, &text, None))
-        .collect()
+        InboxKind::NewVersion => recalls::release_notes(language, item),
+        _ => notices::text(language, item),
+    }
 }
 
 fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {

@@ -124,6 +124,12 @@ fn trying_the_successor_keeps_the_running_adoption() {
     user.run(&["adopt", NEW, "--stage", "interest", "--yes"])
         .ok();
     assert!(adoptions(user).contains(&(OLD.to_owned(), "operation".to_owned())));
+
+    // Following must not end the old adoption before the new one has its stage.
+    follow(user, &handover_message(user));
+    follow(user, &handover_message(user));
+    assert!(adoptions(user).contains(&(NEW.to_owned(), "operation".to_owned())));
+    assert!(adoptions(user).contains(&(OLD.to_owned(), "ended".to_owned())));
 }
 
 #[test]
@@ -139,4 +145,48 @@ fn publish_from_advises_a_successor_entry() {
         "{refused:?}"
     );
     assert!(!refused.stderr.contains("successors"), "{refused:?}");
+}
+
+#[test]
+fn other_version_of_the_successor_makes_every_recall_apply() {
+    let town = handed_over("");
+    let [_, successor, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let renumbered = ASSET
+        .replace("2.1.0", "0.5.0")
+        .replace("Heidehelfer", "Wendhelfer");
+    successor.write_draft("heidehelfer", &renumbered);
+    successor.publish();
+    user.wait_title(NEW, "Wendhelfer");
+    handover_message(user);
+
+    let moved = user.run(&["adopt", NEW, "--yes"]).ok();
+    assert!(moved.stderr.contains("no longer reach you"), "{moved:?}");
+
+    let recall = [
+        "recall",
+        "heidehelfer",
+        "--versions",
+        "0.4.0",
+        "--reason",
+        "Lücke",
+        "--yes",
+    ];
+    successor.run(&recall).ok();
+    wait_for("the recall", || {
+        messages(user).iter().any(|item| item["what"] == "recall")
+    });
+}
+
+#[test]
+fn successors_that_name_each_other_move_nobody() {
+    let town = handed_over("");
+    let [_, successor, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    handover_message(user);
+    successor.write_draft("heidehelfer", &format!("{ASSET}successor = \"{OLD}\"\n"));
+    successor.publish();
+    wait_for("the message to go", || messages(user).is_empty());
 }
