@@ -397,7 +397,7 @@ fn next_steps(plan: &Plan, home: &Home, publisher: &PublisherId) -> Vec<String> 
         &["kreisnetz charter take FILE", start]
     } else if plan.charter.trustee(publisher).is_some() {
         &[
-            "kreisnetz publish software.xlsx --starter",
+            "kreisnetz publish konzept.pdf --starter",
             start,
             "kreisnetz web --edit",
         ]

@@ -12,7 +12,6 @@ use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{Draft, is_excluded};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_home::{Home, io_failure};
 use toml::{Table, Value, toml};
@@ -70,6 +69,9 @@ impl Document {
                 .with("file", &label)
         };
 
+        if path.is_symlink() {
+            return Err(invalid("document_link"));
+        }
         let absolute = path
             .canonicalize()
             .map_err(|error| io_failure(path, &error))?;
@@ -148,7 +150,11 @@ impl Document {
             .iter()
             .any(|file| text(file, "path").as_deref() == Some(&self.name));
         if !is_listed {
-            files.retain(|file| text(file, "role").as_deref() != Some(ROLE));
+            // Of several main files, nothing tells which one is outdated.
+            let is_main = |file: &Value| text(file, "role").as_deref() == Some(ROLE);
+            if files.iter().filter(|file| is_main(file)).count() == 1 {
+                files.retain(|file| !is_main(file));
+            }
             files.insert(0, self.listing().into());
         }
         fields.insert("files".into(), files.into());
@@ -190,7 +196,7 @@ fn is_document(root: &Path, path: &str) -> bool {
         .ok()
         .and_then(|file| FileFormat::from_reader(file).ok());
     let is_spreadsheet = format.is_some_and(|format| format.kind() == FormatKind::Spreadsheet);
-    has_extension(Path::new(path)) && !is_spreadsheet
+    has_extension(Path::new(path)) && !is_spreadsheet && format != Some(FileFormat::Empty)
 }
 
 fn take_list(fields: &mut Table, key: &str) -> Vec<Value> {
@@ -205,7 +211,7 @@ pub(crate) fn find(sources: &PlanSources, name: &str) -> Result<Option<Entry>, F
     let has_name = |entry: &Entry| {
         let title = entry.title().and_then(|title| title.best("de"));
         let mut files = entry.files();
-        title.is_some_and(|(_, title)| slugify(title) == slugify(name))
+        title.is_some_and(|(_, title)| title.to_lowercase() == name.trim().to_lowercase())
             || files.any(|file| file.role() == Some(ROLE) && file.path() == Some(name))
     };
 

@@ -315,6 +315,8 @@ impl<'a> Planner<'a> {
             for problem in &mut checked.problems {
                 problem.line = None;
                 problem.column = None;
+                // A problem with a file names that file.
+                problem.key.take_if(|key| key.starts_with("files["));
             }
         }
         let problems = self.accept(checked);

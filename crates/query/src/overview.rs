@@ -23,15 +23,23 @@ impl QueryView {
         self.membership.charter.terms().name == TESTNET_NAME
     }
 
+    /// Counts the stored entries of a kind of which each publisher has at most one.
+    fn count_singletons(&self, kind: Kind) -> Result<u64, Failure> {
+        let slug = kind.name().parse().map_err(Failure::internal)?;
+        let mut count = 0;
+        for id in self.derived.publishers.keys() {
+            let leaf = self.reader.leaf(id, &slug).map_err(read_failure)?;
+            if leaf.is_some_and(|leaf| leaf.entry().is_some()) {
+                count += 1;
+            }
+        }
+        Ok(count)
+    }
+
     /// Counts the stored entries, excluding `node` and `vouch` entries.
     pub fn listed_entries(&self) -> Result<u64, Failure> {
-        let node = Kind::Node.name().parse().map_err(Failure::internal)?;
-        let mut hidden = 0;
+        let mut hidden = self.count_singletons(Kind::Node)?;
         for id in self.derived.publishers.keys() {
-            let leaf = self.reader.leaf(id, &node).map_err(read_failure)?;
-            if leaf.is_some_and(|leaf| leaf.entry().is_some()) {
-                hidden += 1;
-            }
             hidden += self.derived.vouches.by_author(id).count() as u64;
         }
         let stored = self.reader.entry_count().map_err(read_failure)?;
@@ -98,6 +106,9 @@ impl Query for OverviewRequest {
         });
 
         let entries = view.listed_entries()?;
+        let needs_first_entry = own.is_some()
+            && entries <= catalogs
+            && entries <= view.count_singletons(Kind::County)?;
         Ok(view.respond(OverviewData {
             own: own.map(|own| view.membership.publisher(own)),
             members,
@@ -107,7 +118,7 @@ impl Query for OverviewRequest {
             entries,
             compared_at: compared_at.map(moment_of),
             news,
-            needs_first_entry: own.is_some() && entries <= catalogs,
+            needs_first_entry,
             is_testnet: view.is_testnet(),
         }))
     }

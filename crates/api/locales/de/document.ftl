@@ -1,6 +1,6 @@
 ## Ein Dokument teilen
 
-document-new = Vier Fragen zu { $name }. Die Eingabetaste übernimmt jeweils den Vorschlag.
+document-new = Vier Fragen zu { $name }. Die Eingabetaste übernimmt jeweils den Vorschlag. Soll die Datei eine frühere Fassung ersetzen, geben Sie deren Titel an.
 document-again = Eine Datei dieses Namens ist bereits veröffentlicht. Unter demselben Titel ersetzt { $name } sie; mit einem anderen Titel entsteht ein weiterer Eintrag.
 document-title = Titel [{ $default }]:
 document-type = Um welche Art von Unterlage handelt es sich?
@@ -15,7 +15,7 @@ hint-usage-licence = nennen Sie eine SPDX-Kennung wie CC-BY-4.0 oder DL-DE-BY-2.
 hint-missing_input-licence = eine Lizenz wird nie ungefragt erteilt; ergänzen Sie etwa --licence CC-BY-4.0 oder --licence keine
 error-usage-document_flags = --title, --type, --task und --licence gelten nur für Dokumente, --title nur für ein einzelnes
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
-error-import_invalid-not_documents = Weder Textdokument noch Präsentation: { $names }. Es wurde nichts veröffentlicht
+error-import_invalid-not_documents = Leer, oder weder Textdokument noch Präsentation: { $names }. Es wurde nichts veröffentlicht
 hint-import_invalid-not_documents =
     Tabellen werden auf diesem Weg nie als Datei veröffentlicht; nehmen Sie diese Dateien heraus
     einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
@@ -25,3 +25,7 @@ error-import_invalid-file_format = Dateien dieser Art lassen sich nicht unmittel
 hint-import_invalid-file_format =
     möglich sind Dokumente (.pdf, .docx, .odt, .md, .pptx, .odp), Softwarelisten (.xlsx, .ods, .csv), .toml und publiccode.yml
     einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
+error-import_invalid-document_link = { $file } ist eine Verknüpfung
+hint-import_invalid-document_link = geben Sie die Datei selbst an
+error-usage-document_software = Ein Dokument ist keine Software
+hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösung

@@ -16,7 +16,7 @@ help-top =
     Mitmachen
       einrichten              mit Ihrem Kreis beitreten
       nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
-      veröffentlichen DATEI   Ihre Softwareliste veröffentlichen
+      veröffentlichen DATEI   ein Dokument oder Ihre Softwareliste teilen
       neu ART                 einen eigenen Eintrag schreiben
 
     Optionen und Beispiele: kreisnetz hilfe BEFEHL

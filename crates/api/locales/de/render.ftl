@@ -283,7 +283,7 @@ head-linked = lückenlos
 head-gap = Lücke
 head-oldest = ältester hier
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
-adoptions-next-none = Weiter: kreisnetz veröffentlichen software.xlsx · kreisnetz suche WORT
+adoptions-next-none = Weiter: kreisnetz suche WORT · kreisnetz veröffentlichen software.xlsx
 adoptions-count =
     { $count ->
         [one] 1 Nachnutzung

@@ -16,7 +16,7 @@ help-top =
     Take part
       init                 join with your county
       adopt REF            declare that your county uses an entry
-      publish FILE         publish your software list
+      publish FILE         share a document, or your software list
       new KIND             write an entry of your own
 
     Flags and examples: kreisnetz help COMMAND

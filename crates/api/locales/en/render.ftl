@@ -293,7 +293,7 @@ head-linked = linked
 head-gap = gap
 head-oldest = oldest held
 adoptions-none = This county has adopted nothing yet.
-adoptions-next-none = Next: kreisnetz publish software.xlsx · kreisnetz search WORD
+adoptions-next-none = Next: kreisnetz search WORD · kreisnetz publish software.xlsx
 adoptions-count =
     { $count ->
         [one] 1 adoption

@@ -140,8 +140,9 @@ fn values(change: &Change, shown: &[&str], screen: &Screen) -> String {
         .iter()
         .filter(|field| !shown.contains(&field.field.as_str()));
     let lines = fields.filter_map(|field| {
-        match difference::labelled(&change.kind, field, screen.language)? {
-            (label, [None, Some(value)]) => Some(format!("{label}: {value}")),
+        match difference::labelled(&change.kind, field, screen.language) {
+            Some((label, [None, Some(value)])) => Some(format!("{label}: {value}")),
+            None if field.before.is_none() => None,
             _ => difference::change_text(&change.kind, field, screen.language),
         }
     });

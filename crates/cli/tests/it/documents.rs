@@ -94,6 +94,7 @@ fn second_version_replaces_the_first_and_keeps_the_answers() {
     let path = write(&town, "neu/konzept.md", "Zweite Fassung");
     let asked = node.converse(&["publish", &path], ACCEPT).ok().stderr;
     assert!(asked.contains("already shared"), "{asked}");
+    assert!(asked.contains("files have changed"), "{asked}");
     let reference = "uelzen/rufbus-im-kreis";
     assert_eq!(content(node, reference, "konzept.md"), "Zweite Fassung");
     assert_eq!(show(node, reference)["licence"], "CC0-1.0");
@@ -117,6 +118,26 @@ fn another_title_makes_another_entry() {
 
     assert_eq!(content(node, "uelzen/konzept", "konzept.md"), "Rufbus");
     assert_eq!(content(node, "uelzen/pflege", "konzept.md"), "Pflege");
+}
+
+#[test]
+fn titles_with_one_slug_are_two_entries() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "leitfaden.md", "Text");
+    for title in ["C++ Leitfaden", "C# Leitfaden"] {
+        node.run(&[
+            "publish",
+            &path,
+            "--title",
+            title,
+            "--licence",
+            "none",
+            "--yes",
+        ])
+        .ok();
+    }
+    assert_eq!(own_assets(node), 2);
 }
 
 #[test]

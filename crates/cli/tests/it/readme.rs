@@ -152,10 +152,19 @@ impl Stage {
         }
 
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        let output = node.converse(&words, ACCEPT).ok();
+        let input = if words[0] == "publish" {
+            ACCEPT
+        } else {
+            "yes\n"
+        };
+        let output = node.converse(&words, input).ok();
         if let Some(expected) = &sample.output {
             let folder = format!("{}/", self.town.folder().display());
-            assert_matches(command, expected, &output.stdout.replace(&folder, ""));
+            assert_matches(
+                command,
+                expected,
+                &output.stdout.replace(&folder, "").replace('\u{a0}', " "),
+            );
         }
     }
 

@@ -83,7 +83,7 @@ pub(super) async fn describe(
     let published = fields(earlier.as_ref());
 
     let asset_type = match &answers.asset_type {
-        Some(name) => choice::term("--type", name, &ASSET_TYPE)?.to_owned(),
+        Some(name) => parse_type(name)?.to_owned(),
         None => ask_type(session, &title, text(&published, "type"))?,
     };
     let task = match &answers.task {
@@ -115,16 +115,21 @@ async fn ask_title(
 ) -> Result<String, Failure> {
     let earlier = find_shared(client, document.name()).await?;
     let published = fields(earlier.as_ref());
-    let (intro, default) = match text(&published, "title") {
-        Some(title) => ("document-again", title.to_owned()),
-        None => ("document-new", document.suggested_title()),
+    let name = args!["name" => terminal::line(document.name())];
+    let default = match text(&published, "title") {
+        Some(title) => {
+            session.explain("document-again", &name);
+            title.to_owned()
+        }
+        None => document.suggested_title(),
     };
     if !session.is_interactive() {
         return Ok(default);
     }
 
-    let name = terminal::line(document.name());
-    session.explain(intro, &args!["name" => name]);
+    if earlier.is_none() {
+        session.explain("document-new", &name);
+    }
     let question = args!["default" => terminal::line(&default)];
     let answer = session.prompt_with("document-title", &question)?;
     Ok(if answer.is_empty() { default } else { answer })
@@ -150,9 +155,16 @@ fn ask_type(
         .chain(offered)
         .map(|asset_type| Choice::new(asset_type.value(), asset_type.label(language)));
     session.choose("document-type", choices.collect(), |name| {
-        let value = choice::term("--type", name, &ASSET_TYPE)?;
-        Ok(vec![Choice::new(value, name)])
+        Ok(vec![Choice::new(parse_type(name)?, name)])
     })
+}
+
+fn parse_type(name: &str) -> Result<&'static str, Failure> {
+    let value = choice::term("--type", name, &ASSET_TYPE)?;
+    if value == AssetType::Software.value() {
+        return Err(Failure::new(ErrorCode::Usage).detail("document_software"));
+    }
+    Ok(value)
 }
 
 fn ask_task(
@@ -168,9 +180,7 @@ fn ask_task(
     choices.push(choice(OTHER_TASK));
 
     session.choose("document-task", choices, |words| {
-        if let Some(task) = task::by_label(words) {
-            return Ok(vec![choice(task.id())]);
-        }
+        // Even a single match is shown in a list, so that the user sees what was understood.
         let mut choices: Vec<Choice> = tasks_for(words)
             .iter()
             .map(|task| choice(task.id()))
@@ -197,7 +207,8 @@ fn tasks_for(text: &str) -> Vec<&'static Task> {
         words.iter().any(|word| name.starts_with(word))
     };
 
-    let mut tasks: Vec<_> = suggest_task(text).into_iter().collect();
+    let best = task::by_label(text).or_else(|| suggest_task(text));
+    let mut tasks: Vec<_> = best.into_iter().collect();
     for task in task::all() {
         let mut names = task.words().chain(task.term.words());
         if !tasks.contains(&task) && names.any(starts_with_a_word) {
