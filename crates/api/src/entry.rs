@@ -250,6 +250,8 @@ pub struct Mirror {
     pub repository: Option<UntrustedText>,
     /// Day on which the entry was last checked against the public directory.
     pub as_of: Option<Day>,
+    /// Day on which the software was last worked on, according to the directory.
+    pub last_activity: Option<Day>,
     /// Whether the public directory no longer lists the software. Delisted entries do not appear in
     /// search results.
     pub delisted: bool,

@@ -5,10 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::civil::Date;
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use serde::Deserialize;
@@ -113,7 +112,8 @@ impl Solution {
         let mut sources = vec![self.source.as_str()];
         sources.extend(reported.first().map(|row| row.source.as_str()));
         sources.dedup();
-        let mirror = mirror(&sources.join(", "), SOLUTIONS_AS_OF, &self.maker, users);
+        let mut mirror = mirror(&sources.join(", "), SOLUTIONS_AS_OF, &self.maker, users);
+        insert_known(&mut mirror, "last_activity", &self.last_activity);
 
         let tasks: Vec<&str> = items(&self.tasks).collect();
         // A summary rarely has the word that staff type for its task, such as "Rufbus".
@@ -134,12 +134,11 @@ impl Solution {
         insert_known(&mut fields, "licence", &self.licence);
         insert_known(&mut fields, "repository", &self.repository);
 
-        let mut description = Table::new();
-        for language in [Language::German, Language::English] {
-            insert_known(&mut description, language.tag(), &self.background(language));
-        }
-        if !description.is_empty() {
-            fields.insert("description".into(), description.into());
+        if !self.programme.is_empty() {
+            let programme = args!["programme" => self.programme.as_str()];
+            let german = Language::German.text("starter-programme", &programme);
+            let english = Language::English.text("starter-programme", &programme);
+            fields.extend(toml! { description = { de = german, en = english } });
         }
 
         let mut links = Vec::new();
@@ -153,20 +152,6 @@ impl Solution {
             fields.insert("links".into(), links.into());
         }
         fields
-    }
-
-    /// Says which programme the solution comes from, and when it was last worked on.
-    fn background(&self, language: Language) -> String {
-        let mut sentences = Vec::new();
-        if !self.programme.is_empty() {
-            let args = args!["programme" => self.programme.as_str()];
-            sentences.push(language.text("starter-programme", &args));
-        }
-        if let Ok(date) = self.last_activity.parse::<Date>() {
-            let args = args!["day" => day(language, date.into())];
-            sentences.push(language.text("starter-last-activity", &args));
-        }
-        sentences.join(" ")
     }
 }
 

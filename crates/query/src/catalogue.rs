@@ -173,10 +173,8 @@ impl QueryView {
             if let Some(found) = self.exportable_entry(known, leaf.slug())?
                 && is_funded_by(&found.entry, programme)
                 && !self.derived.is_continued(&found.subject())
-                && !found
-                    .entry
-                    .mirror()
-                    .is_some_and(|mirror| mirror.is_delisted())
+                // A data portal would list a mirror as this publisher's work.
+                && found.entry.mirror().is_none()
             {
                 selected.entries.push(self.exported_entry(found));
             }

@@ -13,6 +13,7 @@ pub(super) fn mirror(entry: &Entry) -> Option<Mirror> {
             .and_then(|asset| asset.repository())
             .map(Into::into),
         as_of: mirror.as_of().map(Day::from),
+        last_activity: mirror.last_activity().map(Day::from),
         delisted: mirror.is_delisted(),
         used_by: mirror.used_by().into_iter().map(Into::into).collect(),
     })

@@ -24,6 +24,7 @@ heading-funded = Ergebnisse
 heading-purpose = Zweck
 heading-address = Webseite
 heading-directory = Verzeichnis
+heading-last-activity = Letzte Änderung
 heading-quoted-users = Nutzer laut Quelle
 heading-task = Aufgabe
 heading-task-solutions = Dafür gibt es

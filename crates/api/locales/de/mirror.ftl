@@ -55,11 +55,11 @@ solution-product = Produkt
 badge-unfinished = noch nicht fertig
 solution-vendor = Hersteller: { $vendor }
 solution-mirror = { $source }, übernommen von { $name }
+solution-last-activity = zuletzt geändert am { $day }
 solution-licence = Lizenz { $licence }
 solution-quoted-users = dort als Nutzer genannt: { $names }
 solution-used-by = genutzt von { $names }
 starter-programme = Entstanden im Rahmen von „{ $programme }“.
-starter-last-activity = Letzte bekannte Änderung am Quelltext: { $day }.
 compare-vendor = Hersteller
 compare-address = Adresse
 

@@ -222,9 +222,9 @@ web-county-ratio = im Vergleich zu uns { $value }
 web-county-adopted = { $value ->
         [one] Lösung
        *[other] Lösungen
-    } anderer Herausgeber nachgenutzt
+    } genutzt oder vorgemerkt
 web-county-offers = Einträge aus { $value }
-web-county-uses = Nachnutzungen in { $value }
+web-county-uses = Was { $value } nutzt oder erwägt
 web-county-key = Amtlicher Schlüssel
 web-county-vouchers = mit Bürgschaft von { $value }
 web-county-similar = Ähnliche Kreise

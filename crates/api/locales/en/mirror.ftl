@@ -55,11 +55,11 @@ solution-product = product
 badge-unfinished = unfinished
 solution-vendor = Vendor: { $vendor }
 solution-mirror = { $source }, copied by { $name }
+solution-last-activity = last changed on { $day }
 solution-licence = licence { $licence }
 solution-quoted-users = which names as users: { $names }
 solution-used-by = used by { $names }
 starter-programme = Developed as part of "{ $programme }".
-starter-last-activity = Last known change to the source code: { $day }.
 compare-vendor = Vendor
 compare-address = Address
 

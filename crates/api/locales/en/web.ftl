@@ -226,9 +226,9 @@ web-county-ratio = compared with us, { $value }
 web-county-adopted = { $value ->
         [one] solution
        *[other] solutions
-    } adopted from elsewhere
+    } used or considered
 web-county-offers = What { $value } offers
-web-county-uses = What { $value } has adopted
+web-county-uses = What { $value } uses or considers
 web-county-key = Official key
 web-county-vouchers = vouched for by { $value }
 web-county-similar = Similar counties

@@ -118,15 +118,11 @@ fn mirror_is_marked_and_keeps_its_users() {
     assert_eq!(shown["data"]["mirror"]["source"], "openCode");
     assert_eq!(shown["data"]["contact"], Value::Null);
     for (command, mark) in [
-        (&["show", MIRROR][..], "maker did not sign"),
+        (&["show", MIRROR][..], "unverified. Source: openCode"),
         (&["paper", MIRROR], "mirrored from a public directory"),
         (&["search", "Rufbus"], "mirrored"),
         (&["search", "Rufbus", "--json"], "openCode"),
         (&["compare", MIRROR, "uelzen/kitaplatz"], "openCode"),
-        (
-            &["export", "dcat", "--publisher", "uelzen"],
-            "Mirrored from openCode",
-        ),
         (
             &["export", "publiccode", MIRROR],
             "code.example/heide/Rufbus",
@@ -139,9 +135,14 @@ fn mirror_is_marked_and_keeps_its_users() {
         );
     }
 
+    let exported = reader
+        .run(&["export", "dcat", "--publisher", "uelzen"])
+        .ok();
+    assert!(!exported.stdout.contains("Rufbus"), "{exported:?}");
+
     let accessible = reader.run_with(&["search", "Rufbus"], &[("ACCESSIBLE", "1")]);
     assert!(
-        accessible.stdout.contains("mirrored from openCode"),
+        accessible.stdout.contains("copied from openCode"),
         "{accessible:?}"
     );
 

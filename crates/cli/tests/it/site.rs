@@ -83,7 +83,7 @@ fn lone_county_gets_a_register_starter_content_and_a_site() {
         .ok()
         .json();
     assert_eq!(again["data"]["changes"], serde_json::json!([]));
-    let awido = node.run(&["show", "awido"]).ok().stdout;
+    let awido = node.run(&["show", "awido", "--all"]).ok().stdout;
     assert!(
         awido.contains("Landkreis Gifhorn") && awido.contains("mampfes"),
         "{awido}"

@@ -171,6 +171,14 @@ fn county_can_adopt_from_its_own_starter_content() {
         .ok()
         .json();
     assert_eq!(adoption["data"]["tasks"][0], "dorf-app");
+
+    // Interest alone leaves the solution as its source describes it.
+    let found = hits(node, &["DorfFunk"]);
+    assert_eq!(found[0]["mirror"]["last_activity"], "2025-03-31");
+    assert_eq!(found[0]["adopters"]["on_the_way"], 1);
+
+    node.run(&["adopt", "nutzung-dorffunk", "--stage", "operation", "--yes"])
+        .ok();
     let shown = node.run(&["show", "dorffunk"]).ok().stdout;
     assert!(
         shown.contains("Apache-2.0") && shown.contains("openCode"),

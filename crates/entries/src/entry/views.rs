@@ -66,6 +66,8 @@ impl<'a> MirrorView<'a> {
         source: text;
         /// Returns the date on which the entry was last compared with the public directory.
         as_of: date;
+        /// Returns the day on which the software was last worked on, according to the source.
+        last_activity: date;
         vendor: text;
         /// Returns the users that the source names. They count nowhere.
         used_by: texts;

@@ -32,6 +32,12 @@ pub(super) const FIELD: Field = Field::optional(
             "dort nicht mehr geführt",
             "no longer listed at the source",
         ),
+        Field::optional(
+            "last_activity",
+            Shape::PastDate,
+            "letzte bekannte Änderung",
+            "last known change",
+        ),
         Field::optional("vendor", Shape::Line { max: 100 }, "Hersteller", "vendor"),
         Field::optional(
             "used_by",

@@ -439,6 +439,15 @@ fn open_point(language: Language, point: OpenPoint) -> String {
 
 fn source(language: Language, solution: &ShowData) -> String {
     let entry = &solution.entry;
+    if entry.mirror.is_some() {
+        let parts = [
+            line(&entry.title),
+            labels::mirror(language, entry),
+            labels::updated(language, entry.updated.day()),
+        ];
+        return parts.join(", ");
+    }
+
     let version = entry
         .version
         .as_ref()

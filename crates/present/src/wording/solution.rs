@@ -2,7 +2,7 @@
 
 use super::text::{format_list, join_nonempty, line};
 use super::{Fact, labels};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Entry, KnownSolution, ShowData, Statement, UntrustedText};
 use kreisnetz_entries::vocabulary::STATE;
 
@@ -75,6 +75,18 @@ pub fn statements(language: Language, data: &ShowData, max: usize) -> Vec<Fact> 
     let urls = attributed(language, "heading-address", urls);
     facts.extend(urls.into_iter().take(max));
 
+    if let Some(date) = entry
+        .mirror
+        .as_ref()
+        .and_then(|mirror| mirror.last_activity)
+    {
+        facts.push(Fact::new(
+            language,
+            "heading-last-activity",
+            day(language, date),
+        ));
+    }
+
     let names_max = max.saturating_mul(NAMES_MAX);
     if let Some(mirror) = &entry.mirror
         && !mirror.used_by.is_empty()
@@ -95,8 +107,12 @@ fn directory(language: Language, statement: &Statement, names_max: usize) -> Opt
     let mirror = statement.mirror.as_ref()?;
     let origin = args!["source" => &mirror.source, "name" => &statement.name];
     let mut parts = vec![language.text("solution-mirror", &origin)];
-    if let Some(day) = mirror.as_of {
-        parts.push(labels::updated(language, day));
+    if let Some(date) = mirror.as_of {
+        parts.push(labels::updated(language, date));
+    }
+    if let Some(date) = mirror.last_activity {
+        let date = args!["day" => day(language, date)];
+        parts.push(language.text("solution-last-activity", &date));
     }
     if let Some(state) = statement.state {
         parts.push(labels::inline(&STATE, language, state.value()));

@@ -36,6 +36,8 @@ struct Mention {
     spelling: u64,
     /// Whether the adoption has ended, or the mirror's source no longer lists it.
     is_over: bool,
+    /// Whether the adoption states mere interest.
+    is_interest: bool,
     /// For a mirror, its [`Entry::mirrored_content`]. Most mentions are adoptions, hence the box.
     mirrored: Option<Box<Digest>>,
     tasks: [Option<&'static Task>; TASKS_MAX],
@@ -63,6 +65,9 @@ impl Products {
                     .adoption()
                     .is_some_and(|it| it.stage() == Stage::Ended)
                     || entry.mirror().is_some_and(|it| it.is_delisted()),
+                is_interest: entry
+                    .adoption()
+                    .is_some_and(|adoption| adoption.stage() == Stage::Interest),
                 mirrored: entry.mirrored_content().map(Box::new),
                 tasks: std::array::from_fn(|_| tasks.next()),
             })
@@ -118,16 +123,17 @@ impl Products {
         entries.unwrap_or(std::slice::from_ref(subject))
     }
 
-    /// Whether `subject` is a mirror, and all entries of its product say the same. Any one of them
-    /// can then stand for the others.
+    /// Whether `subject` is a mirror, all mirrors of its product say the same, and no county has got
+    /// beyond interest in it. Any one of the mirrors can then stand for the product.
     pub fn has_only_copies(&self, subject: &Subject) -> bool {
-        let content = |entry| self.by_entry.get(entry)?.mirrored.as_deref();
-        let own = content(subject);
-        own.is_some()
-            && self
-                .entries(subject)
-                .iter()
-                .all(|other| content(other) == own)
+        let own = self.by_entry.get(subject);
+        let Some(content) = own.and_then(|mention| mention.mirrored.as_ref()) else {
+            return false;
+        };
+        let entries = self.entries(subject).iter();
+        entries
+            .filter_map(|entry| self.by_entry.get(entry))
+            .all(|other| other.is_interest || other.mirrored.as_ref() == Some(content))
     }
 
     /// Returns the first of [`Self::entries`].
@@ -155,9 +161,19 @@ impl Products {
             for (_, it, voice) in &*group {
                 votes.entry(it.spelling).or_default().insert(*voice);
             }
+            // A mirror says more about a product than somebody's interest in it.
+            let has_mirror = group
+                .iter()
+                .any(|(_, mention, _)| mention.mirrored.is_some());
             group.sort_by_key(|(_, mention, _)| {
+                let yields = mention.is_interest && has_mirror;
                 let votes = votes[&mention.spelling].len();
-                (mention.is_over, Reverse(votes), mention.mirrored.is_some())
+                (
+                    mention.is_over,
+                    yields,
+                    Reverse(votes),
+                    mention.mirrored.is_some(),
+                )
             });
             let subjects = group.iter().map(|(subject, ..)| subject.clone());
             entries.push((Arc::clone(&group[0].1.key), subjects.collect()));
