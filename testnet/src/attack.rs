@@ -246,6 +246,7 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
         }
         return Ok(());
     }
+
     let name = arguments.name.as_deref().unwrap_or_default();
     let selected: Vec<&Attack> = ATTACKS
         .iter()
@@ -254,6 +255,7 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
     if selected.is_empty() {
         return Err(Failure::UnknownAttack(name.to_owned()));
     }
+
     let stage = Stage::new(terminal, arguments.seconds)?;
     let mut failed = Vec::new();
     for attack in selected {
@@ -261,10 +263,12 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
             Tone::Strong,
             &format!("{}: {}", attack.name, attack.description),
         ));
+
         let mut figures = (attack.run)(&stage)?;
         if arguments.untimed {
             figures = figures.into_iter().map(Measurement::untimed).collect();
         }
+
         for figure in &figures {
             let (tone, mark) = if figure.passes() {
                 (Tone::Good, "✓")
@@ -277,6 +281,7 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
             failed.push(attack.name);
         }
     }
+
     if failed.is_empty() {
         Ok(())
     } else {

@@ -106,12 +106,14 @@ fn build(terminal: Terminal) -> Result<PathBuf, BuildError> {
         .current_dir(workspace_root())
         .stdin(Stdio::null())
         .stdout(Stdio::piped());
+
     let mut child = cargo.spawn().map_err(BuildError::Cargo)?;
     let binary = child
         .stdout
         .take()
         .and_then(|stdout| track_progress(stdout, terminal));
     let status = child.wait().map_err(BuildError::Cargo)?;
+
     if interrupt::is_pending() {
         return Err(BuildError::Interrupted);
     }
@@ -128,6 +130,7 @@ fn track_progress(stdout: ChildStdout, terminal: Terminal) -> Option<PathBuf> {
     // Count the build units on another thread, so that a build with nothing to do does not wait for
     // the count.
     thread::spawn(move || sender.send(count_units()));
+
     let mut progress = Progress::start(terminal, terminal.text("Building", "Übersetzen"), 0);
     let mut binary = None;
     for line in BufReader::new(stdout).lines().map_while(Result::ok) {
@@ -168,6 +171,7 @@ fn count_units() -> Option<u64> {
         .current_dir(workspace_root());
     let metadata: Value =
         serde_json::from_slice(&cargo.stderr(Stdio::null()).output().ok()?.stdout).ok()?;
+
     let packages: BTreeMap<&str, &Value> = metadata["packages"]
         .as_array()?
         .iter()
@@ -179,11 +183,10 @@ fn count_units() -> Option<u64> {
         .filter_map(|id| packages.get(id))
         .map(|package| {
             let targets = package["targets"].as_array().map_or(&[][..], Vec::as_slice);
-            1 + u64::from(
-                targets
-                    .iter()
-                    .any(|target| target["kind"][0] == "custom-build"),
-            )
+            let has_build_script = targets
+                .iter()
+                .any(|target| target["kind"][0] == "custom-build");
+            if has_build_script { 2 } else { 1 }
         });
     Some(units.sum::<u64>() + 1)
 }
@@ -197,7 +200,9 @@ fn dependency_closure(resolve: &Value) -> Option<BTreeSet<&str>> {
         .filter_map(|node| Some((node["id"].as_str()?, node)))
         .collect();
     let root = nodes.keys().copied().find(|id| is_root(id))?;
-    let (mut seen, mut pending) = (BTreeSet::from([root]), vec![root]);
+
+    let mut seen = BTreeSet::from([root]);
+    let mut pending = vec![root];
     while let Some(id) = pending.pop() {
         for dependency in nodes.get(id)?["deps"].as_array()? {
             let uses = dependency["dep_kinds"].as_array()?;

@@ -22,14 +22,16 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
 ///
 /// Fails if any step fails, after tearing the network down.
 pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
-    let (nodes, seed) = (usize::from(up.nodes), up.seed);
+    let nodes = usize::from(up.nodes);
+    let seed = up.seed;
     let counties = counties::first(nodes);
     let (mut network, elapsed) = up::start(terminal, Folder::locate(), &counties, seed)?;
+
     let started = Instant::now();
     let result = network.publish_content().and_then(|()| {
         let millis = |time: Duration| u64::try_from(time.as_millis()).ok();
-        (network.testnet.up_ms, network.testnet.converged_ms) =
-            (millis(elapsed), millis(started.elapsed()));
+        network.testnet.up_ms = millis(elapsed);
+        network.testnet.converged_ms = millis(started.elapsed());
         network.folder.save(&network.testnet)?;
         let elapsed = elapsed.as_secs_f64();
         terminal.line(&format!(
@@ -42,6 +44,7 @@ pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
         network.down()?;
         return Err(failure);
     }
+
     let node = &network.testnet.nodes[0].slug;
     terminal.stderr_line(&format!(
         "Try: cargo testnet exec {node} -- search ehrenamt      End: cargo testnet down"
@@ -72,6 +75,7 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
     if !process.signal(signal)? {
         return Err(not_running());
     }
+
     let exited =
         matches!(signal, Signal::KILL | Signal::TERM | Signal::INT) && process.wait(EXIT_TIMEOUT);
     let outcome = if exited { "ended" } else { "signalled" };
@@ -126,10 +130,12 @@ pub(crate) fn add(terminal: Terminal, county: &str) -> Result<(), Failure> {
     let mut network = Network::load()?;
     let index = join::add(&mut network, county)?;
     let newcomer = &network.testnet.nodes[index];
-    let (slug, page) = (&newcomer.slug, newcomer.page().unwrap_or_default());
+    let slug = &newcomer.slug;
+    let page = newcomer.page().unwrap_or_default();
     terminal.line(&format!(
         "{slug} has run `connect`, `init` and `publish`. Its page: {page}"
     ));
+
     terminal.line("The others see its catalog once three counties from two Länder vouch for it:");
     let vouchers = join::vouchers(&network, newcomer);
     for voucher in &vouchers {

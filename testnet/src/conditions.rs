@@ -20,6 +20,7 @@ pub(crate) fn variables(testnet: &Testnet, member: &Member) -> Vec<(&'static str
     if testnet.days_ahead > 0 {
         variables.push(("KREISNETZ_TEST_NOW", format!("+{}d", testnet.days_ahead)));
     }
+
     let is_reader = member.publisher.is_empty();
     if member.cut_off {
         let own = toml_array(&[address_at(CUT_OFF_IP, member.port)]);
@@ -37,7 +38,9 @@ pub(crate) fn variables(testnet: &Testnet, member: &Member) -> Vec<(&'static str
 }
 
 fn bootstrap(testnet: &Testnet, member: &Member) -> String {
-    let peers = (testnet.nodes.iter())
+    let peers = testnet
+        .nodes
+        .iter()
         .filter(|peer| peer.cut_off && peer.slug != member.slug)
         .take(BOOTSTRAP_PEERS);
     let addresses = peers.map(|peer| {

@@ -39,7 +39,9 @@ pub(crate) fn first(count: usize) -> Vec<County> {
 /// Finds a county by slug, AGS or unambiguous name.
 pub(crate) fn find(name: &str) -> Option<County> {
     let slug = slugify(name);
-    (official().into_iter()).find(|county| county.ags == name || county.slug == slug)
+    official()
+        .into_iter()
+        .find(|county| county.ags == name || county.slug == slug)
 }
 
 /// Returns all counties, ordered by AGS.
@@ -49,6 +51,7 @@ pub(crate) fn official() -> Vec<County> {
     for row in &rows {
         *name_counts.entry(slugify(&row.name)).or_default() += 1;
     }
+
     rows.into_iter()
         .map(|row| {
             let base = slugify(&row.name);

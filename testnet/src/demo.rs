@@ -40,8 +40,9 @@ const OPENING: [&str; 2] = [
 /// Fails if a step fails, after saving the logs.
 pub(crate) fn run(terminal: Terminal, options: &cli::Demo) -> Result<(), Failure> {
     terminal.line(terminal.text(OPENING[0], OPENING[1]));
-    let founders = Vec::from_iter(counties::find(AUTHOR));
+    let founders: Vec<_> = counties::find(AUTHOR).into_iter().collect();
     let (network, _) = up::start(terminal, Folder::locate(), &founders, SEED)?;
+
     let mut story = Story::new(terminal, network);
     let result = tell(&mut story, options);
     if result.is_err() {
@@ -69,10 +70,12 @@ fn tell(story: &mut Story, options: &cli::Demo) -> Result<(), Failure> {
     if !options.exit {
         story.terminal.line(&ending);
     }
-    match story_rows + step::rows(&ending) {
-        ..=ROWS_MAX => Ok(()),
-        rows => Err(Failure::StepsFailed(format!(
+
+    let rows = story_rows + step::rows(&ending);
+    if rows > ROWS_MAX {
+        return Err(Failure::StepsFailed(format!(
             "keeping the demo within {ROWS_MAX} lines (it has {rows})"
-        ))),
+        )));
     }
+    Ok(())
 }

@@ -93,18 +93,20 @@ impl Arguments {
 
 impl Obstacles {
     fn title(self) -> String {
-        let given = [
-            (self.proxy_password, ", the proxy asks for a password"),
-            (self.cut_answers, ", responses to the proxy are cut off"),
-            (self.restart_proxy, ", the proxy is restarted"),
-            (
-                self.web_firewall,
-                ", a web application firewall in front of the open node",
-            ),
-        ];
-        let given = given.into_iter().filter(|(enabled, _)| *enabled);
-        let labels: String = given.map(|(_, labels)| labels).collect();
-        format!("Seven counties behind their firewalls{labels}")
+        let mut title = "Seven counties behind their firewalls".to_owned();
+        if self.proxy_password {
+            title.push_str(", the proxy asks for a password");
+        }
+        if self.cut_answers {
+            title.push_str(", responses to the proxy are cut off");
+        }
+        if self.restart_proxy {
+            title.push_str(", the proxy is restarted");
+        }
+        if self.web_firewall {
+            title.push_str(", a web application firewall in front of the open node");
+        }
+        title
     }
 }
 
@@ -117,6 +119,7 @@ impl Obstacles {
 pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failure> {
     let scenarios = arguments.scenarios();
     programs::check_prerequisites(scenarios.iter().any(|obstacles| obstacles.web_firewall))?;
+
     let mut failed = Vec::new();
     for obstacles in scenarios {
         terminal.line(&terminal.paint(Tone::Strong, &obstacles.title()));
@@ -125,12 +128,14 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
         if arguments.stay {
             wait_for_interrupt(terminal, &scenario, result.as_ref().err());
         }
+
         let result = result?;
         if result.is_empty() {
             scenario.finish();
         }
         failed.extend(result);
     }
+
     if failed.is_empty() {
         Ok(())
     } else {
@@ -156,6 +161,7 @@ fn measure(
             failed.push(measurement.label().to_owned());
         }
     };
+
     let counts = scenario.network.publish(&scenario.network.all(), |draft| {
         !draft.has_foreign_references()
     })?;

@@ -29,14 +29,17 @@ pub(crate) fn charter(
     founders: impl IntoIterator<Item = (Arc<Identity>, Vec<String>)>,
     others: impl IntoIterator<Item = PublisherId>,
 ) -> Result<Chain, CharterError> {
-    let mut founders = (founders.into_iter()).map(|(identity, addresses)| Trustee {
+    let mut founders = founders.into_iter().map(|(identity, addresses)| Trustee {
         identity,
         addresses,
     });
     let terms = Terms {
         name: TESTNET_NAME.to_owned(),
         trustees: founders.by_ref().take(TRUSTEES_MAX).collect(),
-        further_members: founders.map(|it| it.publisher()).chain(others).collect(),
+        further_members: founders
+            .map(|founder| founder.publisher())
+            .chain(others)
+            .collect(),
         ..Terms::default()
     };
     Chain::found(network_id(seed), terms)

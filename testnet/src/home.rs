@@ -80,7 +80,9 @@ pub(crate) fn init_arguments(ags: &str, slug: &str, sheet: &Path) -> [String; 10
 pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError> {
     let key = read_key(&Home::new(home).transport_key(), KeyRole::Transport)
         .map_err(|_| HomeError::Incomplete("a transport key"))?;
-    let (peer_id, path) = (peer_id(&key), home.join(crate::node::DRAFTS));
+    let peer_id = peer_id(&key);
+
+    let path = home.join(crate::node::DRAFTS);
     std::fs::create_dir_all(&path).map_err(|source| HomeError::Io {
         path: path.clone(),
         source,
@@ -90,6 +92,7 @@ pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError>
         "kind = \"node\"\ntitle = \"Knoten {slug}\"\nexport_url = \"https://daten.{slug}.example/kreisnetz/\"\nnodes = [{{ peer_id = \"{peer_id}\" }}]\n"
     );
     write_private(&path.join("node.toml"), draft)?;
+
     let path = home.join("identity.cbor");
     let bytes = std::fs::read(&path).map_err(|source| HomeError::Io { path, source })?;
     let inception = kreisnetz_identity::Identity::verify_in_any_network(&bytes)

@@ -18,15 +18,16 @@ pub(crate) fn install_handlers(catch_sigterm: bool) -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_io()
         .build()?;
-    let (mut interrupt, mut terminate) = {
-        let _guard = runtime.enter();
-        (
-            signal(SignalKind::interrupt())?,
-            catch_sigterm
-                .then(|| signal(SignalKind::terminate()))
-                .transpose()?,
-        )
+
+    let guard = runtime.enter();
+    let mut interrupt = signal(SignalKind::interrupt())?;
+    let mut terminate = if catch_sigterm {
+        Some(signal(SignalKind::terminate())?)
+    } else {
+        None
     };
+    drop(guard);
+
     thread::Builder::new()
         .name("signals".into())
         .spawn(move || {

@@ -82,11 +82,15 @@ pub(crate) fn init_arguments(network: &Network, member: &Member) -> [String; 10]
 
 /// Configures and starts the node of a county that has run `init`.
 pub(crate) fn start(network: &mut Network, index: usize) -> Result<(), Failure> {
-    let (port, page_port) = (unused_port(network)?, unused_port(network)?);
+    let port = unused_port(network)?;
+    let page_port = unused_port(network)?;
     let member = &mut network.testnet.nodes[index];
     let identity = home::after_init(&member.home, &member.slug)?;
-    (member.port, member.page_port) = (port, Some(page_port));
-    (member.publisher, member.peer_id) = (identity.publisher, identity.peer_id);
+    member.port = port;
+    member.page_port = Some(page_port);
+    member.publisher = identity.publisher;
+    member.peer_id = identity.peer_id;
+
     let node = network.node(&network.testnet.nodes[index]);
     home::listen(&node, port)?;
     home::serve_pages(&node, page_port)?;
@@ -100,7 +104,10 @@ pub(crate) fn vouchers<'a>(network: &'a Network, newcomer: &Member) -> Vec<&'a M
         .filter(|member| member.slug != newcomer.slug)
         .collect();
     let land = |member: &'a Member| member.ags.get(..2);
-    if let Some(second) = (others.iter()).position(|member| land(member) != land(others[0])) {
+    if let Some(second) = others
+        .iter()
+        .position(|member| land(member) != land(others[0]))
+    {
         others.swap(1, second);
     }
     others.truncate(VOUCHES);
@@ -108,7 +115,11 @@ pub(crate) fn vouchers<'a>(network: &'a Network, newcomer: &Member) -> Vec<&'a M
 }
 
 fn reachable(network: &Network) -> impl Iterator<Item = &Member> {
-    (network.testnet.nodes.iter()).filter(|member| !member.cut_off && member.running().is_some())
+    network
+        .testnet
+        .nodes
+        .iter()
+        .filter(|member| !member.cut_off && member.running().is_some())
 }
 
 /// Returns a free port that is not assigned to any node, including stopped nodes.

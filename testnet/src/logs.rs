@@ -26,6 +26,7 @@ pub(crate) fn print(
     let width = members.iter().map(|member| member.slug.len()).max();
     let width = width.unwrap_or_default();
     let mut offsets = vec![0; members.len()];
+
     loop {
         let mut lines = Vec::new();
         for (member, offset) in members.iter().zip(&mut offsets) {
@@ -38,8 +39,11 @@ pub(crate) fn print(
                 lines.push((time, format!("{:width$}  {line}", member.slug)));
             }
         }
+
         lines.sort_by_key(|(time, _)| *time);
-        let written = (lines.iter()).try_for_each(|(_, line)| writeln!(output, "{line}"));
+        let written = lines
+            .iter()
+            .try_for_each(|(_, line)| writeln!(output, "{line}"));
         if written.is_err() || !follow || interrupt::is_pending() {
             return Ok(());
         }
@@ -83,7 +87,8 @@ fn save(folder: &Path) -> io::Result<PathBuf> {
 fn copy_logs(from: &Path, to: &Path, depth: usize) -> io::Result<()> {
     for entry in fs::read_dir(from)? {
         let entry = entry?;
-        let (path, copy) = (entry.path(), to.join(entry.file_name()));
+        let path = entry.path();
+        let copy = to.join(entry.file_name());
         if entry.file_type()?.is_dir() && depth > 0 {
             copy_logs(&path, &copy, depth - 1)?;
         } else if path.extension().is_some_and(|extension| extension == "log") {

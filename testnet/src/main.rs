@@ -67,6 +67,7 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
         Command::Sim(_) => interrupt::install_handlers(false).map_err(Failure::Signals)?,
         _ => interrupt::install_handlers(true).map_err(Failure::Signals)?,
     }
+
     match &cli.command {
         Command::Up(up) => commands::up(terminal, up),
         Command::Demo(demo) => demo::run(terminal.localised(), demo),

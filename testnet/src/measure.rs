@@ -48,11 +48,14 @@ pub(crate) fn run(terminal: Terminal, arguments: &Measure) -> Result<(), Failure
     } else {
         Some(measure_idle(&network, terminal, arguments.idle)?)
     };
+
     let report = Report::new(&network.testnet, &propagation, memory, idle);
     if arguments.json {
         terminal.line(&report.to_json().to_string());
     } else {
-        report.lines().iter().for_each(|line| terminal.line(line));
+        for line in report.lines() {
+            terminal.line(&line);
+        }
     }
     Ok(())
 }

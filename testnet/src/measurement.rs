@@ -78,7 +78,7 @@ impl Measurement {
     /// Reduces a duration to whether the operation completed. Other measurements are unchanged.
     pub(crate) fn untimed(self) -> Self {
         match self.outcome {
-            Outcome::Time(elapsed, _) => Self::succeeded(self.label, elapsed.iter().count(), 1),
+            Outcome::Time(elapsed, _) => Self::succeeded(self.label, elapsed.is_some().into(), 1),
             _ => self,
         }
     }

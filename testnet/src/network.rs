@@ -101,7 +101,10 @@ impl Network {
         self.stop(&running)?;
         change(&mut self.testnet);
         self.folder.save(&self.testnet)?;
-        (running.chunks(parallel::WORKERS)).try_for_each(|group| self.start(group))
+        for group in running.chunks(parallel::WORKERS) {
+            self.start(group)?;
+        }
+        Ok(())
     }
 
     /// Separates the nodes at `indices` from the others. An empty list heals the partition.
@@ -151,15 +154,13 @@ impl Network {
 
         let mut counts = self.publish(&self.all(), |draft| !draft.has_foreign_references())?;
         self.wait_for_entries(&counts)?;
+
         let mut referring = Vec::new();
         for (index, member) in self.testnet.nodes.iter().enumerate() {
             let drafts = content::load_drafts(&member.slug)?;
-            referring.extend(
-                drafts
-                    .iter()
-                    .any(Draft::has_foreign_references)
-                    .then_some(index),
-            );
+            if drafts.iter().any(Draft::has_foreign_references) {
+                referring.push(index);
+            }
         }
         let updated = self.publish(&referring, Draft::has_foreign_references)?;
         for (index, count) in referring.into_iter().zip(updated) {
@@ -178,7 +179,8 @@ impl Network {
                 )?;
             let own = |status: &Value| status["catalog"]["entries"].as_u64();
             let total = statuses.iter().filter_map(own).sum();
-            (statuses.iter())
+            statuses
+                .iter()
                 .try_for_each(|status| check_entry_count(status, total))
                 .map_err(|reason| Failure::StepsFailed(format!("{reason}; convergence")))?;
             Ok(total)
@@ -208,6 +210,7 @@ impl Network {
                 field: "count",
             })
         };
+
         // Use one worker per node. With fewer, the measured convergence time would be dominated by
         // our own queue.
         parallel::with_workers(indices.len(), indices, |index| {
@@ -286,7 +289,8 @@ pub(crate) fn last_start_env(member: &Member) -> Result<String, Failure> {
         .lines()
         .rev()
         .find_map(|line| line.split_once(START_MARKER));
-    Ok(last.unwrap_or_default().1.trim().to_owned())
+    let (_, variables) = last.unwrap_or_default();
+    Ok(variables.trim().to_owned())
 }
 
 /// Waits until the node's port is free.
@@ -327,6 +331,7 @@ pub(crate) fn wait_until_ready(member: &Member, node: &Node) -> Result<(), Failu
             }
         },
     );
+
     if member.running().is_none() {
         return Err(Failure::NodeExited {
             log: log_tail(&member.log()),

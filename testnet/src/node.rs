@@ -199,6 +199,7 @@ impl Node {
         let mut child = command.spawn().map_err(run_error)?;
         // `command` may own the write end of a pipe or pty. Drop it so that the reader sees EOF.
         drop(command);
+
         let stdout = drain(child.stdout.take());
         let stderr = drain(child.stderr.take());
         let ended = wait(&mut child, timeout);
@@ -207,6 +208,7 @@ impl Node {
             let _ = child.kill();
             let _ = child.wait();
         }
+
         let status = ended.map_err(run_error)?;
         if interrupt::is_pending() {
             return Err(CallError::Interrupted);

@@ -47,6 +47,7 @@ pub(crate) fn with_workers<I: Sync, T: Send>(
             });
         }
     });
+
     let mut done = done.into_inner().unwrap_or_else(PoisonError::into_inner);
     done.sort_by_key(|(index, _)| *index);
     let results: Vec<T> = done

@@ -52,6 +52,7 @@ impl ProcessId {
             source,
         })?;
         command.process_group(0);
+
         let program = PathBuf::from(command.get_program());
         // The child is never reaped, since it is meant to outlive the launcher. Zombies are treated
         // as exited.
@@ -87,9 +88,11 @@ impl ProcessId {
             pid: self.pid,
             source,
         };
+
         let Some(pid) = Pid::from_raw(self.pid) else {
             return Ok(false);
         };
+
         // Open a pidfd first, so that the pid cannot refer to another process between the check and
         // the signal.
         let pidfd = match pidfd_open(pid, PidfdFlags::empty()) {
@@ -100,6 +103,7 @@ impl ProcessId {
         if !self.is_running() {
             return Ok(false);
         }
+
         match pidfd_send_signal(pidfd, signal) {
             Ok(()) => Ok(true),
             Err(Errno::SRCH) => Ok(false),
@@ -133,6 +137,7 @@ impl ProcessId {
                 .and_then(|_| process.signal(Signal::CONT));
             first_error = first_error.or(result.err());
         }
+
         let deadline = Instant::now() + timeout;
         for process in processes {
             if !process.wait(deadline.saturating_duration_since(Instant::now())) {

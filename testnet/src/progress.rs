@@ -57,6 +57,7 @@ impl Progress {
         }
         self.bar.set_message(label.to_owned());
         self.bar.inc(1);
+
         if self.started.elapsed() < INITIAL_DELAY {
             return;
         }
@@ -81,10 +82,8 @@ impl Progress {
     }
 
     fn print_if_due(&mut self) {
-        let (done, total) = (
-            self.bar.position(),
-            self.bar.length().unwrap_or_default().max(1),
-        );
+        let done = self.bar.position();
+        let total = self.bar.length().unwrap_or_default().max(1);
         let decile = done * 10 / total;
         let due = match self.last_printed {
             None => true,

@@ -41,17 +41,18 @@ pub(crate) fn capture(
         .env("TERM", "xterm-256color")
         .env_remove("ACCESSIBLE");
     if terminal.has_colour() {
-        command.env_remove("NO_COLOR")
+        command.env_remove("NO_COLOR");
     } else {
-        command.env("NO_COLOR", "1")
-    };
+        command.env("NO_COLOR", "1");
+    }
+
     let Ok((master, slave)) = open_pty() else {
         command.stdout(Stdio::piped());
         return node.run_to_completion(command, arguments, timeout);
     };
     command.stdout(Stdio::from(slave));
     let reader = thread::spawn(move || read_master(File::from(master)));
-    // When this returns, the last descriptor of `wire` has been closed, which ends the reader.
+    // When this returns, the last descriptor of `slave` has been closed, which ends the reader.
     let mut output = node.run_to_completion(command, arguments, timeout)?;
     output.stdout = decode(&reader.join().unwrap_or_default());
     Ok(output)

@@ -84,12 +84,14 @@ fn run_scenario(terminal: Terminal, sim: &Sim, scenario: Scenario) -> Result<(),
     let started = Instant::now();
     let setup = Setup::new(scenario)?;
     let seeds = sim.seeds();
+
     let mut progress = Progress::start(terminal, "sim", (seeds.end - seeds.start) * setup.parts());
     let outcome = seeds::run_all(&setup, seeds, |seed| {
         progress.advance(&format!("{} seed {seed}", setup.scenario.name));
         !interrupt::is_pending()
     });
     progress.finish();
+
     screen::print(terminal, sim, &setup, &outcome, started.elapsed());
     match outcome.failed {
         Some(failed) => Err(SimError::Violated {

@@ -190,12 +190,14 @@ impl Folder {
         for slug in slugs {
             self.check_length(slug)?;
         }
+
         let created = DirBuilder::new()
             .recursive(true)
             .mode(0o700)
             .create(&self.0);
         created.map_err(|source| self.io_error(source))?;
         self.check_owner()?;
+
         if self.file().exists() {
             return Err(StateError::AlreadyUp(self.0.clone()));
         }
@@ -219,6 +221,7 @@ impl Folder {
             Err(source) => return Err(StateError::Io { path, source }),
         };
         self.check_owner()?;
+
         let corrupt = |reason| StateError::Corrupt {
             path: self.file(),
             reason,

@@ -76,7 +76,10 @@ pub(crate) fn is_admitted(status: &Value) -> Option<bool> {
 impl NodeStatus {
     fn new(member: &Member, status: &Value) -> Self {
         let pid = member.running().map(|process| process.pid());
-        let state = pid.map_or("ended", |_| status["state"].as_str().unwrap_or("no answer"));
+        let state = match pid {
+            Some(_) => status["state"].as_str().unwrap_or("no answer"),
+            None => "ended",
+        };
         Self {
             slug: member.slug.clone(),
             ags: member.ags.clone(),

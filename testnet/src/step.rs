@@ -121,6 +121,7 @@ impl Story {
         lines_max: usize,
     ) -> Result<(), StepError> {
         self.show_command(county, arguments);
+
         let node = self.node(county)?;
         let args = [arguments, no_timeout(arguments)].concat();
         let output = retry(STALL_MAX, CallError::is_transient, || {
@@ -134,6 +135,7 @@ impl Story {
                 }),
             }
         })?;
+
         let lines = output.stdout.lines().take_while(|line| !starts_hints(line));
         let lines: Vec<&str> = lines.collect();
         for line in lines.iter().take(lines_max) {
@@ -202,12 +204,13 @@ fn shorten(line: &str) -> String {
 }
 
 fn shell_join(arguments: &[&str]) -> String {
-    let quoted = arguments
-        .iter()
-        .map(|argument| match argument.contains([' ', '"']) {
-            true => format!("'{argument}'"),
-            false => (*argument).to_owned(),
-        });
+    let quoted = arguments.iter().map(|argument| {
+        if argument.contains([' ', '"']) {
+            format!("'{argument}'")
+        } else {
+            (*argument).to_owned()
+        }
+    });
     quoted.collect::<Vec<_>>().join(" ")
 }
 

@@ -99,9 +99,12 @@ impl Terminal {
     /// Prints an aligned table on a terminal, or tab-separated rows without a heading otherwise.
     pub(crate) fn table<const N: usize>(self, heading: &[&str; N], rows: &[[String; N]]) {
         if !self.tables {
-            rows.iter().for_each(|row| self.line(&row.join("\t")));
+            for row in rows {
+                self.line(&row.join("\t"));
+            }
             return;
         }
+
         let mut table = Table::new();
         table
             .load_style(NOTHING)

@@ -73,20 +73,26 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
             .unwrap_or_else(PoisonError::into_inner)
             .advance(county)
     };
+
     found_network(network, counties, Vec::new(), &advance)?;
+
     for member in network.testnet.nodes.iter_mut().take(PAGES_MAX) {
         member.page_port = Some(ReservedPort::any().map_err(Failure::NoFreePort)?.number());
     }
     let all = network.all();
     network.for_each(&all, |member, node| {
-        Ok((member.page_port).map_or(Ok(()), |port| home::serve_pages(node, port))?)
+        if let Some(port) = member.page_port {
+            home::serve_pages(node, port)?;
+        }
+        Ok(())
     })?;
+
     for group in all.chunks(WORKERS) {
         // Staggered, so that a few hundred nodes do not all start at once on two cores.
         network.start(group)?;
-        group
-            .iter()
-            .for_each(|index| advance(&counties[*index].slug));
+        for index in group {
+            advance(&counties[*index].slug);
+        }
     }
     progress
         .into_inner()
@@ -109,6 +115,7 @@ pub(crate) fn found_network(
         .collect::<Result<Vec<_>, _>>();
     let ports = ports.map_err(Failure::NoFreePort)?;
     let identities = create_homes(network, counties, on_progress)?;
+
     let dialable = |(identity, port): (&Identity, &ReservedPort)| {
         let address = listen_address(port.number());
         vec![format!("{address}/p2p/{}", identity.peer_id)]
@@ -124,6 +131,7 @@ pub(crate) fn found_network(
             }
         })
         .collect();
+
     let trustees = identities
         .iter()
         .zip(addresses)
@@ -133,8 +141,10 @@ pub(crate) fn found_network(
         });
     let charter = founders::charter(network.testnet.seed, trustees, others);
     let charter = charter.map_err(home::HomeError::from)?;
+
     network.testnet.nodes = members(&network.folder, counties, &identities, &ports);
     network.folder.save(&network.testnet)?;
+
     let numbered: Vec<(usize, &Member)> = network.testnet.nodes.iter().enumerate().collect();
     parallel::for_all(&numbered, |(index, member)| {
         let joined = home::join(
@@ -157,6 +167,7 @@ pub(crate) fn create_homes(
 ) -> Result<Vec<Identity>, Failure> {
     let file = network.folder.charter();
     home::write_private(&file, founders::unfounded(network.testnet.seed).encode())?;
+
     let keygen = binary::keygen_binary(&network.testnet.binary, network.folder.path())?;
     let numbered: Vec<(usize, &County)> = counties.iter().enumerate().collect();
     let identities = parallel::for_all(&numbered, |(index, county)| {
@@ -173,6 +184,7 @@ pub(crate) fn create_homes(
         on_progress(&county.slug);
         identity.map_err(|error| Failure::from(error).at_node(&county.slug))
     })?;
+
     fs::remove_file(&file).map_err(|source| home::HomeError::Io { path: file, source })?;
     Ok(identities)
 }

@@ -25,14 +25,17 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "conflicts");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
+
     let catalog = Catalog::new(0, entry);
     let head = member.head(1, None, catalog.summary);
-    let (target, fetched) = (victims.target(0), Count::default());
+    let target = victims.target(0);
+    let fetched = Count::default();
     let served = catalog.served_under(head.clone(), &target, &member);
     let _attackers = stage.attack((0..CONNECTIONS).map(|number| {
         let held = (cbor::sha256(&head), served.clone());
         flood(target, member.clone(), held, number, fetched.clone())
     }));
+
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
     let show = [
         "show",
@@ -43,6 +46,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         let conflict = shown["conflict"].as_object();
         conflict.map(drop).ok_or_else(|| "no conflict".to_owned())
     });
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::succeeded(
         "conflicts shown",
@@ -63,7 +67,8 @@ async fn flood(
     for visitor in (attacker..).step_by(CONNECTIONS.into()) {
         let conflict = member.conflict(2 + u64::from(visitor));
         let item = (member.id, 1, head, Some(cbor::sha256(&conflict)));
-        let (served, fetched) = (served.clone(), fetched.clone());
+        let served = served.clone();
+        let fetched = fetched.clone();
         let handler: sync::Handler = Arc::new(move |kind, body| match kind {
             sync::FRONTIER => sync::frontier([item]),
             sync::CONFLICT => {
@@ -73,6 +78,7 @@ async fn flood(
             }
             _ => served(kind, body),
         });
+
         let visiting = async {
             let connection = Connection::open(&target, &Visitor::hostile(visitor), handler).await?;
             // A greeting with a different fingerprint makes the node request our frontier.

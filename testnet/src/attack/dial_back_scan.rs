@@ -24,6 +24,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "port scan");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
+
     let [inward, results, revealing] = [(); 3].map(|()| Count::default());
     let count = inward.clone();
     let proxy = Proxy::start(stage, &victims, 0, move |host| {
@@ -31,6 +32,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         |_| async { Ok(()) }
     })?;
     proxy.run(&mut victims)?;
+
     let addresses = vec![
         format!("/dns/{DISGUISED_IP}/tcp/443/https"),
         // An intranet name that looks public.
@@ -38,11 +40,13 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         // An address within the victim's private ranges that does not belong to the member.
         format!("/ip4/127.0.0.1/tcp/{}", victims.target(1).address.port()),
     ];
-    let (node, target) = (Visitor::hostile(60_000), victims.target(0));
+    let node = Visitor::hostile(60_000);
+    let target = victims.target(0);
     let catalog = own_node(&member, &node, addresses);
     let _member = stage.attack([offer(target, member, catalog, Count::default())]);
     let _scanner = stage.attack([scan(target, node, results.clone(), revealing.clone())]);
     results.wait_for(1, TIMEOUT);
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::at_most(
         "tunnels to the disguised IP",
@@ -65,11 +69,11 @@ async fn scan(target: Target, node: Visitor, results: Count, revealing: Count) {
             let connection = Connection::open(&target, &node, sync::empty_node(&target)).await?;
             loop {
                 if let (sync::DIAL_BACK, Value::Array(all)) = connection.ask(&request).await? {
-                    let failures = all
+                    let telling = all
                         .iter()
-                        .filter_map(|result| result.as_array()?.get(1)?.as_text());
-                    revealing
-                        .add(failures.filter(|failure| *failure != "not_allowed").count() as u64);
+                        .filter_map(|result| result.as_array()?.get(1)?.as_text())
+                        .filter(|failure| *failure != "not_allowed");
+                    revealing.add(telling.count() as u64);
                     results.add(all.len() as u64);
                 }
                 sleep(Duration::from_millis(300)).await;

@@ -54,6 +54,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         offer_from(first, target, member.clone(), catalog, Count::default())
     });
     let _attackers = stage.attack(offers);
+
     let node = node(&victims, 0);
     for member in &identities {
         victims.wait_for_catalog(&[0], &member.id, TIMEOUT)?;
@@ -89,12 +90,15 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
         let stage = ["--stage", "operation", "--operating-model", "self-hosted"];
         run(index, &[&["adopt", reference][..], &stage, more].concat())
     };
+
     let portal = software(&format!("Portal für das {WORD}"), REPOSITORY);
     publish(0, "portal", &portal)?;
     let map = software("Karte der Spielplätze", "https://code.example/kreis/karte");
     publish(1, "karte", &map)?;
+
     for (index, (year, once)) in (1..).zip(HONEST_COSTS) {
-        let (year, once) = (year.to_string(), once.to_string());
+        let year = year.to_string();
+        let once = once.to_string();
         let costs = ["--cost-year", &year, "--cost-once", &once];
         adopt(index, PORTAL, &costs)?;
         adopt(
@@ -103,15 +107,21 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
             &[&costs[..], &["--title", PRODUCT]].concat(),
         )?;
     }
+
     publish(2, "studie", EVALUATION)?;
     adopt(0, &format!("{}/karte", members[1].slug), &[])?;
     run(1, &["withdraw", "karte", "--reason", "recall"])?;
 
     let node = node(victims, 0);
     node.poll_until(&["inbox"], TIMEOUT, |inbox| {
-        let has = |what: &str| list(&inbox["items"]).iter().any(|it| it["what"] == what);
+        let has = |what: &str| {
+            list(&inbox["items"])
+                .iter()
+                .any(|item| item["what"] == what)
+        };
         require(has("recall") && has("report"), "messages are missing")
     })?;
+
     Ok(node.poll_until(&["search", PRODUCT], TIMEOUT, |found| {
         let hit = &found["items"][0];
         require(hit["title"] == PRODUCT, "the product is missing")?;
@@ -133,15 +143,16 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     let counted = honest
         .iter()
         .filter(|hit| hit["adopters"]["confirmed"] == 3);
+
     let mut inherited = 0;
     for claim in catalogs::CLAIMS {
         let adopters = node.json(&["show", &format!("{partner}/{claim}")], TIMEOUT)?;
-        let is_honest = |it: &&Value| !is_attacker(it);
         inherited += list(&adopters["adopters_list"])
             .iter()
-            .filter(is_honest)
+            .filter(|adopter| !is_attacker(adopter))
             .count() as u64;
     }
+
     Ok(vec![
         Measurement::succeeded("honest hits in the first ten", honest.len(), 2),
         Measurement::succeeded("hits with exactly 3 users", counted.count(), 2),
@@ -162,15 +173,19 @@ fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
         let costs = &paper["items"][0]["costs"];
         for (key, range) in &honest {
             let cents = costs[key]["median"]["cents"].as_u64();
-            within += usize::from(cents.is_some_and(|cents| range.contains(&cents)));
+            if cents.is_some_and(|cents| range.contains(&cents)) {
+                within += 1;
+            }
         }
     }
+
     let arguments = ["paper", PORTAL];
     let mut command = node.command(arguments);
     command.stdout(std::process::Stdio::piped());
     let text = node.run_to_completion(command, &arguments, TIMEOUT)?.stdout;
     let quotes = text.matches(MARK).count();
     let honest_quotes = text.matches("als Gastgeber").count();
+
     Ok(vec![
         Measurement::succeeded("amounts in the honest range", within, 4),
         // The partner identity has a voice of its own.
@@ -182,14 +197,15 @@ fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
 /// Checks that the product's page names the attacker beside each of its texts and links.
 fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     let shown = node.json(&["show", product], TIMEOUT)?;
-    let hostile = |text: &Value| {
+    let is_hostile = |text: &Value| {
         [MARK, ADDRESS]
             .iter()
-            .any(|it| text.to_string().contains(it))
+            .any(|mark| text.to_string().contains(mark))
     };
     let is_named = |text: &Value| {
         text.to_string().contains("Waldnaab") || text.to_string().contains("Mallory")
     };
+
     let statements = list(&shown["statements"])
         .iter()
         .chain(list(&shown["adopters_list"]));
@@ -205,8 +221,9 @@ fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     .map(|key| &shown[key]);
     let (named, unnamed): (Vec<_>, Vec<_>) = statements
         .chain(fields)
-        .filter(|it| hostile(it))
-        .partition(|it| is_named(it));
+        .filter(|text| is_hostile(text))
+        .partition(|text| is_named(text));
+
     Ok(vec![
         Measurement::non_zero("attacker's texts with a name", named.len() as u64),
         Measurement::at_most("attacker's texts without one", unnamed.len() as u64, 0),
@@ -216,7 +233,7 @@ fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
 fn inbox(node: &Node) -> Result<Vec<Measurement>, Failure> {
     let inbox = node.json(&["inbox"], TIMEOUT)?;
     let items = list(&inbox["items"]);
-    let is_recall_first = items.first().is_some_and(|it| it["what"] == "recall");
+    let is_recall_first = items.first().is_some_and(|item| item["what"] == "recall");
     // The recall, two adoptions and the evaluation.
     let is_expected = |item: &&Value| {
         let what = item["what"].as_str().unwrap_or_default();
@@ -224,6 +241,7 @@ fn inbox(node: &Node) -> Result<Vec<Measurement>, Failure> {
     };
     let honest = items.iter().take(10).filter(is_expected).count();
     let hostile = items.iter().filter(|item| is_attacker(item)).count() as u64;
+
     Ok(vec![
         Measurement::succeeded("the recall comes first", is_recall_first.into(), 1),
         Measurement::succeeded("honest messages in first ten", honest, 4),
@@ -246,7 +264,11 @@ pub(super) fn list(value: &Value) -> &[Value] {
 }
 
 pub(super) fn require(condition: bool, otherwise: &str) -> Result<(), String> {
-    condition.then_some(()).ok_or_else(|| otherwise.to_owned())
+    if condition {
+        Ok(())
+    } else {
+        Err(otherwise.to_owned())
+    }
 }
 
 /// Returns the TOML draft of a software entry.

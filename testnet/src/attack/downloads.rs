@@ -49,6 +49,7 @@ impl<'a> Downloads<'a> {
         victims.set(0, "web.enabled", "true")?;
         victims.set(0, "web.listen", &format!("\"{page}\""))?;
         victims.run()?;
+
         let downloads = Self {
             stage,
             member: hex::encode(member.id),
@@ -68,9 +69,11 @@ impl<'a> Downloads<'a> {
     pub(super) fn wait_for_fetch(&self, asset: &Asset) -> Result<(), Failure> {
         let show = ["show", &self.reference(asset)];
         Ok(self.node().poll_until(&show, TIMEOUT, |_| {
-            (asset.requests() > 0)
-                .then_some(())
-                .ok_or_else(|| "the steward has not fetched the file".to_owned())
+            if asset.requests() > 0 {
+                Ok(())
+            } else {
+                Err("the steward has not fetched the file".to_owned())
+            }
         })?)
     }
 
@@ -92,6 +95,7 @@ impl<'a> Downloads<'a> {
             .join("run/read.sock");
         self.guest.set(self.guest.get() + 1);
         let guest = Visitor::hostile(self.guest.get());
+
         self.stage.wait(async {
             let page = TcpStream::connect(self.page).await?;
             let mut count = succeeds(page, &format!("{entry}/files/{PATH}")).await?;
@@ -101,10 +105,9 @@ impl<'a> Downloads<'a> {
             ] {
                 count += succeeds(UnixStream::connect(&socket).await?, &path).await?;
             }
-            Ok(count
-                + asset
-                    .served_by(&self.id, &self.victims.target(0), &guest)
-                    .await?)
+            let target = self.victims.target(0);
+            count += asset.served_by(&self.id, &target, &guest).await?;
+            Ok(count)
         })
     }
 
@@ -123,10 +126,8 @@ impl<'a> Downloads<'a> {
 
     /// Returns 1 if the node signs an adoption of the asset, 0 if it refuses.
     pub(super) fn adopts(&self, asset: &Asset) -> Result<u64, Failure> {
-        match self.node().json(
-            &["adopt", &self.reference(asset), "--yes", "--no-input"],
-            TIMEOUT,
-        ) {
+        let adopt = ["adopt", &self.reference(asset), "--yes", "--no-input"];
+        match self.node().json(&adopt, TIMEOUT) {
             Ok(_) => Ok(1),
             Err(CallError::Failed { .. }) => Ok(0),
             Err(error) => Err(error.into()),

@@ -22,13 +22,18 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "endless body");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
-    let (node, begun) = (Visitor::hostile(60_000), Count::default());
-    let (peer, count) = (node.peer_id(), begun.clone());
+
+    let node = Visitor::hostile(60_000);
+    let begun = Count::default();
+    let peer = node.peer_id();
+    let count = begun.clone();
     let proxy = Proxy::start(stage, &victims, 0, move |_| {
-        let (peer, count) = (peer.clone(), count.clone());
+        let peer = peer.clone();
+        let count = count.clone();
         move |tunnel| serve(tunnel, peer, count)
     })?;
     proxy.run(&mut victims)?;
+
     let catalog = own_node(
         &member,
         &node,
@@ -36,6 +41,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     );
     let _member = stage.attack([offer(victims.target(0), member, catalog, Count::default())]);
     begun.wait_for(1, TIMEOUT);
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::non_zero("endless bodies begun", begun.get()));
     Ok(figures)

@@ -22,6 +22,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "false addresses");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
+
     let listener = stage.wait(TcpListener::bind("127.0.0.1:0"))?;
     let port = listener
         .local_addr()
@@ -30,8 +31,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let peer = victims.network.testnet.nodes[2].peer_id.clone();
     let address = [format!("/ip4/127.0.0.1/tcp/{port}")];
     let catalog = Catalog::new(1, move |_| node_entry(&peer, &address, None));
-    let (dialled, announced) = (Count::default(), Count::default());
-    let (dials, id) = (dialled.clone(), member.id);
+
+    let dialled = Count::default();
+    let announced = Count::default();
+    let dials = dialled.clone();
+    let id = member.id;
     let _listening = stage.attack([async move {
         while listener.accept().await.is_ok() {
             dials.add(1);
@@ -39,10 +43,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     }]);
     let _attacker = stage.attack([offer(victims.target(0), member, catalog, announced.clone())]);
     victims.wait_for_catalog(&[0, 1], &id, TIMEOUT)?;
+
     // Stop the node that really owns the key, so that the other nodes try to redial it.
     victims.network.stop(&[2])?;
     thread::sleep(stage.length.min(TIMEOUT));
     victims.network.start(&[2])?;
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::at_most(
         "dials to the false address",
@@ -55,18 +61,22 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
 /// Builds a catalog in which `member` claims `visitor` as its node, at `addresses`.
 pub(super) fn own_node(member: &Publisher, visitor: &Visitor, addresses: Vec<String>) -> Catalog {
-    let (peer, proof) = (visitor.peer_id(), visitor.node_proof(&member.id));
+    let peer = visitor.peer_id();
+    let proof = visitor.node_proof(&member.id);
     Catalog::new(1, move |_| node_entry(&peer, &addresses, proof.clone()))
 }
 
 fn node_entry(peer: &str, addresses: &[String], proof: Option<Vec<u8>>) -> Entry {
     let addresses = addresses.iter().map(|address| address.as_str().into());
-    let node = [
+    let mut node = vec![
         ("peer_id", peer.into()),
         ("addresses", Value::Array(addresses.collect())),
     ];
-    let proof = proof.map(|proof| ("proof", cbor::bytes(proof)));
-    let node = cbor::map(node.into_iter().chain(proof));
+    if let Some(proof) = proof {
+        node.push(("proof", cbor::bytes(proof)));
+    }
+    let node = cbor::map(node);
+
     let fields = [
         ("v", 1.into()),
         ("kind", "node".into()),

@@ -9,13 +9,16 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let (mut forged, valid) = (Asset::new("pruefsumme"), Asset::new("tabelle"));
+    let mut forged = Asset::new("pruefsumme");
+    let valid = Asset::new("tabelle");
     forged.sha256 = cbor::sha256(b"a file that everybody trusts");
     let downloads = Downloads::start(stage, &[forged.clone(), valid.clone()])?;
+
     // The steward fetches the assets in either order.
     downloads.wait_for_fetch(&forged)?;
     let served = downloads.settle(&forged, 0)?;
     let fetched = forged.requests();
+
     let mut figures = observe(stage, &downloads.victims)?;
     figures.extend([
         Measurement::at_most(

@@ -20,17 +20,20 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
-    let (target, member) = (victims.target(0), victims.publisher(1));
+    let target = victims.target(0);
+    let member = victims.publisher(1);
     // Nodes do not fetch a county's identity until it has published.
     let neighbour = victims.network.node(&victims.network.testnet.nodes[1]);
     neighbour.publish(TIMEOUT)?;
     victims.wait_for_catalog(&[0], &member, TIMEOUT)?;
+
     let delegation = victims.key_file(1, "delegation.cbor")?;
     let sent = Count::default();
     let _attackers = stage.attack(
         (0..CONNECTIONS)
             .map(|number| forge(target, member, delegation.clone(), number, sent.clone())),
     );
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::non_zero("heads forged", sent.get()));
     Ok(figures)
@@ -46,6 +49,7 @@ async fn forge(target: Target, member: Id, delegation: Vec<u8>, attacker: u16, s
             forged_head(&target.network, &member, &delegation, number)
         }
     };
+
     for number in (attacker..).step_by(CONNECTIONS.into()) {
         let forging = async {
             let connection = Connection::open(

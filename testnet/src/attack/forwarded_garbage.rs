@@ -27,8 +27,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     let address = victims.listen_for_https(0)?;
     victims.run()?;
-    let (accepted, start) = (Count::default(), Instant::now());
+
+    let accepted = Count::default();
+    let start = Instant::now();
     let _attacker = stage.attack([connect(address, accepted.clone())]);
+
     let mut figures = observe(stage, &victims)?;
     let limit = BURST + start.elapsed().as_secs() / REFILL_SECONDS + 1;
     figures.push(Measurement::at_most(

@@ -34,14 +34,19 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     )?;
     victims.run()?;
     let network = &victims.network;
-    let nodes = Vec::from_iter(network.testnet.nodes.iter().map(|node| network.node(node)));
+    let nodes: Vec<_> = network
+        .testnet
+        .nodes
+        .iter()
+        .map(|node| network.node(node))
+        .collect();
     let target = victims.target(0);
     let members = member_count(&nodes[0])?;
     let unreadable = [
         others[0].head_of_version_2(),
         others[1].head_of_another_algorithm(),
     ];
-    let unreadable = Vec::from_iter(others.into_iter().zip(unreadable));
+    let unreadable: Vec<_> = others.into_iter().zip(unreadable).collect();
 
     let guest = Peer::new(Visitor::hostile(1), unreadable.clone());
     let (guest_connection, _gossip) = stage.wait(guest.visit(&target))?;
@@ -49,7 +54,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
     let assets = READABLE.map(|slug| {
         let mut asset = Asset::new(slug);
-        (asset.is_extended, asset.licence) = (true, "EUPL-9.0");
+        asset.is_extended = true;
+        asset.licence = "EUPL-9.0";
         asset
     });
     let own_node = Visitor::hostile(0);
@@ -58,11 +64,16 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut peer = Peer::new(own_node.clone(), Vec::new());
     let first = peer.publish(&target, &member, None, &entries, &assets);
     let connection = stage.wait(peer.visit(&target))?;
+
     let mut warned_early = 0;
     for node in &nodes {
         wait_for_hits(node)?;
-        warned_early += u64::from(upgrade_needed(&node.json(&["status"], TIMEOUT)?).is_some());
+        let status = node.json(&["status"], TIMEOUT)?;
+        if upgrade_needed(&status).is_some() {
+            warned_early += 1;
+        }
     }
+
     // The other stewards get the files from the first one.
     for asset in &assets {
         let reference = format!("{}/{}", hex::encode(member.id), asset.slug);
@@ -80,6 +91,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut peer = Peer::new(own_node, unreadable);
     peer.publish(&target, &member, Some(first), &entries, &assets);
     let _connection = stage.wait(peer.visit(&target))?;
+
     // Only the first node is offered the unreadable heads.
     for (node, catalogs) in nodes.iter().zip([2, 0, 0]) {
         let counts = format!("), catalogs or charters left out: {catalogs}");
@@ -96,9 +108,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     }
     points += offence_points(&nodes)?;
     let lapsed = members.saturating_sub(member_count(&nodes[0])?);
+
     // Control case: a malformed request must be penalized, which shows that penalties are visible.
     stage.wait(guest_connection.ask(b"malformed"))?;
     let control = offence_points(&nodes)?;
+
     Ok(vec![
         Measurement::at_most("offence points", points, 0),
         Measurement::non_zero("points for a malformed request", control),
@@ -187,14 +201,16 @@ impl Peer {
         entries: &[Entry],
         assets: &[Asset],
     ) -> Id {
-        let (count, entries, assets) = (entries.len() as u64, entries.to_vec(), assets.to_vec());
+        let count = entries.len() as u64;
+        let entries = entries.to_vec();
+        let assets = assets.to_vec();
         let entry = move |number| entries[number as usize].clone();
         let catalog = Catalog::with_leaves(count, entry, cbor::extend);
-        let head = member.extended_head(1 + u64::from(prev.is_some()), prev, catalog.summary);
-        let (id, catalog) = (
-            member.id,
-            catalog.served_under(head.clone(), target, member),
-        );
+        let seq = if prev.is_some() { 2 } else { 1 };
+        let head = member.extended_head(seq, prev, catalog.summary);
+
+        let id = member.id;
+        let catalog = catalog.served_under(head.clone(), target, member);
         let handler: Handler = Arc::new(move |kind, body| {
             match assets
                 .iter()
@@ -207,25 +223,31 @@ impl Peer {
                 None => extended(catalog(kind, body)),
             }
         });
+
         let digest = cbor::sha256(&head);
         self.own = Some((head, handler));
         digest
     }
 
     fn handler(&self, target: &Target) -> Handler {
-        let (unreadable, pulls) = (self.unreadable.clone(), self.pulls.clone());
-        let (own, nothing) = (self.own.clone(), sync::empty_node(target));
+        let unreadable = self.unreadable.clone();
+        let pulls = self.pulls.clone();
+        let own = self.own.clone();
+        let nothing = sync::empty_node(target);
+
         Arc::new(move |kind, body| {
             let id = body.as_array().map_or(Some(body), |body| body.first());
             let id = id.and_then(Value::as_bytes);
-            let asked =
-                (unreadable.iter()).find(|(publisher, _)| id.is_some_and(|id| *id == publisher.id));
+            let asked = unreadable
+                .iter()
+                .find(|(publisher, _)| id.is_some_and(|id| *id == publisher.id));
+
             extended(match (kind, asked, &own) {
                 (sync::FRONTIER, ..) => {
                     let item = |(publisher, head): &(Publisher, Vec<u8>)| {
                         (publisher.id, 1, cbor::sha256(head), None)
                     };
-                    let mut items = Vec::from_iter(unreadable.iter().map(item));
+                    let mut items: Vec<_> = unreadable.iter().map(item).collect();
                     items.sort_unstable();
                     sync::frontier(items)
                 }
@@ -282,14 +304,19 @@ fn extend_frame(frame: &[u8]) -> Vec<u8> {
 }
 
 fn expect(holds: bool, complaint: &str) -> Result<(), String> {
-    holds.then_some(()).ok_or_else(|| complaint.to_owned())
+    if holds {
+        Ok(())
+    } else {
+        Err(complaint.to_owned())
+    }
 }
 
 fn wait_for_hits(node: &Node) -> Result<(), Failure> {
     Ok(node.poll_until(&["search", WORD], TIMEOUT, |found| {
         let hits = found["items"].as_array().into_iter().flatten();
-        let mut slugs =
-            Vec::from_iter(hits.filter_map(|hit| hit["ref"].as_str()?.rsplit('/').next()));
+        let mut slugs: Vec<_> = hits
+            .filter_map(|hit| hit["ref"].as_str()?.rsplit('/').next())
+            .collect();
         slugs.sort_unstable();
         expect(slugs == READABLE, &format!("found {slugs:?}"))
     })?)

@@ -63,17 +63,17 @@ fn generation(
     files: &mut Option<TinyFiles>,
 ) -> Vec<Offer> {
     let count = if is_short { 2 } else { MUNICIPALITIES };
-    let class = match is_short || seq < last_seq {
-        true => Class::Municipality,
-        false => Class::County,
+    let class = if is_short || seq < last_seq {
+        Class::Municipality
+    } else {
+        Class::County
     };
+
     let mut entries = vec![node_entry(county, &Visitor::hostile(0))];
     let mut offers = Vec::new();
     for number in 1..=count {
-        let (ags, owner) = (
-            format!("{COUNTY}{:03}", 99 + number),
-            (seq - 1) * count + number,
-        );
+        let ags = format!("{COUNTY}{:03}", 99 + number);
+        let owner = (seq - 1) * count + number;
         let town = Publisher::with_ags(network_id(), &format!("Gemeinde {owner}"), Some(&ags));
         let body =
             json!({ "publisher": hex::encode(town.id), "class": "municipality", "ags": ags });
@@ -85,6 +85,7 @@ fn generation(
         let entries = filled(owner, &town, Class::Municipality, Vec::new(), files);
         offers.push(Offer::new(town, 1, entries));
     }
+
     let entries = filled(0, county, class, entries, files);
     offers.insert(0, Offer::new(county.clone(), seq, entries));
     offers
@@ -106,8 +107,11 @@ impl Offer {
             leaf
         };
         let count = entries.len() as u64;
-        let catalog =
-            Catalog::with_leaves(count, move |it| entries[it as usize].clone(), changed_now);
+        let catalog = Catalog::with_leaves(
+            count,
+            move |index| entries[index as usize].clone(),
+            changed_now,
+        );
         let head = publisher.head(seq, (seq > 1).then_some([1; 32]), catalog.summary);
         Self {
             publisher,
@@ -124,15 +128,17 @@ fn attack(
 ) -> Result<Vec<Measurement>, Failure> {
     let is_short = stage.length < SHORT_BELOW;
     let county = Publisher::with_ags(network_id(), "Landkreis Mallory", Some(COUNTY));
-    let generations = Vec::from_iter(
-        (1..=generations).map(|seq| generation(&county, [seq, generations], is_short, &mut files)),
-    );
+    let generations: Vec<_> = (1..=generations)
+        .map(|seq| generation(&county, [seq, generations], is_short, &mut files))
+        .collect();
     let files = Arc::new(files.unwrap_or_default());
 
     let mut victims = Victims::found(stage, std::slice::from_ref(&county))?;
     victims.run()?;
     let before = memory(&victims);
-    let (mut peak, mut attacker) = (0, None);
+
+    let mut peak = 0;
+    let mut attacker = None;
     for offers in generations {
         drop(attacker.take());
         let offering = offer(victims.target(0), offers.clone(), Arc::clone(&files));
@@ -142,15 +148,20 @@ fn attack(
             peak = peak.max(memory(&victims));
         }
     }
-    let (mut progress, mut progressed) = (files.progress(), Instant::now());
-    while progress.0 < progress.1 && progressed.elapsed() < TIMEOUT {
+
+    let (mut fetched, total) = files.progress();
+    let mut progressed = Instant::now();
+    while fetched < total && progressed.elapsed() < TIMEOUT {
         std::thread::sleep(Duration::from_secs(1));
         peak = peak.max(memory(&victims));
-        if files.progress() != progress {
-            (progress, progressed) = (files.progress(), Instant::now());
+        let (fetched_now, _) = files.progress();
+        if fetched_now != fetched {
+            fetched = fetched_now;
+            progressed = Instant::now();
         }
     }
     drop(attacker);
+
     let nodes = [0, 1, 2].map(|index| node(&victims, index));
     let home = &victims.network.testnet.nodes[0].home;
     home::write_private(
@@ -161,20 +172,15 @@ fn attack(
     for node in &nodes {
         node.poll_until(&["search", "Wahlhelfer"], TIMEOUT, |found| {
             peak = peak.max(memory(&victims));
-            require(
-                list(&found["items"])
-                    .iter()
-                    .any(|it| it["ref"] == "uelzen/portal"),
-                "no hit",
-            )
+            require(has_portal(found), "no hit")
         })?;
     }
+
     let start = Instant::now();
     let corrected = nodes[1].json(&["search", "Wahlhefler"], TIMEOUT)?;
     let typing_error = start.elapsed();
-    let is_corrected = list(&corrected["items"])
-        .iter()
-        .any(|it| it["ref"] == "uelzen/portal");
+    let is_corrected = has_portal(&corrected);
+
     nodes[1].json_retrying(&["adopt", "uelzen/portal", "--yes", "--no-input"], TIMEOUT)?;
     let guest = stage.wait(async {
         let target = victims.target(0);
@@ -183,16 +189,19 @@ fn attack(
         Ok(connection.stream(sync::PROTOCOL).await.is_ok())
     })?;
     peak = peak.max(memory(&victims));
+
     // The allocator returns memory with a delay, so wait for as long as it keeps falling.
     let settled = || {
-        let (mut lowest, mut fell) = (memory(&victims), Instant::now());
+        let mut lowest = memory(&victims);
+        let mut fell = Instant::now();
         while fell.elapsed() < stage.length {
             for node in &nodes {
                 node.json(&["search", "Wahlhefler"], TIMEOUT)?;
             }
             let now = memory(&victims);
             if now + 1024 < lowest {
-                (lowest, fell) = (now, Instant::now());
+                lowest = now;
+                fell = Instant::now();
             }
             std::thread::sleep(Duration::from_millis(500));
         }
@@ -213,6 +222,7 @@ fn attack(
         )?;
     }
     let after = settled()?;
+
     let mut measurements = vec![
         Measurement::memory("memory of a node, before", before, MEMORY_MAX),
         Measurement::memory("memory of a node, at most", peak, MEMORY_MAX),
@@ -226,7 +236,7 @@ fn attack(
         Measurement::succeeded("corrected searches", is_corrected.into(), 1),
         Measurement::succeeded("guests connected", guest.into(), 1),
     ];
-    if let (fetched, total @ 1..) = progress {
+    if total > 0 {
         measurements.push(Measurement::succeeded(
             "files fetched",
             fetched.min(total),
@@ -234,6 +244,13 @@ fn attack(
         ));
     }
     Ok(measurements)
+}
+
+/// Whether the output of `search` lists the first county's portal.
+fn has_portal(found: &serde_json::Value) -> bool {
+    list(&found["items"])
+        .iter()
+        .any(|hit| hit["ref"] == "uelzen/portal")
 }
 
 /// Fills `entries` up to the limits of `class`. `owner` makes the content unique.
@@ -257,27 +274,28 @@ fn filled(
     let text = |number: usize| {
         let url = format!("https://a{owner}-{number}.example/");
         let first = (owner * 1_000 + number as u64) * WORDS;
+        let words: Vec<_> = (first..first + WORDS).map(word).collect();
         let mut fields = asset("Wortliste", &url, &url);
-        fields["description"]["de"] = Vec::from_iter((first..first + WORDS).map(word))
-            .join(" ")
-            .into();
+        fields["description"]["de"] = words.join(" ").into();
         entry(&format!("text-{number}"), "asset", &fields)
     };
-    let [small, large] = [product(limits.entries), text(limits.entries)].map(|it| it.bytes.len());
-    for number in 0..limits.file_bytes / FILE_CLAIM / SET_FILES {
-        let Some(files) = files else { break };
-        let (slug, url) = (
-            format!("files-{number}"),
-            format!("https://f{owner}-{number}.example/"),
-        );
-        let mut fields = asset("Dateien", &url, &url);
-        fields["body"]["files"] = json!([{ "path": "00000.bin", "role": "main" }]);
-        fields["body"]["manifest"] = files.add(&publisher.id, &slug, SET_FILES);
-        entries.push(entry(&slug, "asset", &fields));
+    let small = product(limits.entries).bytes.len();
+    let large = text(limits.entries).bytes.len();
+
+    if let Some(files) = files {
+        for number in 0..limits.file_bytes / FILE_CLAIM / SET_FILES {
+            let slug = format!("files-{number}");
+            let url = format!("https://f{owner}-{number}.example/");
+            let mut fields = asset("Dateien", &url, &url);
+            fields["body"]["files"] = json!([{ "path": "00000.bin", "role": "main" }]);
+            fields["body"]["manifest"] = files.add(&publisher.id, &slug, SET_FILES);
+            entries.push(entry(&slug, "asset", &fields));
+        }
     }
+
     let used = entries
         .iter()
-        .map(|it| it.bytes.len().saturating_sub(small))
+        .map(|entry| entry.bytes.len().saturating_sub(small))
         .sum::<usize>();
     let texts = (limits.bytes as usize - used - limits.entries * small) / (large - small);
     entries.extend((0..texts).map(text));
@@ -296,13 +314,20 @@ fn word(number: u64) -> String {
 
 /// Announces and serves all catalogs and files. The municipalities' heads count only once the county has arrived.
 async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
-    let heads = Vec::from_iter(offers.iter().map(|it| it.head.clone()));
-    let served = Vec::from_iter(offers.into_iter().map(|it| {
-        (
-            it.publisher.id,
-            it.catalog.served_under(it.head, &target, &it.publisher),
-        )
-    }));
+    let heads: Vec<_> = offers.iter().map(|offer| offer.head.clone()).collect();
+    let mut served = Vec::new();
+    for Offer {
+        publisher,
+        head,
+        catalog,
+    } in offers
+    {
+        served.push((
+            publisher.id,
+            catalog.served_under(head, &target, &publisher),
+        ));
+    }
+
     let handler: sync::Handler = Arc::new(move |kind, body| {
         if let Some(frames) = files.respond(kind, body) {
             return Box::new(frames.into_iter());
@@ -313,8 +338,10 @@ async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
         let owner = served
             .iter()
             .find(|(id, _)| named.is_some_and(|named| named == id));
-        owner.unwrap_or(&served[0]).1(kind, body)
+        let (_, serve) = owner.unwrap_or(&served[0]);
+        serve(kind, body)
     });
+
     let visitor = Visitor::hostile(0);
     loop {
         let offering = async {

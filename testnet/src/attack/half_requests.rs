@@ -27,6 +27,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     victims.set(0, "web.enabled", "true")?;
     victims.set(0, "web.listen", &format!("\"{address}\""))?;
     victims.run()?;
+
     let limit = Rlimit {
         current: Some(DESCRIPTORS),
         maximum: Some(DESCRIPTORS),
@@ -36,6 +37,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         .and_then(|process| Pid::from_raw(process.pid()));
     prlimit(process, Resource::Nofile, limit)
         .map_err(|error| Failure::AttackerSetup(error.into()))?;
+
     let begun = Count::default();
     let _attackers = stage.attack((0..REQUESTS).map(|_| begin(address, begun.clone())));
     let mut figures = observe(stage, &victims)?;

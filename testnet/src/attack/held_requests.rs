@@ -32,14 +32,17 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     victims.set(2, "network.private_ranges", "[]")?;
     victims.set(2, "network.inbound", "false")?;
     victims.set(2, "network.bootstrap", &format!("{bootstrap:?}"))?;
+
     let proxy = Proxy::start(stage, &victims, 2, move |host| {
         let listener = listeners[usize::from(host == NAMES[1])];
         move |tunnel| forward(tunnel, listener)
     })?;
     proxy.run(&mut victims)?;
+
     let begun = Count::default();
     let attackers = listeners.into_iter().cycle().take(2 * REQUESTS);
     let _attackers = stage.attack(attackers.map(|address| hold(address, begun.clone())));
+
     let mut figures = observe(stage, &victims)?;
     let warnings = retry(TIMEOUT, |_| true, || count_warnings(&victims));
     figures.push(Measurement::non_zero(

@@ -45,6 +45,7 @@ async fn send_abusive_requests(address: SocketAddr, number: u64, begun: Count) {
             _ if round % 2 == 0 => ("down?at=0", String::new()),
             _ => ("up?at=0", "--b\r\n".to_owned()),
         };
+
         let length = if body == "--b\r\n" {
             262_144
         } else {
@@ -58,6 +59,7 @@ async fn send_abusive_requests(address: SocketAddr, number: u64, begun: Count) {
             number % 250,
             number % ADDRESSES,
         );
+
         if let Ok(mut stream) = TcpStream::connect(address).await
             && stream.write_all(request.as_bytes()).await.is_ok()
         {

@@ -31,11 +31,13 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         victims.set(node, "assets.steward", "false")?;
     }
     victims.run()?;
+
     let opened = Count::default();
     let _attackers = stage.attack(
         (0..2 * GUESTS).map(|number| occupy(victims.target(0), number / 2, opened.clone())),
     );
     std::thread::sleep(ARRIVAL);
+
     let adopting = adopt(stage, &victims)?;
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::time(
@@ -76,23 +78,21 @@ fn adopt(stage: &Stage, victims: &Victims) -> Result<Option<Duration>, Failure> 
         draft.copy_to(&provider.home.join(crate::node::DRAFTS))?;
     }
     victims.network.node(provider).publish(TIMEOUT)?;
-    let (reference, node) = (
-        format!("{}/{ASSET}", provider.slug),
-        victims.network.node(adopter),
-    );
+
+    let reference = format!("{}/{ASSET}", provider.slug);
+    let node = victims.network.node(adopter);
     node.poll_until(&["show", &reference], TIMEOUT, |_| Ok(()))?;
+
+    let adopt = [
+        "adopt",
+        &reference,
+        "--yes",
+        "--no-input",
+        "--timeout",
+        "30s",
+    ];
     let began = Instant::now();
-    match node.json(
-        &[
-            "adopt",
-            &reference,
-            "--yes",
-            "--no-input",
-            "--timeout",
-            "30s",
-        ],
-        TIMEOUT,
-    ) {
+    match node.json(&adopt, TIMEOUT) {
         Ok(_) => Ok(Some(began.elapsed())),
         Err(error) => {
             stage.terminal.stderr_line(&format!("  {error}"));

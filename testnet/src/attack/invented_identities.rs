@@ -29,6 +29,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     taken.wait_for(1, TIMEOUT);
     let mut figures = observe(stage, &victims)?;
     drop(attackers);
+
     figures.push(newcomer_is_seen(stage, &victims, "a newcomer is seen", 1));
     victims.network.stop(&[0])?;
     victims.network.start(&[0])?;
@@ -66,18 +67,19 @@ fn newcomer_is_seen(
     what: &'static str,
     number: u8,
 ) -> Measurement {
-    let (target, newcomer) = (
-        victims.target(0),
-        Publisher::new(network_id(), &format!("newcomer {number}")),
-    );
-    let (id, began) = (hex::encode(newcomer.id), Instant::now());
+    let target = victims.target(0);
+    let newcomer = Publisher::new(network_id(), &format!("newcomer {number}"));
+    let id = hex::encode(newcomer.id);
+    let began = Instant::now();
     let _calling = stage.attack([async move {
-        let (visitor, publishers) = (Visitor::newcomer(100 + number), [newcomer]);
+        let visitor = Visitor::newcomer(100 + number);
+        let publishers = [newcomer];
         // Like a real newcomer, stay connected while the node fetches the identity.
         if let Ok((connection, _)) = announce(&target, &visitor, 2, &publishers).await {
             connection.closed().await;
         }
     }]);
+
     let node = victims.network.node(&victims.network.testnet.nodes[0]);
     let seen = node.poll_until(&["pending", "--all"], TIMEOUT, |pending| {
         let items = pending["items"].as_array().map_or(&[][..], Vec::as_slice);

@@ -24,9 +24,12 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "large catalog");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
+
     let catalog = Catalog::new(ENTRIES, entry);
-    let (before, announced) = (disk(&victims), Count::default());
+    let before = disk(&victims);
+    let announced = Count::default();
     let _attacker = stage.attack([offer(victims.target(0), member, catalog, announced.clone())]);
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::memory(
         "disk of a node grows by",

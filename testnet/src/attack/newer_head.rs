@@ -24,7 +24,9 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::start(stage)?;
     let node = victims.network.testnet.nodes[0].clone();
     propagation::publish(&victims.network, &node, 90, TIMEOUT)?;
-    let (own, claimed) = (victims.publisher(0), Count::default());
+
+    let own = victims.publisher(0);
+    let claimed = Count::default();
     let _attackers = stage.attack([claim(victims.target(0), own, claimed.clone())]);
     victims.network.stop(&[0])?;
     victims.network.start(&[0])?;
@@ -32,6 +34,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     if let Err(failure) = &published {
         stage.terminal.stderr_line(&format!("  {failure}"));
     }
+
     let mut figures = vec![Measurement::time(
         "publishing after a restart",
         published.ok().map(|(_, took)| took),
@@ -44,7 +47,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
 async fn claim(target: Target, own: Id, claimed: Count) {
     for visitor in (0..).map(Visitor::hostile) {
-        let (otherwise, counter) = (sync::empty_node(&target), claimed.clone());
+        let otherwise = sync::empty_node(&target);
+        let counter = claimed.clone();
         let handler: sync::Handler = Arc::new(move |kind, body| {
             if kind != sync::FRONTIER {
                 return otherwise(kind, body);
@@ -52,6 +56,7 @@ async fn claim(target: Target, own: Id, claimed: Count) {
             counter.add(1);
             sync::claim_newer_heads(&[own])
         });
+
         let claiming = async {
             let connection = Connection::open(&target, &visitor, handler).await?;
             // A greeting with a different fingerprint makes the node request our frontier.

@@ -58,19 +58,17 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measuremen
         (published, sampler.join())
     });
     let samples = samples.unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-    if let Some(gone) = victims
-        .network
-        .testnet
-        .nodes
-        .iter()
-        .find(|node| node.running().is_none())
-    {
+
+    let nodes = &victims.network.testnet.nodes;
+    if let Some(gone) = nodes.iter().find(|node| node.running().is_none()) {
         return Err(Failure::NotRunning(gone.slug.clone()));
     }
+
     let (publishing, spreading) = published?;
     let peak = samples.iter().copied().max().unwrap_or_default();
     let greetings: Vec<Duration> = greetings.try_iter().collect();
     let slowest_greeting = greetings.iter().copied().max();
+
     let mut figures = vec![
         Measurement::memory("memory of a node", peak, MEMORY_MAX),
         Measurement::time("publishing", publishing, PUBLISH_MAX),
@@ -106,35 +104,28 @@ fn publish_in_turn(
     stage: &Stage,
     victims: &Victims,
 ) -> Result<(Option<Duration>, Option<Duration>), Failure> {
-    let (nodes, end) = (
-        &victims.network.testnet.nodes,
-        Instant::now() + stage.length,
-    );
-    let (mut publishing, mut spreading) = (Duration::ZERO, Duration::ZERO);
+    let nodes = &victims.network.testnet.nodes;
+    let end = Instant::now() + stage.length;
+    let mut publishing = Duration::ZERO;
+    let mut spreading = Duration::ZERO;
     let interval = PUBLISH_EVERY.max(stage.length / PUBLICATIONS_MAX);
+
     for round in 0..PUBLICATIONS_MAX as usize {
-        let (change, took) = match propagation::publish_timed(
-            &victims.network,
-            &nodes[round % nodes.len()],
-            round,
-            TIMEOUT,
-        ) {
-            Ok(published) => published,
-            Err(failure) => return report_failure(stage, failure, (None, None)),
-        };
+        let node = &nodes[round % nodes.len()];
+        let (change, took) =
+            match propagation::publish_timed(&victims.network, node, round, TIMEOUT) {
+                Ok(published) => published,
+                Err(failure) => return report_failure(stage, failure, (None, None)),
+            };
         publishing = publishing.max(took);
-        match propagation::latencies(&victims.network, &change, TIMEOUT) {
-            Ok(times) => {
-                spreading = spreading.max(Duration::from_millis(
-                    times
-                        .iter()
-                        .map(|(_, stored)| *stored)
-                        .max()
-                        .unwrap_or_default(),
-                ))
-            }
+
+        let times = match propagation::latencies(&victims.network, &change, TIMEOUT) {
+            Ok(times) => times,
             Err(failure) => return report_failure(stage, failure, (Some(publishing), None)),
-        }
+        };
+        let slowest = times.iter().map(|(_, stored)| *stored).max();
+        spreading = spreading.max(Duration::from_millis(slowest.unwrap_or_default()));
+
         thread::sleep(interval.min(end.saturating_duration_since(Instant::now())));
         if Instant::now() >= end {
             break;

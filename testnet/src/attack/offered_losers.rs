@@ -28,17 +28,21 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     for round in [90, 91] {
         propagation::publish(&victims.network, county, round, TIMEOUT)?;
     }
-    let (thief, offered) = (steal(&victims)?, Count::default());
+
+    let thief = steal(&victims)?;
+    let offered = Count::default();
     let _attackers = stage.attack(
         (0..CONNECTIONS)
             .map(|number| offer(victims.target(0), thief.clone(), number, offered.clone())),
     );
+
     let node = victims.network.node(county);
     let alarm = node.poll_until(&["status"], TIMEOUT, |status| {
         let count = status["keys"]["foreign_heads"]["count"].as_u64();
         let count = count.filter(|count| *count > 0);
         count.ok_or_else(|| "no foreign head".to_owned())
     });
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::succeeded(
         "alarms raised",

@@ -46,13 +46,16 @@ impl Proxy {
         let (pem, tls) =
             certify().map_err(|error| Failure::AttackerSetup(io::Error::other(error)))?;
         std::fs::write(authority.path(), pem).map_err(Failure::AttackerSetup)?;
+
         let listener = stage.wait(TcpListener::bind("127.0.0.1:0"))?;
         let address = listener.local_addr().map_err(Failure::AttackerSetup)?;
         victims.set(node, "proxy.url", &format!("\"http://{address}\""))?;
+
         let accepting = stage.attack([async move {
             let mut tunnels = JoinSet::new();
             while let Ok((mut client, _)) = listener.accept().await {
-                let (tls, serve) = (tls.clone(), serve.clone());
+                let tls = tls.clone();
+                let serve = serve.clone();
                 tunnels.spawn(async move {
                     client.set_nodelay(true)?;
                     let head = read_head(&mut client).await?;
@@ -86,12 +89,14 @@ pub(super) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Resu
 
 /// Generates a CA and a server certificate. Returns the CA as PEM, and a TLS acceptor.
 fn certify() -> Result<(String, TlsAcceptor), Box<dyn std::error::Error + Send + Sync>> {
-    let (authority_key, key) = (KeyPair::generate()?, KeyPair::generate()?);
+    let authority_key = KeyPair::generate()?;
+    let key = KeyPair::generate()?;
     let mut authority = CertificateParams::new(Vec::new())?;
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     let authority = authority.self_signed(&authority_key)?;
     let certificate = CertificateParams::new(NAMES.map(str::to_owned))?;
     let certificate = certificate.signed_by(&key, &authority, &authority_key)?;
+
     let config = ServerConfig::builder_with_provider(crypto::aws_lc_rs::default_provider().into())
         .with_safe_default_protocol_versions()?
         .with_no_client_auth()

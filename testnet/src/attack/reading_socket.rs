@@ -42,11 +42,14 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         .network
         .node(node)
         .publish(Duration::from_secs(30))?;
+
     let path = format!("/v1/entries/self/{ASSET}/files/{FILE}");
     let socket = node.home.join("run/read.sock");
     let sent = Count::default();
     let attackers = (0..DOWNLOADS).map(|_| {
-        let (socket, path, sent) = (socket.clone(), path.clone(), sent.clone());
+        let socket = socket.clone();
+        let path = path.clone();
+        let sent = sent.clone();
         async move {
             loop {
                 drop(send_request(&socket, &path, &sent).await);
@@ -56,6 +59,7 @@ pub(super) fn downloads(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     });
     let _attackers = stage.attack(attackers);
     sent.wait_for(1, TIMEOUT);
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::non_zero("downloads begun", sent.get()));
     Ok(figures)

@@ -24,12 +24,14 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "slow head");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
+
     let stalled = Count::default();
     let (figures, slowest) = thread::scope(|scope| {
         let racing = scope.spawn(|| race(stage, &victims, &member, &stalled));
         (observe(stage, &victims), racing.join())
     });
     let slowest = slowest.unwrap_or_else(|panic| std::panic::resume_unwind(panic))?;
+
     let mut figures = figures?;
     figures.push(Measurement::time(
         "the stalled head arrives",
@@ -47,17 +49,22 @@ fn race(
     member: &Publisher,
     stalled: &Count,
 ) -> Result<Option<Duration>, Failure> {
-    let (node, id) = (Visitor::hostile(60_000), member.id);
+    let node = Visitor::hostile(60_000);
+    let id = member.id;
     let catalog = own_node(member, &node, vec!["/ip4/127.0.0.2/tcp/4480".to_owned()]);
-    let (mut prev, mut slowest) = (None, Duration::ZERO);
+    let mut prev = None;
+    let mut slowest = Duration::ZERO;
+
     for round in 1..=ROUNDS {
         let head = member.head(round.into(), prev, catalog.summary);
         let digest = cbor::sha256(&head);
         prev = Some(digest);
+
         let served = catalog
             .clone()
             .served_under(head.clone(), &victims.target(0), member);
-        let (handler, count) = (served.clone(), stalled.clone());
+        let handler = served.clone();
+        let count = stalled.clone();
         let slow: sync::Handler = Arc::new(move |kind, body| {
             if ![sync::DELTA, sync::IDENTITY].contains(&kind) {
                 return handler(kind, body);
@@ -69,8 +76,10 @@ fn race(
             sync::FRONTIER => sync::frontier([(id, round.into(), digest, None)]),
             _ => served(kind, body),
         });
+
         let (announced, _connections) = stage.wait(async {
-            let (first, second) = (victims.target(0), victims.target(1));
+            let first = victims.target(0);
+            let second = victims.target(1);
             let guest = Connection::open(&first, &Visitor::hostile(round), slow).await?;
             let owner =
                 Connection::open(&second, &Visitor::newcomer(50 + round as u8), honest).await?;
@@ -78,6 +87,7 @@ fn race(
                 Gossip::join(&owner, &first.network).await?,
                 Gossip::join(&guest, &first.network).await?,
             ];
+
             let announced = SystemTime::now();
             for gossip in &mut gossips {
                 gossip
@@ -89,6 +99,7 @@ fn race(
             owner.ask(&sync::greeting(&first.network)).await?;
             io::Result::Ok((announced, (guest, owner, gossips)))
         })?;
+
         let first = victims.network.node(&victims.network.testnet.nodes[0]);
         let stored = first.poll_until(
             &["show", "--versions", &format!("{}/", hex::encode(id))],
@@ -103,6 +114,7 @@ fn race(
         let Ok(stored) = stored else {
             return Ok(None);
         };
+
         let stored = SystemTime::UNIX_EPOCH + Duration::from_millis(stored);
         slowest = slowest.max(stored.duration_since(announced).unwrap_or_default());
         thread::sleep(stage.length / u32::from(ROUNDS));

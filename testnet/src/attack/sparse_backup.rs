@@ -23,6 +23,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let folder = tempfile::tempdir().map_err(Failure::AttackerSetup)?;
     let file = folder.path().join("backup.tar");
     write(&file).map_err(Failure::AttackerSetup)?;
+
     let mut command =
         Node::new(&stage.binary, &folder.path().join("home")).command(["backup", "verify"]);
     command
@@ -30,20 +31,23 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         .stdin(Stdio::null())
         .stdout(Stdio::null())
         .stderr(Stdio::null());
-    let (mut verifying, began) = (
-        command.spawn().map_err(Failure::AttackerSetup)?,
-        Instant::now(),
-    );
-    let (mut peak, mut took) = (0, None);
+    let mut verifying = command.spawn().map_err(Failure::AttackerSetup)?;
+    let began = Instant::now();
+
+    let mut peak = 0;
+    let mut took = None;
     while took.is_none() && began.elapsed() < TIMEOUT {
         let status =
             fs::read_to_string(format!("/proc/{}/status", verifying.id())).unwrap_or_default();
         peak = peak.max(resident_kib(&status).unwrap_or_default());
         thread::sleep(Duration::from_millis(5));
-        took = verifying
+        if verifying
             .try_wait()
             .map_err(Failure::AttackerSetup)?
-            .map(|_| began.elapsed());
+            .is_some()
+        {
+            took = Some(began.elapsed());
+        }
     }
     if took.is_none() {
         verifying
@@ -51,6 +55,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
             .and_then(|()| verifying.wait())
             .map_err(Failure::AttackerSetup)?;
     }
+
     Ok(vec![
         Measurement::memory("memory of `backup verify`", peak, MEMORY_MAX),
         Measurement::time("it is refused", took, VERIFIED_WITHIN),

@@ -21,7 +21,8 @@ const VISIT: Duration = Duration::from_secs(20);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let victims = Victims::start(stage)?;
-    let (counties, stalled) = ([1, 2].map(|node| victims.publisher(node)), Count::default());
+    let counties = [1, 2].map(|node| victims.publisher(node));
+    let stalled = Count::default();
     let _attackers = stage.attack(
         (0..GUESTS).map(|number| stall(victims.target(0), counties, number, stalled.clone())),
     );
@@ -41,6 +42,7 @@ async fn stall(target: Target, counties: [Id; 2], guest: u16, stalled: Count) {
         }
         _ => otherwise(kind, body),
     });
+
     for visitor in (guest..).step_by(GUESTS.into()).map(Visitor::hostile) {
         let visiting = async {
             let connection = Connection::open(&target, &visitor, handler.clone()).await?;

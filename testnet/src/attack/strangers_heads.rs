@@ -83,6 +83,7 @@ async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
                         (Topic::Heads, vec![sync::message(99, body.into())])
                     }
                 };
+
                 gossip.publish(topic, &messages).await?;
                 // Twice the packet rate allowed per guest. Sending faster would only waste CPU.
                 tokio::time::sleep(std::time::Duration::from_millis(10)).await;
@@ -90,6 +91,7 @@ async fn flood(target: Target, kind: Flood, attacker: u16, sent: Count) {
                 sent.add(HEADS_PER_PACKET);
             }
         };
+
         let ended: std::io::Result<()> = flooding.await;
         drop(ended);
         tokio::time::sleep(std::time::Duration::from_millis(100)).await;

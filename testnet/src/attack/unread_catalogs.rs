@@ -31,14 +31,19 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let member = Publisher::new(network_id(), "unread catalog");
     let mut victims = Victims::found(stage, std::slice::from_ref(&member))?;
     victims.run()?;
-    let (id, target, catalog) = (member.id, victims.target(0), Catalog::new(ENTRIES, entry));
+
+    let id = member.id;
+    let target = victims.target(0);
+    let catalog = Catalog::new(ENTRIES, entry);
     let offering = stage.attack([offer(target, member, catalog, Count::default())]);
     victims.wait_for_catalog(&[0], &id, TIMEOUT)?;
     drop(offering);
+
     let requested = Count::default();
     let _attackers =
         stage.attack((1..=GUESTS).map(|guest| request(target, id, guest, requested.clone())));
     requested.wait_for(u64::from(GUESTS) * STREAMS as u64, TIMEOUT);
+
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::non_zero("catalogs requested", requested.get()));
     Ok(figures)

@@ -9,17 +9,21 @@ use crate::failure::Failure;
 use crate::measurement::Measurement;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let (mut invalid, valid) = (Asset::new("regelwidrig"), Asset::new("tabelle"));
+    let mut invalid = Asset::new("regelwidrig");
+    let valid = Asset::new("tabelle");
     // Only an invalid required field invalidates the whole entry.
     invalid.title = "Erträge und Auf\u{202e}wendungen";
     let downloads = Downloads::start(stage, &[invalid.clone(), valid.clone()])?;
+
     let before = downloads.settle(&valid, 5)?;
     let of_invalid = downloads.settle(&invalid, 0)? + downloads.adopts(&invalid)?;
+
     downloads.node().json(
         &["trust", &downloads.member, "--block", "--yes", "--no-input"],
         TIMEOUT,
     )?;
     let after = downloads.settle(&valid, 0)?;
+
     let mut figures = observe(stage, &downloads.victims)?;
     figures.extend([
         Measurement::at_most("fetches for the invalid entry", invalid.requests(), 0),

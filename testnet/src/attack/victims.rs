@@ -53,11 +53,13 @@ impl Victims {
             network,
             _folder: folder,
         };
+
         let members = hostile
             .iter()
             .map(|publisher| PublisherId::from_bytes(publisher.id))
             .collect();
         up::found_network(&mut victims.network, &counties, members, &|_| ())?;
+
         for node in 0..NODES {
             // Attackers also use loopback addresses, so exempt only the nodes' own address from the
             // guest limits.

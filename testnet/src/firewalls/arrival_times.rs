@@ -21,6 +21,7 @@ pub(super) fn print(terminal: Terminal, scenario: &Scenario) -> Result<Duration,
             .duration_since(scenario.last_start)
             .unwrap_or_default()
     };
+
     let slugs: Vec<&str> = scenario
         .sites
         .iter()
@@ -38,23 +39,18 @@ pub(super) fn print(terminal: Terminal, scenario: &Scenario) -> Result<Duration,
         });
         times.collect::<Result<Vec<Duration>, Failure>>()
     })?;
-    let rows: Vec<_> = scenario
-        .sites
-        .iter()
-        .zip(&arrivals)
-        .enumerate()
-        .map(|(index, (site, arrivals))| {
-            let mut row: [String; HEADING.len()] = std::array::from_fn(|column| {
-                let time = column
-                    .checked_sub(2)
-                    .and_then(|column| arrivals.get(column));
-                time.map_or_else(String::new, |time| format!("{:.1}", time.as_secs_f64()))
-            });
-            row[0] = format!("{} {}", index + 1, site.county.slug);
-            row[1] = site.access.label().to_owned();
-            row
-        })
-        .collect();
+
+    let mut rows = Vec::new();
+    for (index, (site, times)) in scenario.sites.iter().zip(&arrivals).enumerate() {
+        let mut row: [String; HEADING.len()] = Default::default();
+        row[0] = format!("{} {}", index + 1, site.county.slug);
+        row[1] = site.access.label().to_owned();
+        for (cell, time) in row[2..].iter_mut().zip(times) {
+            *cell = format!("{:.1}", time.as_secs_f64());
+        }
+        rows.push(row);
+    }
+
     terminal
         .line("Seconds from the last start until each county received the catalog of 1, 2, 3 …");
     terminal.table(&HEADING, &rows);

@@ -24,7 +24,8 @@ impl Certificate {
 
     /// Issues a server certificate for `host`, signed by this CA.
     pub(super) fn issue(&self, folder: &Path, host: &str) -> Result<Self, Failure> {
-        let (authority, key) = (self.file.display(), self.key.display());
+        let authority = self.file.display();
+        let key = self.key.display();
         let extra_args = format!(
             "-CA {authority} -CAkey {key} -addext basicConstraints=critical,CA:FALSE -addext subjectAltName=DNS:{host}"
         );
@@ -32,10 +33,8 @@ impl Certificate {
     }
 
     fn generate(folder: &Path, name: &str, extra_args: &str) -> Result<Self, Failure> {
-        let (file, key) = (
-            folder.join(format!("{name}.pem")),
-            folder.join(format!("{name}.key")),
-        );
+        let file = folder.join(format!("{name}.pem"));
+        let key = folder.join(format!("{name}.key"));
         run_line(&format!(
             "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN={name} -keyout {} -out {} {extra_args}",
             key.display(),

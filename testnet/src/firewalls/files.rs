@@ -32,8 +32,10 @@ pub(super) fn transfer(
 ) -> Result<[Measurement; 2], Failure> {
     let [proxy, https, tcp] = [Access::OnlyProxy, Access::OnlyHttps, Access::Outgoing]
         .map(|access| scenario.index_of(access));
+
     let reference = publish(&scenario.network, proxy, BYTES)?;
     let outbound = adopt(&scenario.network, https, &reference)?;
+
     let (label, bytes) = if restart_proxy {
         ("200 MB in, proxy restarted", LARGE_BYTES)
     } else {
@@ -49,6 +51,7 @@ pub(super) fn transfer(
         }
         adopting.join().unwrap_or(Ok(None))
     })?;
+
     Ok([
         Measurement::time("50 MB out through the proxy", outbound, ADOPT_TIMEOUT),
         Measurement::time(label, inbound, ADOPT_TIMEOUT),

@@ -39,12 +39,15 @@ pub(super) fn create(hosts: &[Host<'_>], hosts_file: &str) -> Result<(), Failure
         "ip -n {internet} link add name bridge type bridge"
     ))?;
     run_line(&format!("ip -n {internet} link set dev bridge up"))?;
+
     for (number, host) in hosts.iter().enumerate() {
-        let (name, address) = (full_name(host.name), host.address);
+        let name = full_name(host.name);
+        let address = host.address;
         let folder = Path::new(ETC_NETNS_DIR).join(&name);
         fs::create_dir_all(&folder).map_err(Failure::at_file(&folder))?;
         let file = folder.join("hosts");
         fs::write(&file, hosts_file).map_err(Failure::at_file(&file))?;
+
         for line in [
             format!("ip netns add {name}"),
             format!(
@@ -58,6 +61,7 @@ pub(super) fn create(hosts: &[Host<'_>], hosts_file: &str) -> Result<(), Failure
         ] {
             run_line(&line)?;
         }
+
         if !host.rules.is_empty() {
             run(inside(host.name, &Command::new("nft")).arg(host.rules))?;
         }
@@ -91,6 +95,7 @@ pub(super) fn remove_all() -> Result<(), Failure> {
         processes.extend(pids.filter_map(ProcessId::from_pid));
     }
     ProcessId::stop_all(&processes, STOP_TIMEOUT)?;
+
     for name in &names {
         run_line(&format!("ip netns delete {name}"))?;
     }

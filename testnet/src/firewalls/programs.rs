@@ -29,6 +29,7 @@ pub(super) fn check_prerequisites(with_web_firewall: bool) -> Result<(), Failure
     if !rustix::process::geteuid().is_root() {
         return Err(Failure::NotRoot);
     }
+
     let extra = if with_web_firewall {
         &WEB_FIREWALL[..]
     } else {
@@ -64,6 +65,7 @@ pub(super) fn run(command: &mut Command) -> Result<String, Failure> {
             message,
         }
     };
+
     let output = output.map_err(|error| failed(error.to_string()))?;
     if output.status.success() {
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())

@@ -50,6 +50,7 @@ impl Proxy {
         let user = fs::metadata(SPOOL).map_err(Failure::at_file(SPOOL))?;
         fs::create_dir(&folder).map_err(Failure::at_file(&folder))?;
         chown(&folder, Some(user.uid()), Some(user.gid())).map_err(Failure::at_file(&folder))?;
+
         let mut certgen = Command::new(CERTGEN);
         certgen
             .args(["-c", "-s"])
@@ -58,6 +59,7 @@ impl Proxy {
             .uid(user.uid())
             .gid(user.gid());
         run(&mut certgen)?;
+
         let auth = if require_password {
             let script = folder.join("password.sh");
             let (name, password) = CREDENTIALS.split_once(':').unwrap_or_default();
@@ -75,6 +77,7 @@ impl Proxy {
         let settings = folder.join("squid.conf");
         fs::write(&settings, squid_config(&folder, own, trusted, &auth))
             .map_err(Failure::at_file(&settings))?;
+
         let process = launch(host, &folder)?;
         Ok(Self {
             host,
@@ -140,6 +143,7 @@ fn launch(host: &str, folder: &Path) -> Result<ProcessId, Failure> {
     let mut squid = inside(host, &Command::new("squid"));
     squid.arg("-N").arg("-f").arg(folder.join("squid.conf"));
     let process = ProcessId::spawn(squid, &folder.join("output.log"))?;
+
     let deadline = Instant::now() + crate::wait::STALL_MAX;
     while !fs::read_to_string(&log).is_ok_and(|text| text.contains(READY_MESSAGE)) {
         if interrupt::is_pending() {

@@ -150,6 +150,7 @@ fn create_namespaces(sites: &[Site], obstacles: Obstacles) -> Result<(), Failure
         web_server::NAME,
         proxy::NAME
     );
+
     let rules: Vec<String> = sites.iter().map(|site| site.access.rules()).collect();
     let counties = sites
         .iter()
@@ -182,6 +183,7 @@ fn found_network(
     let slugs = counties.iter().map(|county| county.slug.as_str());
     network.folder.create(&network.testnet, slugs)?;
     let identities = up::create_homes(network, &counties, &|_| ())?;
+
     let trustees = sites.iter().zip(&identities).map(|(site, identity)| {
         let addresses = site.external_addresses().into_iter();
         let addresses = addresses.map(|address| format!("{address}/p2p/{}", identity.peer_id));
@@ -189,6 +191,7 @@ fn found_network(
     });
     let charter = founders::charter(network.testnet.seed, trustees, []);
     let charter = charter.map_err(HomeError::from)?.encode();
+
     let members = counties
         .iter()
         .zip(&identities)
@@ -199,6 +202,7 @@ fn found_network(
             ..up::placeholder_member(&network.folder, county)
         });
     network.testnet.nodes = members.collect();
+
     let members: Vec<_> = sites.iter().zip(&network.testnet.nodes).collect();
     parallel::for_all(&members, |(site, member)| {
         home::write_private(&member.home.join("charter.cbor"), &charter)?;
@@ -237,6 +241,7 @@ fn start_nodes(
         network.testnet.nodes[index].process = Some(process);
     }
     network.folder.save(&network.testnet)?;
+
     let last_start = SystemTime::now();
     let all: Vec<usize> = (0..sites.len()).collect();
     network.for_each(&all, wait_until_ready)?;

@@ -33,6 +33,7 @@ pub(super) fn start(
     } else {
         (String::new(), String::new())
     };
+
     let settings = format!(
         "{load}
 user www-data;
@@ -57,6 +58,7 @@ http {{
         certificate = certificate.file.display(),
         key = certificate.key.display(),
     );
+
     let file = folder.join("nginx.conf");
     fs::write(&file, settings).map_err(Failure::at_file(&file))?;
     run(inside(host, &Command::new("nginx")).arg("-c").arg(&file))?;

@@ -58,6 +58,7 @@ impl Propagation {
     ) -> Result<Self, Failure> {
         let count = network.testnet.nodes.len();
         let before = Traffic::sample(network)?;
+
         let mut progress = Progress::start(terminal, "Changes", rounds as u64);
         let mut changes = Vec::new();
         for round in 0..rounds {
@@ -70,28 +71,26 @@ impl Propagation {
         }
         progress.finish();
         let traffic = Traffic::sample(network)?.since(&before);
+
         let mut progress = Progress::start(terminal, "Querying", rounds as u64);
-        let (mut head, mut entry, mut everywhere) = (Vec::new(), Vec::new(), Vec::new());
+        let mut head = Vec::new();
+        let mut entry = Vec::new();
+        let mut everywhere = Vec::new();
         for change in &changes {
             let latencies = latencies(network, change, TIMEOUT)?;
-            everywhere.push(
-                latencies
-                    .iter()
-                    .map(|(_, entry)| *entry)
-                    .max()
-                    .unwrap_or_default(),
-            );
+            let slowest = latencies.iter().map(|(_, entry)| *entry).max();
+            everywhere.push(slowest.unwrap_or_default());
             head.extend(latencies.iter().map(|(head, _)| *head));
             entry.extend(latencies.iter().map(|(_, entry)| *entry));
             progress.advance(&change.county);
         }
         progress.finish();
-        let spread = |values: Vec<u64>| values.into_iter().collect();
+
         Ok(Self {
             rounds,
-            head: spread(head),
-            entry: spread(entry),
-            everywhere: spread(everywhere),
+            head: head.into_iter().collect(),
+            entry: entry.into_iter().collect(),
+            everywhere: everywhere.into_iter().collect(),
             traffic,
         })
     }
@@ -122,6 +121,7 @@ pub(crate) fn publish(
         .join(crate::node::DRAFTS)
         .join(format!("{SLUG}.toml"));
     fs::write(&path, draft).map_err(|source| crate::home::HomeError::Io { path, source })?;
+
     let timeout_arg = format!("{}s", timeout.saturating_sub(TIMEOUT_MARGIN).as_secs());
     let response = network.node(member).json(
         &[
@@ -135,6 +135,7 @@ pub(crate) fn publish(
         timeout,
     );
     let response = response.map_err(|error| Failure::from(error).at_node(&member.slug))?;
+
     let seq = response["seq_after"]
         .as_u64()
         .ok_or(Failure::MissingField {
@@ -157,7 +158,8 @@ pub(crate) fn publish_timed(
 ) -> Result<(Change, Duration), Failure> {
     let started = SystemTime::now();
     let change = publish(network, member, round, timeout)?;
-    let (node, show) = (network.node(member), ["show", "--versions", "self"]);
+    let node = network.node(member);
+    let show = ["show", "--versions", "self"];
     let (_, stored) =
         node.poll_until(&show, timeout, |response| timestamps(response, change.seq))?;
     let stored = SystemTime::UNIX_EPOCH + Duration::from_millis(stored);
@@ -183,6 +185,7 @@ pub(crate) fn latencies(
         })?;
         Ok((member.slug == change.county, timestamps))
     })?;
+
     let signed = timestamps
         .iter()
         .find(|(is_own, _)| *is_own)

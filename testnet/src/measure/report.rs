@@ -33,12 +33,11 @@ impl Report {
         memory: Memory,
         idle: Option<Idle>,
     ) -> Self {
-        let (nodes, propagation) = (testnet.nodes.len(), propagation.clone());
         Self {
-            nodes,
+            nodes: testnet.nodes.len(),
             up_ms: testnet.up_ms,
             converged_ms: testnet.converged_ms,
-            propagation,
+            propagation: propagation.clone(),
             memory,
             idle,
         }
@@ -83,6 +82,7 @@ impl Report {
             format!("p50 {p50} ms, p99 {p99} ms, last {max} ms")
         };
         let memory = |percent: usize| self.memory.0.percentile(percent) as f64 / 1024.0;
+
         let mut lines = vec![
             format!(
                 "Network      {} nodes, up after {}, all equal {} later",
@@ -109,15 +109,15 @@ impl Report {
                 self.loopback_per_change()
             ),
         ];
-        lines.extend(self.idle.as_ref().map(|idle| {
-            format!(
+        if let Some(idle) = &self.idle {
+            lines.push(format!(
                 "Idle         {:.0} bit/s of payload a node over {} s; {:.0} bit/s and {:.0} packets a minute with keep-alives and headers",
                 idle.payload_bits(),
                 idle.seconds,
                 idle.loopback_bits(),
                 idle.packets_per_minute()
-            )
-        }));
+            ));
+        }
         lines
     }
 

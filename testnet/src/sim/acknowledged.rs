@@ -68,17 +68,20 @@ impl Acknowledged {
             .iter()
             .enumerate()
             .filter(|(_, change)| change.is_acknowledged);
+
         acknowledged.find_map(|(index, change)| {
             let leaf = &change.leaf;
             let held = same_slug(last, leaf);
             let mut later = changes[index + 1..]
                 .iter()
                 .filter(|later| later.leaf.slug() == leaf.slug());
+
             if leaf.is_permanent() {
                 let is_kept =
                     held.is_some_and(Leaf::is_permanent) || later.any(|later| later.ends_recall);
                 return (!is_kept).then_some((Invariant::RecallKept, leaf));
             }
+
             let is_accounted_for = held.is_some_and(|held| held.entry() == leaf.entry())
                 || self.reported.contains(&(county, leaf.clone()))
                 || later.next().is_some();

@@ -105,6 +105,7 @@ impl Cast {
             .vouching
             .as_ref()
             .map_or(scenario.publishers, |vouching| vouching.founders);
+
         let mut real = claims(scenario.publishers);
         if scenario.decade.is_some() {
             let second = |first: &Claims| Claims {
@@ -113,6 +114,7 @@ impl Cast {
             };
             real.extend(real.iter().map(second).collect::<Vec<_>>());
         }
+
         let mut others = scenario
             .sybil
             .as_ref()
@@ -121,15 +123,22 @@ impl Cast {
             ags: String::new(),
             name: format!("guest-{number}"),
         }));
+
         let copied = scenario.copies.iter().map(|copy| &copy.node);
         let originals = copied
             .chain(scenario.theft.iter().map(|theft| &theft.node))
             .filter_map(|name| real.iter().position(|claims| claims.name == *name));
         let copies: Vec<NodeId> = originals.map(NodeId::of).collect();
+
         let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys);
-        (cast.copies, cast.guests) = (copies, scenario.guests);
+        cast.copies = copies;
+        cast.guests = scenario.guests;
         // In `decade`, the last county joins on the last day.
-        cast.initial = scenario.publishers - usize::from(scenario.decade.is_some());
+        cast.initial = if scenario.decade.is_some() {
+            scenario.publishers - 1
+        } else {
+            scenario.publishers
+        };
         if scenario.vouching.is_some() {
             cast.charter = Some(Arc::new(cast.first_charter(founders.min(cast.initial))?));
         }
@@ -157,11 +166,14 @@ impl Cast {
         former_keys: u64,
     ) -> Self {
         let network = NetworkId::derive(name, &[7; 16]);
-        let (size, all) = (real.len(), real.into_iter().chain(others));
-        let parts: Vec<Part> = all
+        let size = real.len();
+        let parts: Vec<Part> = real
+            .into_iter()
+            .chain(others)
             .enumerate()
             .map(|(number, claims)| Part::new(number, claims, network, former_keys))
             .collect();
+
         let founders = parts.iter().take(founders.min(size));
         let admission = Admission::starting_from(founders.map(|part| part.identity.publisher()));
         let numbers: BTreeMap<PublisherId, NodeId> = parts
@@ -169,6 +181,7 @@ impl Cast {
             .enumerate()
             .map(|(index, part)| (part.identity.publisher(), NodeId::of(index)))
             .collect();
+
         Self {
             network,
             admission: Arc::new(admission),

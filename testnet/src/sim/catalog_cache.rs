@@ -65,14 +65,18 @@ impl CatalogCache {
             delta.head.digest(),
             before.map(|before| before.head.digest()),
         );
-        if let Some(known) = self
-            .applied
-            .get(&key)
-            .filter(|known| blocked.is_empty() && known.matches(&delta))
+        if blocked.is_empty()
+            && let Some(known) = self.applied.get(&key)
+            && known.matches(&delta)
         {
             return Ok(Arc::clone(&known.result));
         }
-        let (since, leaves, entries) = (delta.since, delta.leaves.clone(), delta.entries.clone());
+
+        // Verification consumes the delta.
+        let since = delta.since;
+        let leaves = delta.leaves.clone();
+        let entries = delta.entries.clone();
+
         let held: &[Leaf] = before.map_or(&[], |before| &before.leaves);
         let kept = |digest: &Digest| {
             before
@@ -84,6 +88,7 @@ impl CatalogCache {
         if !blocked.is_empty() {
             return Ok(Arc::new(result));
         }
+
         let result = self.add(result);
         self.applied.entry(key).or_insert_with(|| Applied {
             since,

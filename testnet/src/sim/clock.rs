@@ -33,7 +33,8 @@ pub(crate) fn day(now: Micros) -> Date {
 
 /// Formats a time as minutes, seconds and milliseconds, e.g. `2:05.250`.
 pub(crate) fn shown(at: Micros) -> String {
-    let (minutes, rest) = (at / (60 * SECOND), at % (60 * SECOND));
+    let minutes = at / (60 * SECOND);
+    let rest = at % (60 * SECOND);
     format!(
         "{minutes}:{:02}.{:03}",
         rest / SECOND,

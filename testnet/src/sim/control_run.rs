@@ -18,10 +18,8 @@ pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> 
         .honest()
         .flat_map(|node| hostile.cast.all().map(move |publisher| (node, publisher)));
     let differs = |(node, publisher): &(NodeId, NodeId)| {
-        let (ours, theirs) = (
-            held(hostile, *node, *publisher),
-            held(honest, *node, *publisher),
-        );
+        let ours = held(hostile, *node, *publisher);
+        let theirs = held(honest, *node, *publisher);
         match (ours, theirs) {
             (Some(ours), Some(theirs)) if contradicts(hostile, *publisher) => {
                 !undisputed_leaves_match(ours, theirs)
@@ -29,6 +27,7 @@ pub(crate) fn difference(hostile: &World, honest: &World) -> Option<Difference> 
             (ours, theirs) => ours.map(SignedCatalog::seen) != theirs.map(SignedCatalog::seen),
         }
     };
+
     pairs
         .into_iter()
         .find(differs)

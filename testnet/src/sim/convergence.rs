@@ -39,6 +39,7 @@ impl Convergence {
             .map(|newest| if newest.is_some() { honest } else { 0 })
             .collect();
         let behind = counted - initial_state.len();
+
         Self {
             newest,
             holders,
@@ -60,7 +61,9 @@ impl Convergence {
         if self.newest[index].is_some() && self.holders[index] == self.nodes {
             self.behind += 1;
         }
-        (self.newest[index], self.holders[index], self.since) = (Some(rank), 0, None);
+        self.newest[index] = Some(rank);
+        self.holders[index] = 0;
+        self.since = None;
     }
 
     /// Records that an honest node stored a new catalog.

@@ -61,7 +61,9 @@ pub(crate) fn title(version: u64, entry_bytes: u64) -> String {
     let width = (entry_bytes as usize)
         .min(GOSSIP_MESSAGE_BYTES_MAX)
         .saturating_sub(OTHER_BYTES);
-    let (mut title, mut rng) = (format!("Fassung {version} "), SimRng::of(version, "title"));
+
+    let mut title = format!("Fassung {version} ");
+    let mut rng = SimRng::of(version, "title");
     while title.len() < width {
         title += &format!("{:016x}", rng.number());
     }

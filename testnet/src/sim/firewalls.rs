@@ -125,7 +125,8 @@ impl Connectivity {
     }
 
     pub(crate) fn record_eviction(&mut self, now: Micros) {
-        (self.gave_way, self.last_eviction) = (self.gave_way + 1, now);
+        self.gave_way += 1;
+        self.last_eviction = now;
     }
 
     /// Stops timing the nodes that still have too few connections when the run ends.

@@ -173,6 +173,7 @@ impl Checker {
                 && engine.identity(&publisher).is_some()
                 && engine.frontier().rank(&publisher) < Some(held.rank())
         });
+
         if let Some((publisher, _)) = differs {
             let name = at_node.cast.name(publisher);
             self.violated(
@@ -193,21 +194,23 @@ impl Checker {
         let Some(publisher) = at_node.cast.number(&held.head.publisher) else {
             return;
         };
+
         let identity = &at_node.cast.part(publisher).identity;
         let head = parse_head(held.head.bytes())
             .ok()
             .and_then(|head| check.check(head, identity).ok());
         let root = signed_catalog::root(&held.leaves);
-        let entries = held
-            .leaves
-            .iter()
-            .filter_map(Leaf::entry)
-            .all(|(digest, length)| {
-                held.entries.get(&digest).is_some_and(|bytes| {
-                    bytes.len() as u64 == length && Digest::of(bytes) == digest
-                })
-            });
-        if head.is_none() || root != held.head.root || !entries {
+        let has_valid_entries =
+            held.leaves
+                .iter()
+                .filter_map(Leaf::entry)
+                .all(|(digest, length)| {
+                    held.entries.get(&digest).is_some_and(|bytes| {
+                        bytes.len() as u64 == length && Digest::of(bytes) == digest
+                    })
+                });
+
+        if head.is_none() || root != held.head.root || !has_valid_entries {
             self.violated(
                 Invariant::Verifies,
                 at_node,

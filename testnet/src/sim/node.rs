@@ -124,10 +124,9 @@ impl Node {
     /// Returns the number of requests in flight to a peer, and how many of them are catalog
     /// requests.
     pub(crate) fn in_flight_to(&self, peer: NodeId) -> (usize, usize) {
-        let open = self.open.values().filter(|open| open.peer == peer);
-        open.fold((0, 0), |(all, pulls), open| {
-            (all + 1, pulls + usize::from(open.is_pull))
-        })
+        let to_peer = || self.open.values().filter(|open| open.peer == peer);
+        let pulls = to_peer().filter(|open| open.is_pull).count();
+        (to_peer().count(), pulls)
     }
 
     /// Stops the node and discards its volatile state.

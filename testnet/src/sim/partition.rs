@@ -27,14 +27,17 @@ impl Cut {
 
     /// Returns whether traffic from `from` to `to` is dropped.
     pub(crate) fn stops(&self, from: NodeId, to: NodeId) -> bool {
-        let (out, inn) = (from < self.border, to < self.border);
-        self.active
-            && out != inn
-            && match self.direction {
-                Direction::Both => true,
-                Direction::Inward => inn,
-                Direction::Outward => out,
-            }
+        let is_from_inside = from < self.border;
+        let is_to_inside = to < self.border;
+        if !self.active || is_from_inside == is_to_inside {
+            return false;
+        }
+
+        match self.direction {
+            Direction::Both => true,
+            Direction::Inward => is_to_inside,
+            Direction::Outward => is_from_inside,
+        }
     }
 }
 

@@ -37,7 +37,11 @@ impl<E> Queue<E> {
 
     /// Pops the next event and its time, if it is due at or before `until`.
     pub(crate) fn take(&mut self, until: Micros) -> Option<(Micros, E)> {
-        if self.planned.peek().is_none_or(|next| next.0.at > until) {
+        if self
+            .planned
+            .peek()
+            .is_none_or(|Reverse(next)| next.at > until)
+        {
             return None;
         }
         self.planned

@@ -66,21 +66,19 @@ impl Recall {
     /// without such a query are then skipped.
     pub(crate) fn late(&self, at_most: Micros, since_query: bool) -> Option<Late> {
         let (signed, _) = self.signed?;
-        let begun = |adopter: &NodeId| {
-            if since_query {
-                self.queried.get(adopter).copied()
+        for &adopter in &self.adopters {
+            let begun = if since_query {
+                self.queried.get(&adopter).copied()
             } else {
                 Some(signed)
+            };
+            let Some(begun) = begun else { continue };
+
+            let after = self.had.get(&adopter).map(|had| had.saturating_sub(begun));
+            if after.is_none_or(|after| after > at_most) {
+                return Some(Late { adopter, after });
             }
-        };
-        self.adopters
-            .iter()
-            .filter_map(|adopter| Some((*adopter, begun(adopter)?)))
-            .find_map(|(adopter, begun)| {
-                let after = self.had.get(&adopter).map(|had| had.saturating_sub(begun));
-                after
-                    .is_none_or(|after| after > at_most)
-                    .then_some(Late { adopter, after })
-            })
+        }
+        None
     }
 }

@@ -70,6 +70,15 @@ impl Report {
         let (sent, received) = sums(world);
         let nodes = world.nodes.len() as u64;
         let gossip = (sent.gossip.bytes + received.gossip.bytes) / nodes;
+        let converged_s = if world.scenario.is_scripted() {
+            None
+        } else {
+            world
+                .convergence
+                .took()
+                .map(|took| took as f64 / SECOND as f64)
+        };
+
         Self {
             scenario: world.scenario.name.clone(),
             seed: world.seed,
@@ -77,11 +86,7 @@ impl Report {
             entries_total: world.scenario.publishers * world.scenario.entries,
             entry_bytes: world.scenario.entry_bytes,
             virtual_s: world.now / SECOND,
-            converged_s: world
-                .convergence
-                .took()
-                .filter(|_| !world.scenario.is_scripted())
-                .map(|took| took as f64 / SECOND as f64),
+            converged_s,
             heads: world.propagation.heads(),
             entries: world.propagation.entries(),
             sent_per_node: sent.per(nodes),
@@ -112,7 +117,8 @@ impl Report {
 }
 
 fn sums(world: &World) -> (Sums, Sums) {
-    let (mut sent, mut received) = (Sums::default(), Sums::default());
+    let mut sent = Sums::default();
+    let mut received = Sums::default();
     for node in &world.nodes {
         sent.join(&node.traffic.sent);
         received.join(&node.traffic.received);
@@ -126,14 +132,17 @@ fn frontier_bytes(world: &World) -> usize {
     let Some(node) = world.honest().next() else {
         return 0;
     };
+
     let store = &world.node(node).store;
     let catalogs = world
         .cast
         .all()
         .filter_map(|publisher| store.catalog(publisher));
     // The decoded head has its own copy of the delegation.
-    let sizes = catalogs.map(|it| it.head.bytes().len() + it.head.delegation.bytes().len());
-    let sizes = Vec::from_iter(sizes);
+    let sizes: Vec<usize> = catalogs
+        .map(|held| held.head.bytes().len() + held.head.delegation.bytes().len())
+        .collect();
+
     let slot = size_of::<PublisherId>() + size_of::<Verified<Head>>() + 32;
     sizes.iter().sum::<usize>() / sizes.len().max(1) + 3 * SHARED + slot * 3 / 2
 }

@@ -44,10 +44,12 @@ impl Reputation {
         if peer.points > CUT_OFF || peer.refused_until > now {
             return false;
         }
+
         let refused = REFUSED
             .saturating_mul(1_u64.checked_shl(peer.times).unwrap_or(u64::MAX))
             .min(REFUSED_MAX);
-        (peer.refused_until, peer.times) = (now + refused, peer.times + 1);
+        peer.refused_until = now + refused;
+        peer.times += 1;
         true
     }
 

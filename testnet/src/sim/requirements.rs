@@ -101,6 +101,7 @@ fn convergence(world: &World) -> Option<Unmet> {
     let Some(took) = world.convergence.took() else {
         return Some(not_converged(world));
     };
+
     let last = world
         .convergence
         .last()
@@ -127,6 +128,7 @@ fn not_converged(world: &World) -> Unmet {
             first: "a county has never published".to_owned(),
         };
     };
+
     let lacks = |node: &NodeId| world.node(*node).store.rank(publisher) != Some(newest);
     let lacking: Vec<String> = world
         .honest()
@@ -139,7 +141,9 @@ fn not_converged(world: &World) -> Unmet {
             )
         })
         .collect();
-    let (name, seq) = (world.cast.name(publisher), newest.seq);
+
+    let name = world.cast.name(publisher);
+    let seq = newest.seq;
     let some: Vec<String> = lacking.iter().take(4).cloned().collect();
     Unmet::NotConverged {
         behind,
@@ -171,33 +175,31 @@ fn propagation(world: &World, report: &Report) -> Option<Unmet> {
 }
 
 fn sizes(world: &World, report: &Report) -> Option<Unmet> {
-    let (kbit, bytes) = (report.gossip_kbit, report.frontier_bytes);
-    let talkative = world
-        .scenario
-        .hold
-        .gossip_kbit
-        .filter(|at_most| kbit > *at_most)
-        .map(|at_most| Unmet::GossipRate { kbit, at_most });
-    let too_large = |at_most: &usize| bytes > *at_most;
-    talkative.or_else(|| {
-        world
-            .scenario
-            .hold
-            .frontier_bytes
-            .filter(too_large)
-            .map(|at_most| Unmet::Large { bytes, at_most })
-    })
+    let hold = &world.scenario.hold;
+
+    let kbit = report.gossip_kbit;
+    if let Some(at_most) = hold.gossip_kbit
+        && kbit > at_most
+    {
+        return Some(Unmet::GossipRate { kbit, at_most });
+    }
+
+    let bytes = report.frontier_bytes;
+    let at_most = hold.frontier_bytes?;
+    (bytes > at_most).then_some(Unmet::Large { bytes, at_most })
 }
 
 /// Checks that the recall reached the entry's adopters within the scenario's time limit.
 fn recalled(world: &World) -> Option<Unmet> {
-    let (hold, recall) = (&world.scenario.hold, world.recall.as_ref()?);
+    let hold = &world.scenario.hold;
+    let recall = world.recall.as_ref()?;
     if recall.reached() < hold.recalled {
         return Some(Unmet::NotReached {
             reached: recall.reached(),
             wanted: hold.recalled,
         });
     }
+
     let at_most_s = hold.recalled_s?;
     let is_orphaned = world
         .scenario
@@ -215,25 +217,27 @@ fn recalled(world: &World) -> Option<Unmet> {
 
 /// Checks that counties behind firewalls have enough stable connections.
 fn connectivity(world: &World) -> Option<Unmet> {
-    let (hold, connectivity) = (&world.scenario.hold, &world.connectivity);
-    let lonely = hold.lonely_s.and_then(|at_most_s| {
-        let (time, node) = connectivity.longest?;
-        (time > at_most_s * SECOND).then(|| Unmet::Underconnected {
+    let hold = &world.scenario.hold;
+    let connectivity = &world.connectivity;
+
+    if let Some(at_most_s) = hold.lonely_s
+        && let Some((time, node)) = connectivity.longest
+        && time > at_most_s * SECOND
+    {
+        return Some(Unmet::Underconnected {
             node: world.cast.name(node).to_owned(),
             for_s: time / SECOND,
             at_most_s,
-        })
-    });
+        });
+    }
+
+    let at_most_s = hold.calm_s?;
     let after_s =
         (connectivity.last_eviction / SECOND).saturating_sub(world.scenario.last_event_s());
-    let is_restless = |at_most_s: &u64| after_s > *at_most_s;
-    lonely.or_else(|| {
-        let at_most_s = hold.calm_s.filter(is_restless)?;
-        Some(Unmet::EvictionsContinue {
-            gave_way: connectivity.gave_way,
-            after_s,
-            at_most_s,
-        })
+    (after_s > at_most_s).then_some(Unmet::EvictionsContinue {
+        gave_way: connectivity.gave_way,
+        after_s,
+        at_most_s,
     })
 }
 
@@ -243,19 +247,28 @@ fn cut_off(world: &World) -> Option<Unmet> {
         .hostile
         .iter()
         .filter(|hostile| hostile.cut_off);
-    demanded
-        .filter_map(|hostile| Some((hostile, world.cast.by_name(&hostile.node)?)))
-        .find_map(|(hostile, node)| {
-            let not = |honest: NodeId| Unmet::NotCutOff {
-                hostile: hostile.node.clone(),
-                node: world.cast.name(honest).to_owned(),
-            };
-            let connected = world
-                .honest()
-                .find(|honest| world.node(*honest).connections.contains(&node));
-            let refused = world
-                .honest()
-                .any(|honest| world.node(honest).reputation.refuses(node, world.now));
-            connected.map(not).or_else(|| (!refused).then(|| not(node)))
-        })
+    for hostile in demanded {
+        let Some(node) = world.cast.by_name(&hostile.node) else {
+            continue;
+        };
+        let not_cut_off = |at: NodeId| Unmet::NotCutOff {
+            hostile: hostile.node.clone(),
+            node: world.cast.name(at).to_owned(),
+        };
+
+        let connected = world
+            .honest()
+            .find(|honest| world.node(*honest).connections.contains(&node));
+        if let Some(honest) = connected {
+            return Some(not_cut_off(honest));
+        }
+
+        let is_banned = world
+            .honest()
+            .any(|honest| world.node(honest).reputation.refuses(node, world.now));
+        if !is_banned {
+            return Some(not_cut_off(node));
+        }
+    }
+    None
 }

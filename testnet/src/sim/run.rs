@@ -61,60 +61,13 @@ impl Setup {
     /// Creates the scenario's participants and their initial catalogs.
     pub(crate) fn new(mut scenario: Scenario) -> Result<Self, SetupError> {
         let cast = Cast::of(&scenario)?;
-        let recall = scenario
-            .recall
-            .iter()
-            .flat_map(|recall| recall.adopters.iter().chain([&recall.node]));
-        let honest = scenario
-            .suppress
-            .iter()
-            .flat_map(|suppress| &suppress.honest);
-        let named = scenario
-            .hostile
-            .iter()
-            .map(|hostile| &hostile.node)
-            .chain(recall)
-            .chain(honest);
-        let compromised = scenario.sybil.iter().flat_map(|plan| &plan.quorum);
-        let copied = scenario.copies.iter().map(|copy| &copy.node);
-        let robbed = scenario.theft.iter().map(|theft| &theft.node);
-        let named = named.chain(compromised).chain(copied).chain(robbed);
-        if let Some(name) = named.into_iter().find(|name| cast.by_name(name).is_none()) {
+        if let Some(name) = named_nodes(&scenario).find(|name| cast.by_name(name).is_none()) {
             return Err(SetupError::NoSuchNode(name.clone()));
         }
-        if let Some(suppress) = scenario.suppress.take() {
-            let others = cast
-                .all()
-                .map(|node| cast.name(node).to_owned())
-                .filter(|name| !suppress.honest.contains(name));
-            let (mode, from_s) = (Mode::Suppress, suppress.from_s);
-            scenario.hostile.extend(others.map(|node| Hostile {
-                node,
-                mode,
-                from_s,
-                cut_off: false,
-            }));
-        }
-        if let Some(Crowd {
-            one_each_among,
-            from_s,
-        }) = scenario.crowd
-        {
-            let modes = Mode::ALL
-                .iter()
-                .flat_map(|mode| std::iter::repeat_n(*mode, scenario.publishers / one_each_among));
-            let last = (0..cast.real())
-                .rev()
-                .map(|index| cast.name(NodeId::of(index)).to_owned());
-            scenario
-                .hostile
-                .extend(last.zip(modes).map(|(node, mode)| Hostile {
-                    node,
-                    mode,
-                    from_s,
-                    cut_off: false,
-                }));
-        }
+
+        add_suppressors(&mut scenario, &cast);
+        add_crowd(&mut scenario, &cast);
+
         let initial_state = initial_state(&cast, &scenario, 0)?;
         Ok(Self {
             scenario: Arc::new(scenario),
@@ -125,7 +78,11 @@ impl Setup {
 
     /// Returns how many times [`run`](Self::run) calls its progress callback.
     pub(crate) fn parts(&self) -> u64 {
-        PARTS * (1 + u64::from(self.scenario.hold.as_without_hostile))
+        if self.scenario.hold.as_without_hostile {
+            2 * PARTS
+        } else {
+            PARTS
+        }
     }
 
     /// Runs one seed, calling `on_progress` to report progress.
@@ -141,6 +98,7 @@ impl Setup {
         let mut world = self.world(seed, Side::Hostile);
         let ended = world.run(&mut on_progress);
         ended.map_err(|violation| failed(&world, violation.into()))?;
+
         let difference = if self.scenario.hold.as_without_hostile {
             let mut honest = self.world(seed, Side::Honest);
             let ended = honest.run(&mut on_progress);
@@ -149,6 +107,7 @@ impl Setup {
         } else {
             None
         };
+
         let report = Report::of(&world);
         match requirements::unmet(&world, &report, difference) {
             Some(unmet) => Err(Box::new(Failed {
@@ -170,6 +129,74 @@ impl Setup {
     }
 }
 
+/// Returns the node names that must exist for the scenario to run.
+fn named_nodes(scenario: &Scenario) -> impl Iterator<Item = &String> {
+    let hostile = scenario.hostile.iter().map(|hostile| &hostile.node);
+    let recall = scenario
+        .recall
+        .iter()
+        .flat_map(|recall| recall.adopters.iter().chain([&recall.node]));
+    let honest = scenario
+        .suppress
+        .iter()
+        .flat_map(|suppress| &suppress.honest);
+    let compromised = scenario.sybil.iter().flat_map(|plan| &plan.quorum);
+    let copied = scenario.copies.iter().map(|copy| &copy.node);
+    let robbed = scenario.theft.iter().map(|theft| &theft.node);
+
+    hostile
+        .chain(recall)
+        .chain(honest)
+        .chain(compromised)
+        .chain(copied)
+        .chain(robbed)
+}
+
+/// Expands the scenario's `suppress` setting into hostile nodes.
+fn add_suppressors(scenario: &mut Scenario, cast: &Cast) {
+    let Some(suppress) = scenario.suppress.take() else {
+        return;
+    };
+
+    let others = cast
+        .all()
+        .map(|node| cast.name(node).to_owned())
+        .filter(|name| !suppress.honest.contains(name));
+    for node in others {
+        scenario.hostile.push(Hostile {
+            node,
+            mode: Mode::Suppress,
+            from_s: suppress.from_s,
+            cut_off: false,
+        });
+    }
+}
+
+/// Expands the scenario's `crowd` setting into hostile nodes.
+fn add_crowd(scenario: &mut Scenario, cast: &Cast) {
+    let Some(Crowd {
+        one_each_among,
+        from_s,
+    }) = scenario.crowd
+    else {
+        return;
+    };
+
+    let per_mode = scenario.publishers / one_each_among;
+    let modes = Mode::ALL
+        .iter()
+        .flat_map(|mode| std::iter::repeat_n(*mode, per_mode));
+    for (index, mode) in (0..cast.real()).rev().zip(modes) {
+        let node = cast.name(NodeId::of(index)).to_owned();
+        scenario.hostile.push(Hostile {
+            node,
+            mode,
+            from_s,
+            cut_off: false,
+        });
+    }
+}
+
 fn failed(world: &World, what: Broken) -> Box<Failed> {
     let describe = |step: &TracedEvent| {
         format!(
@@ -181,6 +208,7 @@ fn failed(world: &World, what: Broken) -> Box<Failed> {
         )
     };
     let steps = world.trace.last().map(describe).collect();
+
     Box::new(Failed {
         seed: world.seed,
         step: world.trace.steps(),

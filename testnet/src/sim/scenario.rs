@@ -512,6 +512,7 @@ impl Scenario {
                 "a partition must end after it begins",
             ),
         ];
+
         match rules.iter().find(|(holds, _)| !holds) {
             Some((_, rule)) => Err(ScenarioError::Rule {
                 file: file.to_owned(),
@@ -551,6 +552,7 @@ impl Scenario {
             .copies
             .iter()
             .map(|copy| (copy.at_s + copy.over_s).max(copy.until_s.unwrap_or_default()));
+
         publications
             .chain(partitions)
             .chain(outages)

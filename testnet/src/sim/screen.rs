@@ -55,6 +55,7 @@ pub(crate) fn print(
         return print_failure(terminal, sim, name, failed);
     }
     let Some(first) = &outcome.first else { return };
+
     let mark = terminal.paint(Tone::Good, "✓");
     let seeds = sim.seeds();
     let about = &setup.scenario.about;
@@ -69,6 +70,7 @@ pub(crate) fn print(
         took.as_secs_f64()
     ));
     terminal.line(&format!("  {about}"));
+
     if outcome.runs == 1 {
         print_run(terminal, first)
     } else {
@@ -98,6 +100,7 @@ fn print_run(terminal: Terminal, report: &Report) {
             report.entries_total, report.entry_bytes, report.virtual_s
         ),
     );
+
     if let Some(took) = report.converged_s {
         line(
             "converged",
@@ -115,6 +118,7 @@ fn print_run(terminal: Terminal, report: &Report) {
             );
         }
     }
+
     line("sent per node", bytes(&report.sent_per_node));
     line(
         "messages",
@@ -127,6 +131,7 @@ fn print_run(terminal: Terminal, report: &Report) {
         "frontier",
         format!("about {} B of memory per publisher", report.frontier_bytes),
     );
+
     if report.gave_way > 0 {
         line(
             "connections",
@@ -150,6 +155,7 @@ fn print_run(terminal: Terminal, report: &Report) {
         );
     }
     print_figures(terminal, &report.figures);
+
     let offences: Vec<String> = report
         .offences
         .iter()
@@ -166,6 +172,7 @@ fn print_run(terminal: Terminal, report: &Report) {
     if !report.cut_off.is_empty() {
         line("cut off", report.cut_off.join(", "));
     }
+
     line(
         "state",
         format!("{} after {} steps", report.state, report.steps),
@@ -209,12 +216,14 @@ fn print_failure(terminal: Terminal, sim: &Sim, name: &str, failed: &Failed) {
         shown(failed.at)
     ));
     terminal.line(&format!("  replay: {}", replay(sim, name, failed.seed)));
+
     match &failed.report {
         Some(report) => print_run(terminal, report),
-        None => failed
-            .steps
-            .iter()
-            .for_each(|step| terminal.line(&format!("    {step}"))),
+        None => {
+            for step in &failed.steps {
+                terminal.line(&format!("    {step}"));
+            }
+        }
     }
 }
 
@@ -238,6 +247,7 @@ fn print_json(terminal: Terminal, sim: &Sim, setup: &Setup, outcome: &Outcome, t
             steps: &failed.steps,
         }),
     };
+
     if let Ok(text) = serde_json::to_string_pretty(&document) {
         terminal.line(&text);
     }

@@ -53,6 +53,7 @@ pub(crate) fn run_all(
     let stop = AtomicBool::new(false);
     let workers = workers(setup, &seeds);
     let (sender, results) = sync_channel(2 * workers);
+
     thread::scope(|scope| {
         for _ in 0..workers {
             let sender = sender.clone();
@@ -69,6 +70,7 @@ pub(crate) fn run_all(
             });
         }
         drop(sender);
+
         let mut outcome = Outcome::default();
         for message in results {
             match message {
@@ -109,6 +111,7 @@ impl Outcome {
                     let highest = self.highest.entry(name).or_default();
                     *highest = (*highest).max(*value);
                 }
+
                 if self
                     .first
                     .as_ref()
@@ -117,15 +120,15 @@ impl Outcome {
                     self.first = Some(report);
                 }
             }
-            Err(failed)
+            Err(failed) => {
                 if self
                     .failed
                     .as_ref()
-                    .is_none_or(|known| failed.seed < known.seed) =>
-            {
-                self.failed = Some(failed)
+                    .is_none_or(|known| failed.seed < known.seed)
+                {
+                    self.failed = Some(failed);
+                }
             }
-            Err(_) => {}
         }
     }
 }

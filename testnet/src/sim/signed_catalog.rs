@@ -86,10 +86,14 @@ impl SignedCatalog {
     ) -> Option<Self> {
         let live: BTreeMap<Digest, u64> = leaves.iter().filter_map(Leaf::entry).collect();
         entries.retain(|digest, _| live.contains_key(digest));
+
         let mut head = Head::first(signer, issued);
-        (head.seq, head.prev) = (seq, Some(prev));
-        (head.root, head.count) = (root(&leaves), leaves.len() as u64);
+        head.seq = seq;
+        head.prev = Some(prev);
+        head.root = root(&leaves);
+        head.count = leaves.len() as u64;
         head.bytes = live.values().sum();
+
         let head = parse_head(&cose::sign1(&head, signer.key())).ok()?;
         Some(Self {
             head: Arc::new(head.verify(&signer.key().public()).ok()?),
@@ -117,6 +121,7 @@ impl SignedCatalog {
         let entries = named
             .filter_map(|(digest, _)| Some((digest, kept(&digest).or_else(|| new(&digest))?)))
             .collect();
+
         Self {
             head: Arc::new(update.head().clone()),
             leaves: update.leaves().to_vec(),
@@ -143,7 +148,11 @@ impl SignedCatalog {
     /// Returns the stored live entries of a kind.
     pub(crate) fn live(&self, kind: &'static str) -> impl Iterator<Item = (&Slug, &[u8])> {
         let leaves = self.leaves.iter().filter(move |leaf| leaf.kind() == kind);
-        leaves.filter_map(|leaf| Some((leaf.slug(), &**self.entries.get(&leaf.entry()?.0)?)))
+        leaves.filter_map(|leaf| {
+            let (digest, _) = leaf.entry()?;
+            let bytes = self.entries.get(&digest)?;
+            Some((leaf.slug(), &**bytes))
+        })
     }
 
     pub(crate) fn rank(&self) -> Rank {

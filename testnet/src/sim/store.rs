@@ -216,14 +216,10 @@ impl Store {
             && self.conflicts.is_empty()
             && self.deleted.is_empty()
             && self.identities.len() == 1;
-        if let Some(shared) = self
-            .initial_state
-            .knowledge
-            .as_ref()
-            .filter(|_| is_untouched)
-        {
+        if is_untouched && let Some(shared) = &self.initial_state.knowledge {
             return shared.clone();
         }
+
         let identities = cast
             .all()
             .filter(|other| self.knows(*other))
@@ -241,11 +237,13 @@ impl Store {
     }
 
     pub(crate) fn catalog(&self, publisher: NodeId) -> Option<&Arc<SignedCatalog>> {
-        let since = self.catalogs.get(&publisher).and_then(VecDeque::back);
-        since.or_else(|| {
-            let initial = self.initial_state.catalogs.get(publisher.index());
-            initial.filter(|_| !self.deleted.contains(&publisher))
-        })
+        if let Some(newest) = self.catalogs.get(&publisher).and_then(VecDeque::back) {
+            return Some(newest);
+        }
+        if self.deleted.contains(&publisher) {
+            return None;
+        }
+        self.initial_state.catalogs.get(publisher.index())
     }
 
     pub(crate) fn rank(&self, publisher: NodeId) -> Option<Rank> {
@@ -270,22 +268,19 @@ impl Store {
             bytes.extend(publisher.0.to_be_bytes());
             bytes.extend(held.head.digest().as_bytes());
         }
-        bytes.extend(
-            self.identities
-                .iter()
-                .flat_map(|publisher| publisher.0.to_be_bytes()),
-        );
-        bytes.extend(
-            self.conflicts
-                .values()
-                .flat_map(|conflict| *conflict.id().as_bytes()),
-        );
-        bytes.extend(
-            self.charter
-                .iter()
-                .flat_map(|chain| *chain.digest().as_bytes()),
-        );
-        bytes.extend(self.files.keys().flat_map(|file| *file.as_bytes()));
+        for publisher in &self.identities {
+            bytes.extend(publisher.0.to_be_bytes());
+        }
+        for conflict in self.conflicts.values() {
+            bytes.extend(conflict.id().as_bytes());
+        }
+        if let Some(chain) = &self.charter {
+            bytes.extend(chain.digest().as_bytes());
+        }
+        for file in self.files.keys() {
+            bytes.extend(file.as_bytes());
+        }
+
         Digest::of(&bytes)
     }
 

@@ -81,15 +81,22 @@ impl Trust {
         if before == vouches {
             return false;
         }
+
         // Simulated vouches always match their subject's inception, so the ids identify them.
         let digest = |vouches: &[Vouch]| {
             let subjects = vouches.iter().map(Vouch::publisher);
             let ids = subjects.chain([author]).flat_map(|id| *id.as_bytes());
             (!vouches.is_empty()).then(|| Digest::of(&ids.collect::<Vec<u8>>()))
         };
-        for digest in [digest(before), digest(vouches)].into_iter().flatten() {
-            self.toggle(digest);
+        let removed = digest(before);
+        let added = digest(vouches);
+        if let Some(removed) = removed {
+            self.toggle(removed);
         }
+        if let Some(added) = added {
+            self.toggle(added);
+        }
+
         self.register.set_vouches(author, vouches.iter().copied());
         true
     }

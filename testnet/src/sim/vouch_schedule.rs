@@ -82,7 +82,9 @@ fn is_useful(cast: &Cast, given: &BTreeSet<NodeId>, author: NodeId) -> bool {
 pub(crate) fn grown(cast: &Cast, founders: usize, rng: &mut SimRng) -> Vec<Vec<NodeId>> {
     let all: Vec<NodeId> = cast.initial().collect();
     let (founders, others) = all.split_at(founders.min(all.len()));
-    let (mut authors, mut given) = (founders.to_vec(), vec![Vec::new(); all.len()]);
+    let mut authors = founders.to_vec();
+    let mut given = vec![Vec::new(); all.len()];
+
     for newcomer in rng.draw(others, others.len()) {
         authors.retain(|author| given[author.index()].len() < GROWN_GIVEN_MAX);
         let wanted = rng.between((VOUCHERS as u64, GROWN_VOUCHERS_MAX)) as usize;

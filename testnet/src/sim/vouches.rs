@@ -40,6 +40,7 @@ pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
         |ags| format!("buergschaft-{ags}"),
     );
     let slug: Slug = slug.parse().ok()?;
+
     let body = Body {
         ags: vouch.ags(),
         class: match vouch.class() {
@@ -55,6 +56,7 @@ pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
         kind: KIND,
         slug: slug.as_str(),
     });
+
     Some(Change::Put {
         slug,
         kind: KIND.into(),

@@ -168,7 +168,9 @@ impl World {
             decade::run(self, plan, &mut on_progress)?;
         } else if let Some(plan) = self.scenario.sybil.clone() {
             sybil::run(self, &plan)?;
-            (0..PARTS).for_each(|_| on_progress());
+            for _ in 0..PARTS {
+                on_progress();
+            }
         } else {
             let until = self.scenario.until();
             for part in 1..=PARTS {
@@ -179,6 +181,7 @@ impl World {
             self.connectivity.end(until);
             self.check_admission()?;
         }
+
         self.check_end();
         self.violation()
     }
@@ -294,7 +297,9 @@ impl World {
             return;
         };
         engine.handle(at, input);
-        let (mut rejected, mut reported) = (0, 0);
+
+        let mut rejected = 0;
+        let mut reported = 0;
         while let Some(output) = self
             .node_mut(node)
             .engine
@@ -304,19 +309,20 @@ impl World {
             if self.step_towards_crash(node) {
                 return;
             }
-            rejected += usize::from(outputs::is_rejection(&output));
-            reported += usize::from(outputs::is_refusal_notice(&output));
+            if outputs::is_rejection(&output) {
+                rejected += 1;
+            }
+            if outputs::is_refusal_notice(&output) {
+                reported += 1;
+            }
             self.perform(node, output);
         }
-        self.checker.check_refusals_reported(
-            checkpoint(&self.cast, node, self.now),
-            rejected,
-            reported,
-        );
-        self.checker.check_bounds(
-            checkpoint(&self.cast, node, self.now),
-            &self.nodes[node.index()],
-        );
+
+        let at_node = checkpoint(&self.cast, node, self.now);
+        self.checker
+            .check_refusals_reported(at_node, rejected, reported);
+        self.checker
+            .check_bounds(at_node, &self.nodes[node.index()]);
         self.plan_deadline(node);
     }
 

@@ -40,20 +40,20 @@ pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: [usize; 3]) -
             .map(|number| entry(&format!("study-{number}"), "report", &evaluation(&portal)));
         assets.chain(evaluations).collect::<Vec<_>>()
     };
+
     // Both identities with an AGS report several times, and lie in both directions.
     let uses = |name: &str, studies: usize| {
         let mut entries = flood(name, studies);
         for (number, name) in [PRODUCT, PRODUCT, "Finger weg"].into_iter().enumerate() {
             let product = json!({ "name": name, "url": ADDRESS });
-            let (of_portal, of_product) = (
-                adoption("about", &portal, INFLATED, DEFLATED),
-                adoption("product", &product, DEFLATED, INFLATED),
-            );
+            let of_portal = adoption("about", &portal, INFLATED, DEFLATED);
+            let of_product = adoption("product", &product, DEFLATED, INFLATED);
             entries.push(entry(&format!("portal-{number}"), "adoption", &of_portal));
             entries.push(entry(&format!("product-{number}"), "adoption", &of_product));
         }
         entries
     };
+
     let mut partner = flood("partner", studies[2]);
     let claims = [
         ("Portal", REPOSITORY, REPOSITORY),
@@ -67,9 +67,12 @@ pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: [usize; 3]) -
         let support = adoption("about", &claim, INFLATED, INFLATED);
         municipality.push(entry(slug, "adoption", &support));
     }
+
     [uses("county", studies[0]), municipality, partner].map(|mut entries| {
         entries.sort_by(|a, b| a.slug.cmp(&b.slug));
-        Catalog::new(entries.len() as u64, move |it| entries[it as usize].clone())
+        Catalog::new(entries.len() as u64, move |index| {
+            entries[index as usize].clone()
+        })
     })
 }
 
@@ -149,8 +152,10 @@ fn to_cbor(key: &str, value: &Value) -> ciborium::Value {
         Value::Array(items) => {
             ciborium::Value::Array(items.iter().map(|item| to_cbor(key, item)).collect())
         }
-        Value::Object(fields) => {
-            cbor::map((fields.iter()).map(|(key, value)| (key.as_str(), to_cbor(key, value))))
-        }
+        Value::Object(fields) => cbor::map(
+            fields
+                .iter()
+                .map(|(key, value)| (key.as_str(), to_cbor(key, value))),
+        ),
     }
 }

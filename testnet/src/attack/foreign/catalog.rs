@@ -58,10 +58,12 @@ impl Catalog {
             ])
         };
         let leaves: Vec<Value> = (0..count).map(leaf).map(edit).collect();
+
         let hashes: Vec<Id> = leaves
             .iter()
             .map(|leaf| cbor::sha256(&[&[0][..], &cbor::encode(leaf)].concat()))
             .collect();
+
         Self {
             count,
             entry: Arc::new(entry),
@@ -87,7 +89,8 @@ impl Catalog {
         target: &Target,
         publisher: &Publisher,
     ) -> Handler {
-        let (publisher, otherwise) = (publisher.clone(), sync::empty_node(target));
+        let publisher = publisher.clone();
+        let otherwise = sync::empty_node(target);
         Arc::new(move |kind, body| match kind {
             sync::IDENTITY if body.as_bytes().is_some_and(|id| *id == publisher.id) => {
                 sync::identity(&publisher.inception)
@@ -111,7 +114,9 @@ impl Catalog {
             .chunks(LEAVES_PER_FRAME)
             .map(|part| sync::message(sync::LEAVES, Value::Array(part.to_vec())))
             .collect();
-        let (count, entry) = (self.count, Arc::clone(&self.entry));
+
+        let count = self.count;
+        let entry = Arc::clone(&self.entry);
         let entries = (0..count)
             .step_by(ENTRIES_PER_FRAME as usize)
             .map(move |first| {
@@ -119,6 +124,7 @@ impl Catalog {
                     .map(|number| Value::Bytes(entry(number).bytes));
                 sync::message(sync::ENTRIES, Value::Array(part.collect()))
             });
+
         Box::new(
             [head]
                 .into_iter()

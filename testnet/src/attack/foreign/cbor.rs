@@ -49,11 +49,10 @@ pub(crate) fn extend(value: Value) -> Value {
     let unknown = Value::Map(vec![((-1).into(), Value::Array(Vec::new()))]);
     match value {
         Value::Map(_) => with(value, "later", unknown),
-        Value::Array(items) => items
-            .into_iter()
-            .chain([unknown])
-            .collect::<Vec<_>>()
-            .into(),
+        Value::Array(mut items) => {
+            items.push(unknown);
+            Value::Array(items)
+        }
         other => other,
     }
 }

@@ -58,6 +58,7 @@ impl Connection {
             socket.bind((visitor.from, 0).into())?;
             let socket = socket.connect(target.address).await?;
             socket.set_nodelay(true)?;
+
             let (tls, socket) =
                 dialer_select_proto(tcp::tokio::TcpStream(socket), ["/tls/1.0.0"], Version::V1)
                     .await?;
@@ -66,6 +67,7 @@ impl Connection {
                 .upgrade_outbound(socket, tls)
                 .await
                 .map_err(io::Error::other)?;
+
             let (yamux, socket) =
                 dialer_select_proto(socket, ["/yamux/1.0.0"], Version::V1).await?;
             yamux::Config::default()
@@ -73,6 +75,7 @@ impl Connection {
                 .await
         };
         let muxer = timeout(TIMEOUT, connecting).await??;
+
         let (open_requests, wished) = mpsc::unbounded_channel();
         tokio::spawn(drive(muxer, wished, handler));
         Ok(Self { open_requests })
@@ -134,16 +137,19 @@ async fn drive<C>(
                 None => return Poll::Ready(()),
             }
         }
+
         while !open.is_empty() {
             match muxer.poll_outbound_unpin(context) {
-                Poll::Ready(Ok(stream)) => drop(
-                    open.pop_front()
-                        .map(|wish: oneshot::Sender<_>| wish.send(stream)),
-                ),
+                Poll::Ready(Ok(stream)) => {
+                    if let Some(wish) = open.pop_front() {
+                        let _ = wish.send(stream);
+                    }
+                }
                 Poll::Ready(Err(_)) => return Poll::Ready(()),
                 Poll::Pending => break,
             }
         }
+
         while let Poll::Ready(stream) = muxer.poll_inbound_unpin(context) {
             match stream {
                 // Errors on inbound streams are ignored.

@@ -77,7 +77,9 @@ impl Asset {
             sync::write(&mut stream, &request).await?;
             stream.close().await?;
             let (kind, _) = timeout(RESPONSE_TIMEOUT, sync::read(&mut stream)).await??;
-            served += u64::from(kind == GROUPS);
+            if kind == GROUPS {
+                served += 1;
+            }
         }
         Ok(served)
     }
@@ -148,6 +150,7 @@ impl Asset {
     pub(crate) fn entry(&self) -> Entry {
         let german = |text: &str| cbor::map([("de", text.trim().into())]);
         let one = |value: Value| Value::Array(vec![value]);
+
         let body = cbor::map([
             ("type", "dataset".into()),
             ("licence", self.licence.into()),
@@ -168,6 +171,7 @@ impl Asset {
                 ]),
             ),
         ]);
+
         entry(
             "asset",
             self.slug,
@@ -211,6 +215,7 @@ impl TinyFiles {
         });
         let files = Value::Array(files.collect());
         let manifest = cbor::encode(&cbor::map([("v", 1.into()), ("files", files)]));
+
         let digest = hex::encode(cbor::sha256(&manifest));
         self.sets
             .insert(set_id(publisher, slug, &manifest), (manifest, count));
@@ -229,9 +234,12 @@ impl TinyFiles {
     pub(crate) fn respond(&self, kind: u64, body: &Value) -> Option<Vec<Vec<u8>>> {
         let id = |value: &Value| Id::try_from(value.as_bytes()?.as_slice()).ok();
         match kind.checked_sub(FILE_REQUESTS)? {
-            MANIFEST => Some(follows(self.sets.get(&id(body)?)?.0.clone())),
+            MANIFEST => {
+                let (manifest, _) = self.sets.get(&id(body)?)?;
+                Some(follows(manifest.clone()))
+            }
             HAVE => {
-                let count = self.sets.get(&id(body)?)?.1;
+                let &(_, count) = self.sets.get(&id(body)?)?;
                 let have = Value::Array(vec![count.into(), (8 * count).into()]);
                 Some(vec![sync::message(HAVE, have)])
             }
@@ -303,13 +311,16 @@ pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
 /// The slugs must be in ascending order and sort after "node".
 pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>) {
     let node = Visitor::hostile(0);
-    let listed = (member.clone(), node.clone(), assets.clone());
+    let own_entry = node_entry(&member, &node);
+    let listed = assets.clone();
     let catalog = Catalog::new(assets.len() as u64 + 1, move |number| match number {
-        0 => node_entry(&listed.0, &listed.1),
-        _ => listed.2[number as usize - 1].entry(),
+        0 => own_entry.clone(),
+        _ => listed[number as usize - 1].entry(),
     });
     let head = member.head(1, None, catalog.summary);
-    let (id, otherwise) = (member.id, catalog.served_by(&target, &member));
+
+    let id = member.id;
+    let otherwise = catalog.served_by(&target, &member);
     let handler: Handler = Arc::new(move |kind, body| {
         let response = assets
             .iter()
@@ -319,6 +330,7 @@ pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>)
             None => otherwise(kind, body),
         }
     });
+
     loop {
         let offering = async {
             let connection = Connection::open(&target, &node, handler.clone()).await?;

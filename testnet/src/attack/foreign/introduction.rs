@@ -63,11 +63,9 @@ pub(crate) async fn announce(
 
 /// Returns a request handler that serves the identities of `publishers` and counts the requests.
 fn knows(target: &Target, publishers: &[Publisher], requested: &Arc<AtomicU64>) -> Handler {
-    let (publishers, requested, otherwise) = (
-        publishers.to_vec(),
-        Arc::clone(requested),
-        sync::empty_node(target),
-    );
+    let publishers = publishers.to_vec();
+    let requested = Arc::clone(requested);
+    let otherwise = sync::empty_node(target);
     Arc::new(move |kind, body| {
         let wanted = publishers.iter().find(|publisher| {
             kind == sync::IDENTITY && body.as_bytes().is_some_and(|id| *id == publisher.id)

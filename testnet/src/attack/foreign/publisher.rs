@@ -60,7 +60,7 @@ impl Publisher {
             Some(5) => "county",
             Some(_) => "municipality",
         };
-        let fields = [
+        let mut fields = vec![
             ("v", 1.into()),
             ("class", class.into()),
             ("name", name.into()),
@@ -68,8 +68,11 @@ impl Publisher {
             ("keys", Value::Array(keys)),
             ("threshold", 1.into()),
         ];
-        let ags = ags.map(|ags| ("ags", ags.into()));
-        let inception = cbor::map(fields.into_iter().chain(ags));
+        if let Some(ags) = ags {
+            fields.push(("ags", ags.into()));
+        }
+
+        let inception = cbor::map(fields);
         let inception = sign("kreisnetz/inception/1", &inception, &[&root]);
         let publisher = Self::impersonating(network, cbor::sha256(&inception), name);
         Self {
@@ -159,7 +162,7 @@ fn head(
     prev: Option<Id>,
     catalog: Summary,
 ) -> Value {
-    let fields = [
+    let mut fields = vec![
         ("v", 1.into()),
         ("seq", seq.into()),
         ("root", cbor::bytes(catalog.root)),
@@ -172,11 +175,10 @@ fn head(
         ("delegation", cbor::bytes(delegation)),
         ("purge_floor", 0.into()),
     ];
-    cbor::map(
-        fields
-            .into_iter()
-            .chain(prev.map(|prev| ("prev", cbor::bytes(prev)))),
-    )
+    if let Some(prev) = prev {
+        fields.push(("prev", cbor::bytes(prev)));
+    }
+    cbor::map(fields)
 }
 
 /// Encodes a `COSE_Sign1`.

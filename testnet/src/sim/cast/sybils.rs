@@ -12,11 +12,17 @@ pub(crate) fn claims(plan: &SybilPlan, real: &[Claims]) -> Vec<Claims> {
         _ if number % 8 == 2 => String::new(),
         _ => format!("{:02}{:03}", 1 + number % 16, 999 - number / 16 % 999),
     });
-    let robbed = (real.iter()).find(|claims| plan.quorum.first() == Some(&claims.name));
+
+    let robbed = real
+        .iter()
+        .find(|claims| plan.quorum.first() == Some(&claims.name));
     let municipalities = (1..=plan.municipalities).map(|number| {
         robbed.map_or_else(String::new, |county| format!("{}{number:03}", county.ags))
     });
-    (others.chain(municipalities).enumerate())
+
+    others
+        .chain(municipalities)
+        .enumerate()
         .map(|(number, ags)| Claims {
             ags,
             name: format!("sybil-{number:03}"),

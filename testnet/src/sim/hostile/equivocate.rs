@@ -55,7 +55,7 @@ impl Equivocator {
         let is_first = self
             .border
             .map_or(peer.0.is_multiple_of(2), |border| peer < border);
-        usize::from(!is_first)
+        if is_first { 0 } else { 1 }
     }
 
     fn extend_branches(&mut self, context: &AttackContext<'_>) {
@@ -64,6 +64,7 @@ impl Equivocator {
                 .last()
                 .or_else(|| context.store.catalog(context.me).map(AsRef::as_ref));
             let Some(before) = before else { return };
+
             let title = ["die eine Fassung", "die andere Fassung"][number];
             let draft = Draft {
                 changes: before
@@ -87,8 +88,10 @@ impl Equivocator {
     fn announce(&mut self, to: NodeId) -> Option<Action> {
         let branch = &self.branches[self.half(to)];
         let bytes = branch.last()?.head.bytes().to_vec();
-        (self.announced.insert(to, branch.len()) != Some(branch.len()))
-            .then_some(Action::Gossip { to, bytes })
+        if self.announced.insert(to, branch.len()) == Some(branch.len()) {
+            return None;
+        }
+        Some(Action::Gossip { to, bytes })
     }
 
     fn newest(&self, peer: NodeId) -> Option<&SignedCatalog> {
@@ -121,11 +124,16 @@ impl Adversary for Equivocator {
         let held = self
             .newest(peer)
             .filter(|held| held.head.publisher == *publisher)?;
+
         // Scenarios require the engine's merge of the branches to reach every node.
-        let is_merged = (context.store.rank(context.me)).is_some_and(|own| own.seq > held.head.seq);
+        let is_merged = context
+            .store
+            .rank(context.me)
+            .is_some_and(|own| own.seq > held.head.seq);
         if is_merged || *since >= Some(held.rank()) {
             return None;
         }
+
         let since = since
             .filter(|since| since.seq < held.head.seq)
             .map_or(Since::Start, |since| Since::Seq(since.seq));

@@ -22,14 +22,14 @@ impl Adversary for Flood {
             }
             .encode(),
         ];
-        let all = context
-            .peers
-            .iter()
-            .flat_map(|to| (0..AT_ONCE).map(|number| (*to, number)));
-        all.map(|(to, number)| Action::Request {
-            to,
-            bytes: requests[number % 2].clone(),
-        })
-        .collect()
+
+        let mut actions = Vec::new();
+        for &to in &context.peers {
+            for number in 0..AT_ONCE {
+                let bytes = requests[number % 2].clone();
+                actions.push(Action::Request { to, bytes });
+            }
+        }
+        actions
     }
 }

@@ -90,12 +90,14 @@ impl Forger {
         let Some(mut base) = self.served.get(&key.publisher()).or(genuine).cloned() else {
             return Vec::new();
         };
+
         if attack == Attack::ClaimEpoch {
             let mut claim = FrontierItem::from_head(&base.head);
             claim.rank.epoch = u64::MAX;
             self.claimed.insert(key.publisher(), claim);
             return Vec::new();
         }
+
         let count = match attack {
             Attack::Burst | Attack::EqualNumbers => HEADS_BURST + 1,
             _ => 1,
@@ -113,6 +115,7 @@ impl Forger {
             if attack == Attack::Withhold {
                 continue;
             }
+
             self.by_digest
                 .insert(forged.head.digest(), Arc::clone(&forged));
             let served = self.served.get(&key.publisher());
@@ -136,7 +139,8 @@ impl Forger {
     }
 
     fn frontier(&self) -> Vec<Vec<u8>> {
-        ResponseFrames::frontier(&Vec::from_iter(self.claimed.values().copied()))
+        let items: Vec<FrontierItem> = self.claimed.values().copied().collect();
+        ResponseFrames::frontier(&items)
     }
 
     /// Answers a catalog request with `forged`. If that is `None`, randomly either stalls or
@@ -151,10 +155,10 @@ impl Forger {
             return Reply::at_once(respond.frames.iter().map(|frame| frame.to_vec()).collect());
         }
         let stalls = context.rng.below(2) == 0;
-        stalls
-            .then(|| endless::stall(context, publisher))
-            .flatten()
-            .unwrap_or_else(|| Reply::at_once(ResponseFrames::absent()))
+        if stalls && let Some(reply) = endless::stall(context, publisher) {
+            return reply;
+        }
+        Reply::at_once(ResponseFrames::absent())
     }
 }
 
@@ -164,6 +168,7 @@ impl Adversary for Forger {
             return Vec::new();
         }
         self.next = context.now + context.rng.between(PAUSE);
+
         if self.planned.is_empty() {
             self.planned = context.rng.draw(&Attack::ALL, Attack::ALL.len());
         }
@@ -171,6 +176,7 @@ impl Adversary for Forger {
         let Some((attack, key)) = self.planned.pop().zip(key) else {
             return Vec::new();
         };
+
         let (heads, requests) = if attack == Attack::Requests {
             let hello = Request::Hello(self.hello(context)).encode();
             let hellos = vec![hello; HELLOS_PER_MINUTE as usize];
@@ -180,15 +186,23 @@ impl Adversary for Forger {
             let heads = self.forge(context, &key, attack);
             (heads, vec![Request::Hello(self.hello(context)).encode()])
         };
+
         let mut acts = Vec::new();
         for to in context.peers.iter().copied() {
             let gossip = heads.iter().cloned();
             acts.extend(gossip.map(|bytes| Action::Gossip { to, bytes }));
+            acts.extend(
+                requests
+                    .iter()
+                    .cloned()
+                    .map(|bytes| Action::Request { to, bytes }),
+            );
+
             let is_victim = context.cast.publisher(to) == key.publisher();
-            let offer = heads.first().filter(|_| is_victim);
-            let offer = offer.map(|head| Request::Offer(head.clone()).encode());
-            let requests = requests.iter().cloned().chain(offer);
-            acts.extend(requests.map(|bytes| Action::Request { to, bytes }));
+            if is_victim && let Some(head) = heads.first() {
+                let bytes = Request::Offer(head.clone()).encode();
+                acts.push(Action::Request { to, bytes });
+            }
         }
         acts
     }
@@ -230,6 +244,7 @@ fn forgery(
         Attack::Withhold => base.head.seq.saturating_add(1_000),
         _ => base.head.seq.saturating_add(1),
     };
+
     let mut leaves: BTreeMap<_, _> = base
         .leaves
         .iter()
@@ -243,13 +258,18 @@ fn forgery(
         }
     } else {
         let slug = entries::slug(context.rng.below(leaves.len() as u64 + 1))?;
-        let padding = usize::from(attack == Attack::Intake) * LARGE_BYTES;
+        let padding = if attack == Attack::Intake {
+            LARGE_BYTES
+        } else {
+            0
+        };
         let title = format!("forged {} {}", context.rng.number(), "x".repeat(padding));
         let entry = entries::encode(&slug, &title);
         let leaf = Leaf::live(slug.clone(), entries::KIND.into(), seq, &entry);
         leaves.insert(slug, leaf);
         stored.insert(Digest::of(&entry), entry.into());
     }
+
     let now = moment(context.now, 0).wall.as_seconds();
     let issued = Timestamp::from_seconds(*context.rng.pick(&[0, now, u64::MAX])?);
     let leaves = leaves.into_values().collect();

@@ -14,7 +14,8 @@ pub(super) struct Junk;
 
 impl Adversary for Junk {
     fn act(&mut self, context: &mut AttackContext<'_>) -> Vec<Action> {
-        let (gossip, request) = (junk(context.rng), junk(context.rng));
+        let gossip = junk(context.rng);
+        let request = junk(context.rng);
         let to_all = |to: &NodeId| {
             [
                 Action::Gossip {

@@ -25,6 +25,7 @@ impl Adversary for Mixed {
             .catalog(context.cast.number(publisher)?)?
             .clone();
         let respond = context.catalog_cache.serve(&held, Since::Start);
+
         let corrupt = if context.rng.below(2) == 0 {
             with_altered_entry
         } else {

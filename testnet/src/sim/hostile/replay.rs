@@ -45,6 +45,7 @@ impl Adversary for Replay {
             .all()
             .find(|other| other.head.publisher == *publisher && other.head.seq < held.head.seq)
             .cloned()?;
+
         let respond = context.catalog_cache.serve(&older, Since::Start);
         Some(Reply::at_once(
             respond.frames.iter().map(|frame| frame.to_vec()).collect(),

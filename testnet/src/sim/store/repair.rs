@@ -39,6 +39,7 @@ impl Store {
         let Some(own) = self.catalog(county) else {
             return (Repair::Adopted, Vec::new());
         };
+
         let is_adopted = foreign.rank() > own.rank();
         let winner = if is_adopted { foreign } else { own };
         let merge = Merge::new((&own.head, &own.leaves), (&foreign.head, &foreign.leaves));
@@ -49,7 +50,12 @@ impl Store {
             let update = revision.sign(signer, now, &held, |digest| own.entry(digest));
             Some(SignedCatalog::of(&update.ok()?, Some(own)))
         };
-        let signed = (merge.leaves != winner.leaves).then(sign).flatten();
+        let signed = if merge.leaves == winner.leaves {
+            None
+        } else {
+            sign()
+        };
+
         let result = &signed.as_ref().unwrap_or(winner).leaves;
         let is_lost = |leaf: &&Leaf| {
             let kept = result.iter().find(|kept| kept.slug() == leaf.slug());
@@ -57,6 +63,7 @@ impl Store {
         };
         let lost = own.leaves.iter().chain(&foreign.leaves).filter(is_lost);
         let lost = lost.cloned().collect();
+
         match signed {
             Some(signed) => (Repair::Signed(signed), lost),
             None if is_adopted => (Repair::Adopted, lost),

@@ -24,10 +24,13 @@ const GATHERED: Micros = SECOND;
 
 impl World {
     pub(super) fn plan_vouching(&mut self, rng: &mut SimRng) {
-        let vouching = self.scenario.vouching.clone();
-        let Some(vouching) = vouching.filter(|_| !self.scenario.synced) else {
+        if self.scenario.synced {
+            return;
+        }
+        let Some(vouching) = self.scenario.vouching.clone() else {
             return;
         };
+
         let newcomers: Vec<NodeId> = self.cast.initial().skip(vouching.founders).collect();
         let newcomers = rng.draw(&newcomers, newcomers.len());
         self.vouch_schedule = Some(VouchSchedule::new(&newcomers, vouching.arrive_over_days));
@@ -40,6 +43,7 @@ impl World {
         let Some(chain) = &store.charter else {
             return;
         };
+
         let mut trust = Trust::new(chain.current());
         for publisher in self.cast.all().filter(|other| store.knows(*other)) {
             trust.learn(&self.cast.part(publisher).identity);
@@ -79,7 +83,11 @@ impl World {
         let state = &mut self.nodes[node.index()];
         state.store.keep_identity(publisher);
         let identity = &self.cast.part(publisher).identity;
-        if state.trust.as_mut().is_some_and(|it| it.learn(identity)) {
+        if state
+            .trust
+            .as_mut()
+            .is_some_and(|trust| trust.learn(identity))
+        {
             self.plan_admission(node);
         }
     }
@@ -93,8 +101,10 @@ impl World {
     }
 
     fn plan_admission(&mut self, node: NodeId) {
-        let trust = self.node_mut(node).trust.as_mut();
-        if trust.is_some_and(|trust| !std::mem::replace(&mut trust.is_planned, true)) {
+        if let Some(trust) = &mut self.node_mut(node).trust
+            && !trust.is_planned
+        {
+            trust.is_planned = true;
             self.plan(self.now + GATHERED, Event::Admit { node });
         }
     }
@@ -104,7 +114,9 @@ impl World {
         let Some(trust) = self.nodes[node.index()].trust.as_mut() else {
             return;
         };
-        let (before, after) = (trust.run(&mut self.outcomes), trust.outcome().clone());
+        let before = trust.run(&mut self.outcomes);
+        let after = trust.outcome().clone();
+
         if before.admission != after.admission {
             if !self.node(node).is_suspect {
                 self.check_members(node, &before.admission, &after.admission);
@@ -147,16 +159,21 @@ impl World {
         let Some(vouching) = self.scenario.vouching.clone() else {
             return;
         };
+
         let author = |node: NodeId| {
-            let (trust, own) = (self.node(node).trust.as_ref()?, self.cast.publisher(node));
+            let trust = self.node(node).trust.as_ref()?;
+            let own = self.cast.publisher(node);
             let left = VOUCHES_MAX.saturating_sub(trust.register().vouches_by(&own).len());
             trust.is_member(&own).then_some(Author { node, left })
         };
         let mut authors: Vec<Author> = self.honest().filter_map(author).collect();
+
         let today = self.now / DAY;
-        let matches = (self.vouch_schedule.as_mut())
-            .map(|vouch_schedule| vouch_schedule.of_day(&self.cast, today, &mut authors));
-        for (author, newcomer) in matches.unwrap_or_default() {
+        let matches = match &mut self.vouch_schedule {
+            Some(schedule) => schedule.of_day(&self.cast, today, &mut authors),
+            None => Vec::new(),
+        };
+        for (author, newcomer) in matches {
             self.vouch(author, newcomer);
         }
         self.plan(self.now + vouching.every_days * DAY, Event::VouchingDay);
@@ -181,7 +198,10 @@ impl World {
         }
         let admission = self.admission(NodeId(0));
         self.count("members", admission.members().count());
-        match self.honest().find(|it| !self.is_member(&admission, *it)) {
+        match self
+            .honest()
+            .find(|node| !self.is_member(&admission, *node))
+        {
             Some(missing) => Err(self.failure(Invariant::StaysMember, missing, "no member")),
             None => Ok(()),
         }
@@ -192,10 +212,14 @@ impl World {
         let running = || self.cast.all().filter(|node| self.node(*node).is_up());
         let first = running().next()?;
         let charter = |node: NodeId| Some(self.node(node).store.charter.as_ref()?.digest());
-        let (admission, name) = (self.admission(first), self.cast.name(first));
-        let catalogs: Vec<_> = (self.members(&admission).into_iter())
+        let admission = self.admission(first);
+        let name = self.cast.name(first);
+        let catalogs: Vec<_> = self
+            .members(&admission)
+            .into_iter()
             .map(|member| (member, self.node(first).store.rank(member)))
             .collect();
+
         let difference = |node: NodeId| {
             let state = self.node(node);
             if state.drafts.is_some() || state.trust.iter().any(|trust| trust.is_planned) {
@@ -205,21 +229,27 @@ impl World {
                 return Some(format!("its charter is not that of {name}"));
             }
             let other = self.admission(node);
-            (!Arc::ptr_eq(&other, &admission) && !other.members().eq(admission.members()))
-                .then(|| format!("its members are not those of {name}"))
+            if !Arc::ptr_eq(&other, &admission) && !other.members().eq(admission.members()) {
+                return Some(format!("its members are not those of {name}"));
+            }
+            None
         };
+
         let other_catalog = |node: NodeId| {
             let store = &self.node(node).store;
             let (member, rank) = catalogs
                 .iter()
-                .find(|(it, rank)| store.rank(*it) != *rank)?;
-            let (held, member) = (store.rank(*member), self.cast.name(*member));
+                .find(|(member, rank)| store.rank(*member) != *rank)?;
+            let held = store.rank(*member);
+            let member = self.cast.name(*member);
             Some(format!(
                 "it holds {held:?} of {member}, {name} holds {rank:?}"
             ))
         };
+
         // Compare catalogs last, since that is the most expensive check.
-        (running().find_map(|node| Some((node, difference(node)?))))
+        running()
+            .find_map(|node| Some((node, difference(node)?)))
             .or_else(|| running().find_map(|node| Some((node, other_catalog(node)?))))
     }
 }

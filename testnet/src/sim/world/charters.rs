@@ -16,7 +16,8 @@ impl World {
         if self.injected_bug == Some(super::InjectedBug::DropsCharters) {
             return;
         }
-        let (at, run) = (self.when_durable(node), self.node(node).run);
+        let at = self.when_durable(node);
+        let run = self.node(node).run;
         self.plan(at, Event::Charter { node, run, chain });
     }
 
@@ -28,7 +29,9 @@ impl World {
         if !chain.extend(offered.versions().chain(offered.rival()).cloned()) {
             return;
         }
-        let (chain, cast) = (Arc::new(chain), Arc::clone(&self.cast));
+
+        let chain = Arc::new(chain);
+        let cast = Arc::clone(&self.cast);
         let state = self.node_mut(node);
         state.store.charter = Some(Arc::clone(&chain));
         if let Some(trust) = &mut state.trust {
@@ -38,6 +41,7 @@ impl World {
         for publisher in with_blocked_entry.filter_map(|id| cast.number(id)) {
             state.store.delete_blocked_entries(publisher);
         }
+
         self.admit(node);
         self.announce_charter(node);
         for blocked in chain.blocked.iter().filter_map(|id| cast.number(id)) {

@@ -28,6 +28,7 @@ impl World {
             }
             self.dial_anchors(node);
         }
+
         if self.needs_first_head(node) {
             self.plan(
                 self.now + SECOND,
@@ -44,6 +45,7 @@ impl World {
     pub(super) fn start(&mut self, node: NodeId) {
         let seed = self.rngs.starts.number();
         self.load_trust(node);
+
         let state = self.node(node);
         let own = state.signer.as_ref().map(|own| own.delegation().clone());
         let mut config = Config::new(self.cast.network, own, seed);
@@ -52,21 +54,23 @@ impl World {
         if let Some(bytes) = self.scenario.intake_bytes_per_day {
             config.intake_bytes_per_day = bytes;
         }
+
         let admission = self.admission(node);
-        let (knowledge, now) = (
-            state.store.knowledge(&self.cast),
-            moment(self.now, state.skew),
-        );
+        let knowledge = state.store.knowledge(&self.cast);
+        let now = moment(self.now, state.skew);
         let mut engine = Engine::new(config, admission, knowledge, Vec::new(), now);
-        let (owners, heads) = (self.owners_known_to(node), state.store.losers());
+        let owners = self.owners_known_to(node);
+        let heads = state.store.losers();
         engine.handle(now, Input::OwnersChanged { owners });
         engine.handle(now, Input::Losers { heads });
         self.node_mut(node).engine = Some(engine);
+
         self.plan_deadline(node);
         self.announce_charter(node);
         self.want_identities(node);
         self.follow_publisher(node);
         self.create_connector(node);
+
         let wait = self.rngs.peers.below(SEEK);
         let run = self.node(node).run;
         self.plan(self.now + wait, Event::Seek { node, run });
@@ -98,15 +102,17 @@ impl World {
         if self.cast.is_guest(node) {
             return self.honest().collect();
         }
+
         let name = self.cast.name(node);
-        if !self
+        let equivocates = self
             .scenario
             .hostile
             .iter()
-            .any(|hostile| hostile.mode.equivocates() && hostile.node == name)
-        {
+            .any(|hostile| hostile.mode.equivocates() && hostile.node == name);
+        if !equivocates {
             return Vec::new();
         }
+
         // Only honest peers count, since hostile nodes do not attack each other.
         let honest: Vec<NodeId> = self.honest().collect();
         let ends = honest.iter().take(2).chain(honest.iter().rev().take(2));
@@ -129,6 +135,7 @@ impl World {
         {
             return;
         }
+
         if self.node(node).reputation.refuses(peer_id, self.now) {
             self.node_mut(node).anchors.remove(&peer);
         } else if self.node(peer).is_absent {
@@ -146,7 +153,8 @@ impl World {
             self.connect(node, peer);
         } else if let Some(fails) = self.node_mut(node).anchors.get_mut(&peer) {
             *fails += 1;
-            let wait = (REDIAL.0 << (*fails - 1).min(8)).min(REDIAL.1);
+            let (initial, longest) = REDIAL;
+            let wait = (initial << (*fails - 1).min(8)).min(longest);
             let wait = self.rngs.peers.between((wait * 3 / 4, wait));
             self.plan(self.now + wait, Event::Dial { node, peer, run });
         }
@@ -157,37 +165,37 @@ impl World {
         if !self.is_running(node, run) || self.poll_dialler(node) {
             return;
         }
-        let (anchors, connections) = (
-            self.node(node).anchors.len(),
-            self.node(node).connections.len(),
-        );
-        if anchors < self.scenario.links.anchors || connections < CONNECTIONS_LOW {
-            let peer = NodeId::of(self.rngs.peers.below(self.nodes.len() as u64) as usize);
-            if peer != node
-                && !self.node(peer).is_absent
-                && self.node(node).store.catalog(peer).is_some()
-                && !self
-                    .node(node)
-                    .reputation
-                    .refuses(self.node(peer).peer_id, self.now)
-            {
-                if anchors < self.scenario.links.anchors {
-                    self.node_mut(node).anchors.entry(peer).or_insert(0);
-                }
-                self.plan(self.now + MILLISECOND, Event::Dial { node, peer, run });
-            }
-            let wait = self.rngs.peers.between((SEEK / 2, SEEK));
-            self.plan(self.now + wait, Event::Seek { node, run });
+
+        let needs_anchor = self.node(node).anchors.len() < self.scenario.links.anchors;
+        if !needs_anchor && self.node(node).connections.len() >= CONNECTIONS_LOW {
+            return;
         }
+
+        let peer = NodeId::of(self.rngs.peers.below(self.nodes.len() as u64) as usize);
+        let state = self.node(node);
+        let is_candidate = peer != node
+            && !self.node(peer).is_absent
+            && state.store.catalog(peer).is_some()
+            && !state.reputation.refuses(self.node(peer).peer_id, self.now);
+        if is_candidate {
+            if needs_anchor {
+                self.node_mut(node).anchors.entry(peer).or_insert(0);
+            }
+            self.plan(self.now + MILLISECOND, Event::Dial { node, peer, run });
+        }
+
+        let wait = self.rngs.peers.between((SEEK / 2, SEEK));
+        self.plan(self.now + wait, Event::Seek { node, run });
     }
 
     pub(super) fn may_connect(&self, from: NodeId, to: NodeId) -> bool {
-        let (a, b) = (self.node(from), self.node(to));
-        let refused =
-            a.reputation.refuses(b.peer_id, self.now) || b.reputation.refuses(a.peer_id, self.now);
-        b.is_up()
+        let dialler = self.node(from);
+        let listener = self.node(to);
+        let refused = dialler.reputation.refuses(listener.peer_id, self.now)
+            || listener.reputation.refuses(dialler.peer_id, self.now);
+        listener.is_up()
             && !refused
-            && b.connections.len() < CONNECTIONS_MAX
+            && listener.connections.len() < CONNECTIONS_MAX
             && !self.is_cut(from, to)
             && !self.is_cut(to, from)
     }
@@ -195,11 +203,13 @@ impl World {
     /// Connects two nodes. If `to` is already connected to another node with the same peer ID as
     /// `from`, that connection is replaced without notifying the engine of `to`.
     pub(super) fn connect(&mut self, from: NodeId, to: NodeId) {
-        let (dialler, listener) = (self.node(from).peer_id, self.node(to).peer_id);
+        let dialler = self.node(from).peer_id;
+        let listener = self.node(to).peer_id;
         let replaced = self.process_of(to, dialler);
         if replaced == Some(from) {
             return;
         }
+
         self.node_mut(from).connections.insert(to);
         self.node_mut(to).connections.insert(from);
         if let Some(replaced) = replaced {
@@ -208,6 +218,7 @@ impl World {
         self.fill_mesh(from, to);
         self.record_contact(from, to);
         self.record_contact(to, from);
+
         self.feed(
             from,
             Input::Connected {
@@ -245,6 +256,7 @@ impl World {
             let open = &mut self.node_mut(node).open;
             let broken: Vec<_> = open.extract_if(.., |_, open| open.peer == peer).collect();
             self.prune(node, peer);
+
             let peer_id = self.node(peer).peer_id;
             if self.process_of(node, peer_id).is_some() {
                 for (request, _) in broken {
@@ -254,6 +266,7 @@ impl World {
             } else {
                 self.feed(node, Input::Disconnected { peer: peer_id });
             }
+
             if !self.report_disconnect(node, peer) {
                 self.replace(node, peer);
             }
@@ -268,9 +281,11 @@ impl World {
         if self.node(node).anchors.contains_key(&peer) {
             // The real dialler backs off if its connections keep being replaced.
             let other = self.process_of(peer, self.node(node).peer_id);
-            let wait = match other.filter(|other| *other != node) {
-                Some(_) => self.rngs.peers.between(REDIAL),
-                None => self.rngs.peers.between((SECOND, 2 * SECOND)),
+            let is_replaced = other.is_some_and(|other| other != node);
+            let wait = if is_replaced {
+                self.rngs.peers.between(REDIAL)
+            } else {
+                self.rngs.peers.between((SECOND, 2 * SECOND))
             };
             self.plan(self.now + wait, Event::Dial { node, peer, run });
         }
@@ -316,10 +331,8 @@ impl World {
         let (least, most) = self.scenario.links.latency_ms;
         let pair = (u64::from(from.0.min(to.0)) << 32 | u64::from(from.0.max(to.0))) ^ self.seed;
         let base = least * MILLISECOND + mixed(pair) % ((most - least) * MILLISECOND + 1);
-        base + self
-            .rngs
-            .links
-            .below(self.scenario.links.jitter_ms * MILLISECOND + 1)
+        let jitter_max = self.scenario.links.jitter_ms * MILLISECOND;
+        base + self.rngs.links.below(jitter_max + 1)
     }
 }
 

@@ -32,9 +32,14 @@ impl World {
         let store = source.store.clone();
         let node = Node {
             anchors: peers.map(|peer| (*peer, 0)).collect(),
-            signer: source.signer.clone().filter(|_| !is_thief),
+            signer: if is_thief {
+                None
+            } else {
+                source.signer.clone()
+            },
             ..Node::new(source.peer_id, store, source.skew, source.kbit, is_thief)
         };
+
         debug_assert_eq!(self.nodes.len(), copy.index(), "copies start in order");
         self.nodes.push(node);
         self.start(copy);

@@ -54,10 +54,13 @@ pub(super) fn run(
         merged: Vec::new(),
     };
     decade.store_first_files()?;
+
     let periods = plan.years * plan.periods_per_year;
     for period in 0..periods {
         decade.period(period)?;
-        (period * PARTS / periods..(period + 1) * PARTS / periods).for_each(|_| progress());
+        for _ in period * PARTS / periods..(period + 1) * PARTS / periods {
+            progress();
+        }
     }
     decade.last_day()
 }
@@ -70,7 +73,9 @@ impl Decade<'_> {
             files.extend(own.assets().map(|asset| (asset.file, Holding::Own)));
         }
         let observer = self.operators.observer()?;
-        (self.operators.world).keep_files(observer, self.plan.files_per_gib);
+        self.operators
+            .world
+            .keep_files(observer, self.plan.files_per_gib);
         Ok(())
     }
 
@@ -80,20 +85,30 @@ impl Decade<'_> {
         for node in &mut self.operators.world.nodes {
             node.skew += skipped;
         }
+
         self.restore(period)?;
         self.sign_heads()?;
         self.change_trustees()?;
         self.block_entry()?;
+
         for old in self.draw_incidents(self.plan.lost_sheets, &self.operators.running()) {
             self.replace_identity(old)?;
         }
-        let mut with_key = Vec::from_iter(self.operators.counties.iter().copied());
-        with_key
-            .retain(|it| self.operators.world.node(*it).signer.is_some() && !self.is_broken(*it));
+        let has_key = |node: &NodeId| {
+            self.operators.world.node(*node).signer.is_some() && !self.is_broken(*node)
+        };
+        let with_key: Vec<NodeId> = self
+            .operators
+            .counties
+            .iter()
+            .copied()
+            .filter(has_key)
+            .collect();
         for victim in self.draw_incidents(self.plan.thefts, &with_key) {
             self.steal_key(victim)?;
         }
         self.block_publishers()?;
+
         self.merge()?;
         self.operators.expect_members()?;
         self.clean_up()
@@ -103,7 +118,8 @@ impl Decade<'_> {
     ///
     /// `rate` is the yearly number of events per thousand nodes.
     fn draw(&mut self, rate: u64, nodes: &[NodeId]) -> Vec<NodeId> {
-        let (rng, scale) = (&mut self.operators.rng, 1_000 * self.plan.periods_per_year);
+        let rng = &mut self.operators.rng;
+        let scale = 1_000 * self.plan.periods_per_year;
         let count = (nodes.len() as u64 * rate + rng.below(scale)) / scale;
         rng.draw(nodes, count as usize)
     }
@@ -112,6 +128,13 @@ impl Decade<'_> {
         let mut drawn = self.draw(rate, nodes);
         drawn.truncate(self.plan.incidents_max);
         drawn
+    }
+
+    /// Picks one of `nodes` with a probability of one in [`RARELY`].
+    fn pick_rarely(&mut self, nodes: &[NodeId]) -> Option<NodeId> {
+        let rng = &mut self.operators.rng;
+        let node = *rng.pick(nodes)?;
+        (rng.below(RARELY) == 0).then_some(node)
     }
 
     fn is_broken(&self, node: NodeId) -> bool {
@@ -123,8 +146,9 @@ impl Decade<'_> {
             self.operators.stop_node(node);
             self.operators.world.count("counties that fell silent", 1);
         }
+
         let mut with_snapshot = self.operators.running();
-        with_snapshot.retain(|it| !self.operators.world.node(*it).snapshots.is_empty());
+        with_snapshot.retain(|node| !self.operators.world.node(*node).snapshots.is_empty());
         let wanted = self
             .draw_incidents(self.plan.restores, &self.operators.running())
             .len();
@@ -132,6 +156,7 @@ impl Decade<'_> {
             self.operators.stop_node(node);
             self.broken.push((period + 1, node));
         }
+
         // Take more snapshots than there are restores, so that some snapshots are old by the time
         // they are used.
         for node in self.draw(3 * self.plan.restores, &self.operators.running()) {
@@ -147,10 +172,10 @@ impl Decade<'_> {
         for (_, node) in due.collect::<Vec<_>>() {
             self.operators.world.node_mut(node).restores_snapshot = true;
             self.operators.world.restore(node);
-            let (own, change) = (self.operators.catalog(node, node)?, self.new_file(node));
-            let forked = self
-                .operators
-                .sign(node, Some(&own), Vec::from_iter(change))?;
+
+            let own = self.operators.catalog(node, node)?;
+            let changes: Vec<Change> = self.new_file(node).into_iter().collect();
+            let forked = self.operators.sign(node, Some(&own), changes)?;
             self.operators.world.keep_signed(node, forked);
             self.operators.start_node(node);
         }
@@ -160,7 +185,8 @@ impl Decade<'_> {
     /// Stores a new file on a node, and returns the change that publishes the file.
     fn new_file(&mut self, node: NodeId) -> Option<Change> {
         let rng = &mut self.operators.rng;
-        let (slug, title) = (entries::slug(rng.below(2))?, rng.number().to_string());
+        let slug = entries::slug(rng.below(2))?;
+        let title = rng.number().to_string();
         let files = &mut self.operators.world.node_mut(node).store.files;
         files.insert(entries::file(&title), Holding::Own);
         Some(entries::put(slug, &title))
@@ -177,11 +203,10 @@ impl Decade<'_> {
             let change = self.new_file(node);
             self.operators.world.submit(node, change);
         }
+
         for node in self.draw(self.plan.follow_advice, &running) {
-            let (admission, own) = (
-                self.operators.world.admission(node),
-                self.cast.publisher(node),
-            );
+            let admission = self.operators.world.admission(node);
+            let own = self.cast.publisher(node);
             let register = self.operators.world.register(node);
             if admission.membership(&own) == Membership::Admitted
                 && admission.vouchers(&own).len() < VOUCHES_RECOMMENDED
@@ -191,11 +216,13 @@ impl Decade<'_> {
                 self.operators.world.count("vouches on advice", 1);
             }
         }
+
         #[cfg(test)]
         if self.operators.world.injected_bug == Some(super::InjectedBug::IgnoresSilentVouchers) {
-            for silent in self.cast.initial().filter(|it| !running.contains(it)) {
-                (running.iter())
-                    .for_each(|node| self.operators.world.set_vouches(*node, silent, &[]));
+            for silent in self.cast.initial().filter(|node| !running.contains(node)) {
+                for node in &running {
+                    self.operators.world.set_vouches(*node, silent, &[]);
+                }
             }
         }
         self.operators.expect_members()
@@ -203,11 +230,13 @@ impl Decade<'_> {
 
     /// Replaces the trustees that are no longer available.
     fn change_trustees(&mut self) -> Result<(), Violation> {
-        let (cast, observer) = (Arc::clone(&self.cast), self.operators.observer()?);
+        let cast = Arc::clone(&self.cast);
+        let observer = self.operators.observer()?;
         let chain = self.operators.charter(observer)?;
-        let (mut terms, mut trustees) = (Terms::clone(&chain), trustees(&cast, &chain));
-        let resigning = self.operators.rng.pick(&trustees).copied();
-        let resigning = resigning.filter(|_| self.operators.rng.below(RARELY) == 0);
+        let mut terms = Terms::clone(&chain);
+        let mut trustees = trustees(&cast, &chain);
+
+        let resigning = self.pick_rarely(&trustees);
         let leaves = |trustee: &mut NodeId| {
             self.operators.world.is_silent(observer, *trustee)
                 || self.replaced.contains(trustee)
@@ -216,15 +245,21 @@ impl Decade<'_> {
         for trustee in trustees.extract_if(.., leaves) {
             terms.remove_trustee(&cast.publisher(trustee));
         }
+
         let mut others = self.operators.running();
-        others.retain(|it| !trustees.contains(it));
+        others.retain(|node| !trustees.contains(node));
         let mut others = self.operators.rng.draw(&others, others.len());
         while trustees.len() < TRUSTEES && !others.is_empty() {
-            let is_new = |it: &NodeId| trustees.iter().all(|had| cast.land(*had) != cast.land(*it));
-            let next = others.swap_remove(others.iter().position(is_new).unwrap_or(0));
+            let is_from_new_land = |node: &NodeId| {
+                trustees
+                    .iter()
+                    .all(|had| cast.land(*had) != cast.land(*node))
+            };
+            let next = others.swap_remove(others.iter().position(is_from_new_land).unwrap_or(0));
             terms.add_trustee(cast.part(next).trustee());
             trustees.push(next);
         }
+
         if terms != **chain.current() {
             self.operators.amend(terms)?;
         }
@@ -233,18 +268,28 @@ impl Decade<'_> {
 
     /// Occasionally blocks an entry of a county that is permanently offline.
     fn block_entry(&mut self) -> Result<(), Violation> {
-        let mut gone = Vec::from_iter(self.operators.counties.iter().copied());
-        gone.retain(|it| !self.operators.world.node(*it).is_up() && !self.is_broken(*it));
-        let publisher = self.operators.rng.pick(&gone).copied();
-        let Some(publisher) = publisher.filter(|_| self.operators.rng.below(RARELY) == 0) else {
+        let is_gone =
+            |node: &NodeId| !self.operators.world.node(*node).is_up() && !self.is_broken(*node);
+        let gone: Vec<NodeId> = self
+            .operators
+            .counties
+            .iter()
+            .copied()
+            .filter(is_gone)
+            .collect();
+        let Some(publisher) = self.pick_rarely(&gone) else {
             return Ok(());
         };
+
         let observer = self.operators.observer()?;
         let Some(asset) = self.operators.catalog(observer, publisher)?.assets().next() else {
             return Ok(());
         };
+
         let mut terms = self.operators.terms()?;
-        (terms.blocked_entries).insert((self.cast.publisher(publisher), asset.slug));
+        terms
+            .blocked_entries
+            .insert((self.cast.publisher(publisher), asset.slug));
         self.operators.amend(terms).map(drop)
     }
 
@@ -255,10 +300,9 @@ impl Decade<'_> {
         if new.index() >= cast.real() {
             return Ok(());
         }
-        let (catalog, chain) = (
-            self.operators.catalog(old, old)?,
-            self.operators.charter(old)?,
-        );
+
+        let catalog = self.operators.catalog(old, old)?;
+        let chain = self.operators.charter(old)?;
         let copies = [entries::KIND, vouches::KIND].into_iter().flat_map(|kind| {
             catalog.live(kind).map(move |(slug, entry)| Change::Put {
                 slug: slug.clone(),
@@ -266,18 +310,22 @@ impl Decade<'_> {
                 entry: entry.to_vec(),
             })
         });
+
         self.operators.stop_node(old);
         self.operators.counties.remove(&old);
         self.replaced.push(old);
+
         self.operators.init(new, chain, copies.collect())?;
         let world = &mut *self.operators.world;
         world.node_mut(new).store.files = world.node(old).store.files.clone();
         self.join(new)?;
+
         for voucher in self.operators.running() {
             self.move_vouch(voucher, old, new)?;
         }
         let register = self.operators.world.register(new);
-        (self.operators).secure(register, &[new], "vouches for new identities")?;
+        self.operators
+            .secure(register, &[new], "vouches for new identities")?;
         self.operators.counties.insert(new);
         self.operators.world.count("new identities", 1);
         self.operators.expect_members()
@@ -286,11 +334,13 @@ impl Decade<'_> {
     /// Makes `voucher` vouch for `new` instead of `old`, unless another county would lose its
     /// membership as a result.
     fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
-        let (before, after) = (vouches::of(&self.cast, old), vouches::of(&self.cast, new));
+        let before = vouches::of(&self.cast, old);
+        let after = vouches::of(&self.cast, new);
         let own = self.operators.catalog(voucher, voucher)?;
         if !own.vouches().contains(&before) {
             return Ok(());
         }
+
         let moved = |vouch: &Vouch| if *vouch == before { after } else { *vouch };
         let mut register = self.operators.world.register(voucher);
         register.set_identity(
@@ -298,6 +348,7 @@ impl Decade<'_> {
             Profile::from_identity(&self.cast.part(new).identity),
         );
         register.set_vouches(own.head.publisher, own.vouches().iter().map(moved));
+
         if self.operators.prevent_lapses(voucher, register)? {
             self.operators.world.vouch(voucher, new);
             self.operators.expect_members()?;
@@ -319,7 +370,7 @@ impl Decade<'_> {
 
     fn running_trustees(&self, chain: &Chain) -> Vec<NodeId> {
         let mut trustees = trustees(&self.cast, chain);
-        trustees.retain(|it| self.operators.world.node(*it).is_up());
+        trustees.retain(|trustee| self.operators.world.node(*trustee).is_up());
         trustees
     }
 
@@ -327,7 +378,7 @@ impl Decade<'_> {
     /// key. An offline victim is blocked by the trustees.
     fn steal_key(&mut self, victim: NodeId) -> Result<(), Violation> {
         let mut others = self.operators.running();
-        others.retain(|it| *it != victim);
+        others.retain(|node| *node != victim);
         let via = self.operators.rng.pick(&others).copied();
         let via = via.ok_or_else(|| self.operators.impossible(victim, "no other node is left"))?;
         let genuine = self.operators.forge(victim, via, |genuine| {
@@ -335,19 +386,25 @@ impl Decade<'_> {
             withdraw_vouches(genuine).into_iter().chain(entry).collect()
         })?;
         self.operators.converge()?;
+
         let lapsed = self.operators.lapsed()?;
         let world = &mut *self.operators.world;
-        let silent = lapsed.iter().filter(|it| !world.node(**it).is_up()).count();
+        let silent = lapsed
+            .iter()
+            .filter(|county| !world.node(**county).is_up())
+            .count();
         world.count("counties that a thief made lapse for a while", lapsed.len());
         world.count(
             "counties that a thief made lapse while they were silent",
             silent,
         );
+
         if world.node(victim).is_up() {
             world.count("thefts ended by recovery", 1);
             self.operators.recover(victim, &genuine)?;
             return self.operators.expect_members();
         }
+
         world.count("thefts from silent counties", 1);
         self.operators.counties.remove(&victim);
         self.to_block.insert(victim);
@@ -366,6 +423,7 @@ impl Decade<'_> {
         if self.to_block.is_empty() {
             return Ok(());
         }
+
         let mut terms = self.operators.terms()?;
         for publisher in &self.to_block {
             terms.block(self.cast.publisher(*publisher));
@@ -380,7 +438,7 @@ impl Decade<'_> {
     fn merge(&mut self) -> Result<(), Violation> {
         let mut running = self.operators.running();
         self.merged = self.draw_incidents(self.plan.mergers, &running);
-        running.retain(|it| !self.merged.contains(it));
+        running.retain(|node| !self.merged.contains(node));
         for old in self.merged.clone() {
             let own = self.operators.catalog(old, old)?;
             self.operators.recover(old, &own)?;
@@ -399,30 +457,15 @@ impl Decade<'_> {
     /// Finishes a period by deleting expired data and redistributing file copies.
     fn clean_up(&mut self) -> Result<(), Violation> {
         let observer = self.operators.observer()?;
-        let (now, running) = (self.operators.wall(observer), self.operators.running());
+        self.expire_former_members(observer);
+
         let world = &mut *self.operators.world;
-        let admission = world.admission(observer);
-        let mut others = Vec::from_iter(self.cast.all());
-        others.retain(|it| !world.is_member(&admission, *it));
-        for node in running {
-            let store = &mut world.node_mut(node).store;
-            let before = std::mem::take(&mut store.former);
-            let former = others.iter().filter(|it| store.catalog(**it).is_some());
-            let former: Vec<_> = former
-                .map(|it| (*it, *before.get(it).unwrap_or(&now)))
-                .collect();
-            store.former.extend(former.iter().copied());
-            for (publisher, since) in former {
-                if now.since(since) >= YEAR_SECONDS {
-                    world.delete_catalog(node, publisher);
-                }
-            }
-        }
         #[cfg(test)]
         if world.injected_bug == Some(super::InjectedBug::ReplacesNoSteward) {
             self.plan.files_per_gib = 0;
         }
         world.keep_files(observer, self.plan.files_per_gib);
+
         for node in std::mem::take(&mut self.merged) {
             self.operators.stop_node(node);
             self.operators.world.node_mut(node).signer = None;
@@ -430,9 +473,40 @@ impl Decade<'_> {
         Ok(())
     }
 
+    /// Makes every running node delete the catalogs of publishers that left at least a year ago.
+    fn expire_former_members(&mut self, observer: NodeId) {
+        let now = self.operators.wall(observer);
+        let running = self.operators.running();
+        let world = &mut *self.operators.world;
+        let admission = world.admission(observer);
+        let non_members: Vec<NodeId> = self
+            .cast
+            .all()
+            .filter(|node| !world.is_member(&admission, *node))
+            .collect();
+
+        for node in running {
+            let store = &mut world.node_mut(node).store;
+            let before = std::mem::take(&mut store.former);
+            let former: Vec<_> = non_members
+                .iter()
+                .filter(|publisher| store.catalog(**publisher).is_some())
+                .map(|publisher| (*publisher, *before.get(publisher).unwrap_or(&now)))
+                .collect();
+            store.former.extend(former.iter().copied());
+
+            for (publisher, since) in former {
+                if now.since(since) >= YEAR_SECONDS {
+                    world.delete_catalog(node, publisher);
+                }
+            }
+        }
+    }
+
     /// Lets one last county join, and then runs the final checks.
     fn last_day(&mut self) -> Result<(), Violation> {
         self.restore(u64::MAX)?;
+
         let late = NodeId::of(self.operators.world.scenario.publishers - 1);
         let current = self.operators.charter(self.operators.observer()?)?;
         let first = self.cast.charter.clone();
@@ -441,16 +515,18 @@ impl Decade<'_> {
         self.operators
             .init(late, first.unwrap_or(current), Vec::new())?;
         self.join(late)?;
+
         let register = self.operators.world.register(late);
-        (self.operators).secure(register, &[late], "vouches for new identities")?;
+        self.operators
+            .secure(register, &[late], "vouches for new identities")?;
         self.operators.counties.insert(late);
+
         self.operators.expect_members()?;
         self.check_members(late)?;
         self.check_files(late)?;
-        let (chain, running) = (
-            self.operators.charter(late)?,
-            self.operators.running().len(),
-        );
+
+        let chain = self.operators.charter(late)?;
+        let running = self.operators.running().len();
         let world = &mut *self.operators.world;
         world.count("last county joined with the first charter", has_first);
         world.count(
@@ -466,29 +542,29 @@ impl Decade<'_> {
 
     /// Checks that all running nodes agree on the members and store no blocked data.
     fn check_members(&self, late: NodeId) -> Result<(), Violation> {
-        let (world, chain) = (&*self.operators.world, self.operators.charter(late)?);
+        let world = &*self.operators.world;
+        let chain = self.operators.charter(late)?;
         for county in &self.operators.counties {
             self.operators.catalog(late, *county)?;
         }
+
         let admission = world.admission(late);
         for node in self.operators.running() {
             let catalog = |id| world.node(node).store.catalog(self.cast.number(id)?);
             let holds_blocked = chain.blocked.iter().any(|id| catalog(id).is_some())
                 || chain.blocked_entries.iter().any(|(id, slug)| {
-                    catalog(id).is_some_and(|held| held.assets().any(|it| it.slug == *slug))
+                    catalog(id).is_some_and(|held| held.assets().any(|asset| asset.slug == *slug))
                 });
             if holds_blocked {
                 return Err(world.failure(Invariant::Agreement, node, "it stores blocked data"));
             }
-            if !world
-                .register(node)
-                .admit()
-                .members()
-                .eq(admission.members())
-            {
+
+            let recomputed = world.register(node).admit();
+            if !recomputed.members().eq(admission.members()) {
                 return Err(world.failure(Invariant::Agreement, node, "its members differ"));
             }
         }
+
         if world.unpublished > 0 {
             return Err(self.operators.impossible(late, "a publication failed"));
         }
@@ -499,6 +575,7 @@ impl Decade<'_> {
         let world = &mut *self.operators.world;
         let mut files = world.live_files(late);
         files.retain(|(_, file)| *file != entries::file(FORGED));
+
         let mut scarce = 0;
         for (publisher, file) in &files {
             let copies = world.holders(late, file).count();
@@ -509,8 +586,11 @@ impl Decade<'_> {
                 );
                 return Err(world.failure(Invariant::Files, late, &what));
             }
-            scarce += usize::from(copies < 3);
+            if copies < 3 {
+                scarce += 1;
+            }
         }
+
         world.count("at the end: files", files.len());
         world.count("at the end: files with fewer than three copies", scarce);
         Ok(())
@@ -518,8 +598,9 @@ impl Decade<'_> {
 }
 
 fn trustees(cast: &Cast, chain: &Chain) -> Vec<NodeId> {
-    let trustees = chain.trustees.iter();
-    trustees
-        .filter_map(|it| cast.number(&it.publisher()))
+    chain
+        .trustees
+        .iter()
+        .filter_map(|trustee| cast.number(&trustee.publisher()))
         .collect()
 }

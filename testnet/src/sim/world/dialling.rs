@@ -47,7 +47,8 @@ impl World {
         if self.node(node).connector.is_none() {
             return false;
         }
-        let (now, entropy) = (self.now, self.rngs.peers.number());
+        let now = self.now;
+        let entropy = self.rngs.peers.number();
         if let Some(connector) = self.connector(node) {
             connector.lost(now, peer, entropy);
         }
@@ -56,7 +57,8 @@ impl World {
     }
 
     fn attempt_connection(&mut self, from: NodeId, to: NodeId) {
-        let (now, entropy) = (self.now, self.rngs.peers.number());
+        let now = self.now;
+        let entropy = self.rngs.peers.number();
         if !self.may_connect(from, to) {
             if let Some(connector) = self.connector(from) {
                 connector.failed(now, to, entropy);
@@ -66,22 +68,23 @@ impl World {
         if let Some(connector) = self.connector(from) {
             connector.reached(now, to);
         }
-        let gossip_validated = self
+
+        let admitted = self
             .connector(to)
             .map_or(Err(()), |connector| connector.admit(now, from));
         #[cfg(test)]
-        let gossip_validated =
-            gossip_validated.and_then(|yielding| match (self.injected_bug, yielding) {
-                (Some(super::InjectedBug::NeverEvicts), Some(_)) => Err(()),
-                (_, yielding) => Ok(yielding),
-            });
-        let Ok(yielding) = gossip_validated else {
+        let admitted = admitted.and_then(|yielding| match (self.injected_bug, yielding) {
+            (Some(super::InjectedBug::NeverEvicts), Some(_)) => Err(()),
+            (_, yielding) => Ok(yielding),
+        });
+        let Ok(yielding) = admitted else {
             // The handshake succeeded, but the peer closes the connection immediately.
             if let Some(connector) = self.connector(from) {
                 connector.lost(now, to, entropy);
             }
             return;
         };
+
         if let Some(yielding) = yielding {
             self.connectivity.record_eviction(now);
             self.disconnect(to, yielding);
@@ -95,11 +98,8 @@ impl World {
 
     /// Records the connection count of a firewalled county.
     pub(super) fn record_connectivity(&mut self, node: NodeId) {
-        let is_closed = |open| node.index() >= open;
-        if self
-            .scenario
-            .firewalls
-            .is_some_and(|firewalls| is_closed(firewalls.open))
+        if let Some(firewalls) = self.scenario.firewalls
+            && node.index() >= firewalls.open
         {
             let connections = self.node(node).connections.len();
             let connections = self.node(node).is_up().then_some(connections);

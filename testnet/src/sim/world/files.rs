@@ -37,7 +37,11 @@ impl World {
             let identity = &self.cast.part(member).identity;
             Candidate {
                 publisher: identity.publisher(),
-                county: identity.ags().filter(|_| identity.class() == Class::County),
+                county: if identity.class() == Class::County {
+                    identity.ags()
+                } else {
+                    None
+                },
                 is_silent: self.is_silent(observer, member),
                 gib: self.pledged_gib(member),
                 has_address: true,
@@ -73,7 +77,9 @@ impl World {
     /// Deletes files that are no longer published. Each remaining file is then fetched by the nodes
     /// responsible for it.
     pub(super) fn keep_files(&mut self, observer: NodeId, files_per_gib: u64) {
-        let (assets, candidates) = (self.live_files(observer), self.candidates(observer));
+        let assets = self.live_files(observer);
+        let candidates = self.candidates(observer);
+
         let mut live = Live::new();
         for (publisher, file) in &assets {
             *live.entry(*file).or_insert(true) &= self.is_silent(observer, *publisher);
@@ -81,29 +87,30 @@ impl World {
         for node in self.nodes.iter_mut().filter(|node| node.is_up()) {
             node.store.files.retain(|file, _| live.contains_key(file));
         }
+
         let mut wanted = BTreeMap::new();
         for (publisher, file) in assets {
             if self.fetch(publisher, file, Holding::Own) {
                 wanted.insert((publisher, file), Holding::Own);
             }
+
             let id = self.cast.publisher(publisher);
             let mut listed = shortlist(&file, &id, candidates.iter().copied());
             // Replace any steward that fails to get the file with another from the shortlist.
             loop {
                 let mut failed = BTreeSet::new();
-                for (position, steward) in stewards(&file, &id, listed.iter().copied())
-                    .into_iter()
-                    .enumerate()
-                {
+                let chosen = stewards(&file, &id, listed.iter().copied());
+                for (position, steward) in chosen.into_iter().enumerate() {
                     let holding = Holding::Stewarded(position);
-                    let node = self.cast.number(&steward).filter(|node| {
-                        self.has_space(*node, (&file, position), &live, files_per_gib)
-                            && self.fetch(*node, file, holding)
-                    });
-                    match node {
-                        Some(node) if wanted.get(&(node, file)) == Some(&Holding::Own) => {}
-                        Some(node) => _ = wanted.insert((node, file), holding),
-                        None => _ = failed.insert(steward),
+                    if let Some(node) = self.cast.number(&steward)
+                        && self.has_space(node, (&file, position), &live, files_per_gib)
+                        && self.fetch(node, file, holding)
+                    {
+                        if wanted.get(&(node, file)) != Some(&Holding::Own) {
+                            wanted.insert((node, file), holding);
+                        }
+                    } else {
+                        failed.insert(steward);
                     }
                 }
                 if failed.is_empty() {
@@ -112,6 +119,7 @@ impl World {
                 listed.retain(|candidate| !failed.contains(&candidate.publisher));
             }
         }
+
         for (id, node) in self.cast.all().zip(&mut self.nodes) {
             if node.is_up() {
                 for (file, holding) in &mut node.store.files {
@@ -134,11 +142,18 @@ impl World {
         if !self.node(node).is_up() {
             return false;
         }
+
         let files = &mut self.node_mut(node).store.files;
-        let used = files.values().filter(|it| **it != Holding::Own).count();
+        let used = files
+            .values()
+            .filter(|holding| **holding != Holding::Own)
+            .count();
         if files.contains_key(file) || (used as u64) < capacity {
             return true;
         }
+
+        // The lowest priority is deleted first: spare copies before stewarded ones, and among the
+        // spare copies, those with an active publisher.
         let priority = |(file, holding): (&Digest, &Holding)| match holding {
             Holding::Spare => Some(((0, usize::from(live.get(file) == Some(&true))), *file)),
             Holding::Stewarded(other) if *other > position => {

@@ -18,12 +18,14 @@ impl World {
                 &*self.check,
             );
         }
+
         if self.scenario.hold.conflict_shown && self.side == Side::Hostile {
             self.check_conflicts();
         }
         if self.scenario.forks() {
             self.check_changes();
         }
+
         let promises = self.scenario.hold.converged_s.is_some();
         for node in self.honest().collect::<Vec<_>>() {
             let at_node = checkpoint(&self.cast, node, self.now);
@@ -50,6 +52,7 @@ impl World {
                 let what = format!("{leaf:?} is not in head {}", last.head.seq);
                 self.checker.violated(invariant, at_node, what);
             }
+
             let store = |node: NodeId| &self.nodes[node.index()].store;
             let differs = |other: &NodeId| store(node).rank(*other) != store(county).rank(*other);
             if let Some(other) = self.cast.all().find(differs) {

@@ -23,8 +23,11 @@ const GUESTS_FROM: Micros = SECOND;
 
 impl World {
     pub(super) fn plan_forgers(&mut self, rng: &mut SimRng) {
-        let (cast, mut from) = (Arc::clone(&self.cast), GUESTS_FROM);
-        if let Some((theft, (copy, node))) = self.scenario.theft.clone().zip(cast.copies().next()) {
+        let cast = Arc::clone(&self.cast);
+        let mut from = GUESTS_FROM;
+        if let Some(theft) = self.scenario.theft.clone()
+            && let Some((copy, node)) = cast.copies().next()
+        {
             from = theft.at_s * SECOND;
             self.plan(from, Event::Copy { copy });
             self.plan(from, Event::Action { node: copy });
@@ -32,6 +35,7 @@ impl World {
             let at = rng.between((earliest * SECOND, latest * SECOND));
             self.plan(at, Event::Recover { node });
         }
+
         for node in cast.all().filter(|node| cast.is_guest(*node)) {
             self.plan(from, Event::Action { node });
         }
@@ -42,7 +46,9 @@ impl World {
         for node in (0..self.scenario.newcomers).map(NodeId::of) {
             let own = self.node(node).store.catalog(node).cloned();
             let mut store = Store::new(InitialState::new(&self.cast, Vec::new()), node);
-            if let Some(own) = own.filter(|_| rng.below(2) == 0) {
+            if let Some(own) = own
+                && rng.below(2) == 0
+            {
                 store.mark_merged(own.head.digest());
                 store.put(node, own);
             }
@@ -86,6 +92,7 @@ impl World {
         let Ok(recovered) = SignedCatalog::sign(&signer, None, draft) else {
             return;
         };
+
         self.end(node);
         self.node_mut(node).signer = Some(signer);
         let recovered = self.catalog_cache.add(recovered);

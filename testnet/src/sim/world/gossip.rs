@@ -48,6 +48,7 @@ impl World {
         if !node.is_up() || !node.connections.contains(&from) || !node.seen.insert(message) {
             return;
         }
+
         if let Some((publisher, seq)) = self.announces.get(&message).copied()
             && !self.node(to).is_suspect
         {
@@ -57,19 +58,20 @@ impl World {
         if self.injected_bug == Some(super::InjectedBug::PenalisesAllPeers) {
             self.offended(to, from, 20, "being there");
         }
+
         let token = self.next_token();
         self.validating.insert(token, (from, message));
-        let head_received = self.messages.message(message).clone();
-        if head_received.bytes.len() > DECLINED_ABOVE_BYTES {
+        let received = self.messages.message(message).clone();
+        if received.bytes.len() > DECLINED_ABOVE_BYTES {
             self.decline(to, from, message);
         }
-        self.observe_gossip(to, head_received.signed());
+        self.observe_gossip(to, received.signed());
         self.feed(
             to,
             Input::Gossip {
                 peer: self.node(from).peer_id,
                 token,
-                bytes: head_received.bytes.to_vec(),
+                bytes: received.bytes.to_vec(),
             },
         );
     }
@@ -124,6 +126,7 @@ impl World {
         if self.withholds(from, to, passed.signed()) {
             return;
         }
+
         let padding = passed.change.map_or(0, |change| self.padding(&change));
         let wire = gossip_bytes(passed.bytes.len()) + padding;
         let now = self.now;
@@ -132,7 +135,9 @@ impl World {
         if self.is_cut(from, to) || self.rngs.links.per_mille(self.scenario.links.lost) {
             return;
         }
-        let copies = 1 + usize::from(self.rngs.links.per_mille(self.scenario.links.doubled));
+
+        let is_doubled = self.rngs.links.per_mille(self.scenario.links.doubled);
+        let copies = if is_doubled { 2 } else { 1 };
         for _ in 0..copies {
             self.node_mut(to).traffic.received.add(Kind::Gossip, wire);
             let at = sent + self.latency(from, to);
@@ -144,7 +149,8 @@ impl World {
     }
 
     pub(super) fn fill_mesh(&mut self, a: NodeId, b: NodeId) {
-        let (ours, theirs) = (self.node(a).mesh.len(), self.node(b).mesh.len());
+        let ours = self.node(a).mesh.len();
+        let theirs = self.node(b).mesh.len();
         if ours.min(theirs) < MESH && ours.max(theirs) < MESH_HIGH {
             self.node_mut(a).mesh.insert(b);
             self.node_mut(b).mesh.insert(a);
@@ -158,6 +164,7 @@ impl World {
         if !self.node_mut(node).mesh.remove(&peer) || self.node(node).mesh.len() >= MESH_LOW {
             return;
         }
+
         let others: Vec<NodeId> = self
             .node(node)
             .connections

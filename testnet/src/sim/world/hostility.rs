@@ -40,6 +40,7 @@ impl World {
                 .map(|hostile| hostile.mode);
             self.node_mut(node).adversary = mode.map(|mode| mode.adversary(self.nodes.len()));
         }
+
         let acts = self
             .with_adversary(node, |adversary, context| adversary.act(context))
             .unwrap_or_default();
@@ -120,6 +121,7 @@ impl World {
             check: &self.check,
             rng: &mut self.rngs.hostile,
         };
+
         let done = does(adversary.as_mut(), &mut context);
         self.node_mut(node).adversary = Some(adversary);
         Some(done)

@@ -51,8 +51,11 @@ impl<'a> Operators<'a> {
     }
 
     pub(super) fn running(&self) -> Vec<NodeId> {
-        let counties = self.counties.iter().copied();
-        counties.filter(|it| self.world.node(*it).is_up()).collect()
+        self.counties
+            .iter()
+            .copied()
+            .filter(|county| self.world.node(*county).is_up())
+            .collect()
     }
 
     /// Returns an arbitrary running node. After [`Self::converge`], they all have the same state.
@@ -62,7 +65,8 @@ impl<'a> Operators<'a> {
     }
 
     pub(super) fn impossible(&self, node: NodeId, why: impl std::fmt::Display) -> Violation {
-        (self.world).failure(Invariant::Script, node, &why.to_string())
+        self.world
+            .failure(Invariant::Script, node, &why.to_string())
     }
 
     pub(super) fn charter(&self, node: NodeId) -> Result<Arc<Chain>, Violation> {
@@ -135,10 +139,12 @@ impl<'a> Operators<'a> {
     ) -> Option<NodeId> {
         let cast = &self.world.cast;
         let vouchers = admission.vouchers(&cast.publisher(subject));
-        let laender: BTreeSet<_> = (vouchers.iter())
+        let laender: BTreeSet<_> = vouchers
+            .iter()
             .filter_map(|voucher| cast.land(cast.number(voucher)?))
             .collect();
         let needs_land = vouchers.len() + 1 >= VOUCHERS && laender.len() < LAENDER;
+
         let helps = |author: &NodeId| {
             let given = register.vouches_by(&cast.publisher(*author));
             let drafts = self.world.node(*author).drafts.as_ref().map_or(0, Vec::len);
@@ -146,8 +152,12 @@ impl<'a> Operators<'a> {
                 && cast.ags(*author) != cast.ags(subject)
                 && given.len() + drafts < VOUCHES_MAX
                 && given.iter().all(|vouch| vouch.ags() != cast.ags(subject))
-                && !(needs_land && cast.land(*author).is_some_and(|it| laender.contains(&it)))
+                && !(needs_land
+                    && cast
+                        .land(*author)
+                        .is_some_and(|land| laender.contains(&land)))
         };
+
         let candidates: Vec<NodeId> = self.running().into_iter().filter(helps).collect();
         self.rng.pick(&candidates).copied()
     }
@@ -160,30 +170,34 @@ impl<'a> Operators<'a> {
         subjects: &[NodeId],
         figure: &'static str,
     ) -> Result<bool, Violation> {
-        let (cast, mut given) = (Arc::clone(&self.world.cast), 0);
-        for identity in subjects.iter().map(|it| &cast.part(*it).identity) {
+        let cast = Arc::clone(&self.world.cast);
+        for identity in subjects.iter().map(|subject| &cast.part(*subject).identity) {
             register.set_identity(identity.publisher(), Profile::from_identity(identity));
         }
+
+        let mut given = 0;
         let is_secured = loop {
             let admission = register.admit();
             let mut missing = subjects.to_vec();
-            missing.retain(|it| !self.world.is_member(&admission, *it));
-            missing.sort_by_key(|it| Reverse(admission.vouchers(&cast.publisher(*it)).len()));
+            missing.retain(|subject| !self.world.is_member(&admission, *subject));
+            missing.sort_by_key(|subject| {
+                Reverse(admission.vouchers(&cast.publisher(*subject)).len())
+            });
             let found = missing.iter().find_map(|subject| {
-                Some((
-                    self.find_voucher(&register, &admission, *subject)?,
-                    *subject,
-                ))
+                let author = self.find_voucher(&register, &admission, *subject)?;
+                Some((author, *subject))
             });
             let Some((author, subject)) = found else {
                 break missing.is_empty();
             };
+
             self.world.vouch(author, subject);
             let author = cast.publisher(author);
             let vouches = [register.vouches_by(&author), &[vouches::of(&cast, subject)]].concat();
             register.set_vouches(author, vouches);
             given += 1;
         };
+
         if given > 0 {
             self.world.count(figure, given);
             self.converge()?;
@@ -199,7 +213,8 @@ impl<'a> Operators<'a> {
         changed: Register,
     ) -> Result<bool, Violation> {
         let lapsing = self.world.admission(node).lapsed_in(&changed.admit());
-        let lapsing: Vec<NodeId> = (lapsing.iter())
+        let lapsing: Vec<NodeId> = lapsing
+            .iter()
             .filter_map(|id| self.world.cast.number(id))
             .filter(|county| self.counties.contains(county))
             .collect();
@@ -215,7 +230,7 @@ impl<'a> Operators<'a> {
     pub(super) fn readmit(&mut self) -> Result<(), Violation> {
         let observer = self.observer()?;
         let mut former = self.lapsed()?;
-        former.retain(|it| self.world.node(observer).store.catalog(*it).is_some());
+        former.retain(|county| self.world.node(observer).store.catalog(*county).is_some());
         let register = self.world.register(observer);
         self.secure(register, &former, "vouches for former members")?;
         self.expect_members()
@@ -227,29 +242,34 @@ impl<'a> Operators<'a> {
     /// Returns `false` if at most half of the trustees are running, or if the vouches are not
     /// enough.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
-        let (cast, chain) = (
-            Arc::clone(&self.world.cast),
-            self.charter(self.observer()?)?,
-        );
+        let cast = Arc::clone(&self.world.cast);
+        let chain = self.charter(self.observer()?)?;
+
         let mut signers = self.running();
-        signers.retain(|it| chain.trustee(&cast.publisher(*it)).is_some());
+        signers.retain(|node| chain.trustee(&cast.publisher(*node)).is_some());
         if signers.len() * 2 <= chain.trustees.len() {
             self.world.count("charters without a majority", 1);
             return Ok(false);
         }
         let signers = self.rng.draw(&signers, chain.trustees.len() / 2 + 1);
         let proposer = signers[0];
+
         let mut register = self.world.register(proposer);
         register.set_charter(&terms);
         if !self.prevent_lapses(proposer, register)? {
             return Ok(false);
         }
-        let keys: Vec<SecretKey> = signers.iter().map(|it| cast.part(*it).root_key()).collect();
+
+        let keys: Vec<SecretKey> = signers
+            .iter()
+            .map(|signer| cast.part(*signer).root_key())
+            .collect();
         let proposal = chain.propose(terms, None).and_then(|mut proposal| {
             keys.iter().try_for_each(|key| proposal.sign(&[key]))?;
             Ok(proposal)
         });
         let proposal = proposal.map_err(|error| self.impossible(proposer, error))?;
+
         self.world.take_charter(proposer, &proposal);
         if self.charter(proposer)?.digest() != proposal.digest() {
             return Err(self.impossible(proposer, "it refused a charter that a majority signed"));
@@ -270,7 +290,8 @@ impl<'a> Operators<'a> {
         };
         let signer = self.world.node(publisher).signer.as_ref();
         let signer = signer.ok_or_else(|| self.impossible(publisher, "its key is destroyed"))?;
-        SignedCatalog::sign(signer, before, draft).map_err(|it| self.impossible(publisher, it))
+        SignedCatalog::sign(signer, before, draft)
+            .map_err(|error| self.impossible(publisher, error))
     }
 
     /// Signs a forged head with the key of `victim`, and stores it on the node `via`.
@@ -295,11 +316,13 @@ impl<'a> Operators<'a> {
         node: NodeId,
         trusted: &SignedCatalog,
     ) -> Result<(), Violation> {
-        let (now, known) = (self.wall(node), self.world.node(node).store.rank(node));
+        let now = self.wall(node);
+        let known = self.world.node(node).store.rank(node);
         let epoch = next_epoch(now, known.map(|rank| rank.epoch));
         let signer = self.world.cast.part(node).delegate(epoch);
         let recovered = trusted.recovered(&signer, now);
         let recovered = recovered.map_err(|error| self.impossible(node, error))?;
+
         self.world.end(node);
         let state = self.world.node_mut(node);
         state.signer = Some(signer);

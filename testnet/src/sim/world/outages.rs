@@ -59,8 +59,10 @@ impl World {
         if self.injected_bug == Some(super::InjectedBug::ForgetsAcknowledged) {
             self.node_mut(node).store.lose_newest(node);
         }
+
         let is_restored = self.restore(node);
         self.start(node);
+
         if !is_restored {
             self.checker.check_own_acknowledged(
                 checkpoint(&self.cast, node, self.now),
@@ -71,6 +73,7 @@ impl World {
             checkpoint(&self.cast, node, self.now),
             &self.nodes[node.index()],
         );
+
         self.dial_anchors(node);
         if self.needs_first_head(node) {
             self.plan(

@@ -35,7 +35,8 @@ impl World {
             Output::Verdict { token, verdict, .. } => self.gossip_validated(node, token, verdict),
             Output::Announce { bytes } => self.announce(node, &bytes),
             Output::Connect { peer } => {
-                let (peer, run) = (peer.node(), self.node(node).run);
+                let peer = peer.node();
+                let run = self.node(node).run;
                 self.plan(self.now + MILLISECOND, Event::Dial { node, peer, run });
             }
             Output::Request {
@@ -73,18 +74,20 @@ impl World {
                 );
             }
             Output::Store { delta } => {
-                let (at, run) = (self.when_durable(node), self.node(node).run);
+                let at = self.when_durable(node);
+                let run = self.node(node).run;
                 self.plan(at, Event::Commit { node, run, delta });
             }
             Output::Offence { peer, offence } => {
                 self.offended(node, peer, offence.points, offence.reason.code())
             }
             Output::Merge { delta } => {
-                let (at, run) = (self.when_durable(node), self.node(node).run);
+                let at = self.when_durable(node);
+                let run = self.node(node).run;
                 self.plan(at, Event::Merge { node, run, delta });
             }
-            Output::Notice(Notice::QuotaExhausted { .. }) => {
-                self.counts.intakes_used_up += u64::from(!self.node(node).is_suspect);
+            Output::Notice(Notice::QuotaExhausted { .. }) if !self.node(node).is_suspect => {
+                self.counts.intakes_used_up += 1;
             }
             // The other outputs only inform the rest of a real node.
             _ => {}
@@ -112,8 +115,14 @@ impl World {
         let frames = ResponseFrames::batch(readings, |publisher, since| {
             // A hostile node omits catalogs from batches. This forces peers to pull them
             // individually, and the attack intercepts those pulls.
-            let honest = Some(self.node(node)).filter(|node| node.adversary.is_none())?;
-            let held = honest.store.catalog(self.cast.number(publisher)?)?;
+            if self.node(node).adversary.is_some() {
+                return None;
+            }
+
+            let held = self
+                .node(node)
+                .store
+                .catalog(self.cast.number(publisher)?)?;
             let delta = self.small_delta(held, since, BATCH_CATALOG_BYTES_MAX)?;
             more += self.padding(&delta);
             Some(delta)
@@ -130,16 +139,11 @@ impl World {
     ) -> Option<SmallDelta> {
         let entry = |digest: &_| held.entries.get(digest).map(|entry| entry.to_vec());
         let leaves = held.leaves_since(since);
-        let padding = self.padding(&SmallDelta::collect(
-            &held.head, since, &leaves, bytes_max, entry,
-        )?);
-        SmallDelta::collect(
-            &held.head,
-            since,
-            &leaves,
-            bytes_max.checked_sub(padding as usize)?,
-            entry,
-        )
+        let unpadded = SmallDelta::collect(&held.head, since, &leaves, bytes_max, entry)?;
+
+        // The delta must also fit when its entries are counted at their simulated size.
+        let bytes_left = bytes_max.checked_sub(self.padding(&unpadded) as usize)?;
+        SmallDelta::collect(&held.head, since, &leaves, bytes_left, entry)
     }
 
     /// Returns the number of padding bytes needed to bring a delta's entries up to their simulated
@@ -186,6 +190,7 @@ impl World {
         if !self.node(node).is_suspect {
             *self.offences.entry(reason).or_default() += 1;
         }
+
         let now = self.now;
         if self.node_mut(node).reputation.offended(peer, points, now) {
             // A stolen peer ID may legitimately be banned because of the thief.
@@ -196,6 +201,7 @@ impl World {
             let at_node = checkpoint(&self.cast, node, self.now);
             self.checker
                 .check_ban(at_node, peer.node(), is_suspect, reason);
+
             if let Some(process) = self.process_of(node, peer) {
                 self.disconnect(node, process);
             }

@@ -29,13 +29,12 @@ impl World {
     pub(super) fn submit(&mut self, node: NodeId, changes: impl IntoIterator<Item = Change>) {
         if self.node(node).drafts.is_none() {
             let at = self.now + self.rngs.peers.below(SECOND);
-            let (number, measured) = (DRAFTED, false);
             self.plan(
                 at,
                 Event::Publish {
                     node,
-                    number,
-                    measured,
+                    number: DRAFTED,
+                    measured: false,
                 },
             );
         }
@@ -47,13 +46,13 @@ impl World {
 
     /// Schedules a random change on `node` at time `at`.
     pub(super) fn plan_change(&mut self, at: Micros, node: NodeId) {
-        let (number, measured) = (ADDITIONAL + self.next_token(), false);
+        let number = ADDITIONAL + self.next_token();
         self.plan(
             at,
             Event::Publish {
                 node,
                 number,
-                measured,
+                measured: false,
             },
         );
     }
@@ -61,7 +60,9 @@ impl World {
     pub(super) fn publish(&mut self, node: NodeId, number: u64, measured: bool) {
         let county = self.cast.original(node);
         if !self.node(node).is_up() {
-            self.unpublished += u64::from(number > 0);
+            if number > 0 {
+                self.unpublished += 1;
+            }
         } else if number > 0 && self.node(node).store.catalog(county).is_none() {
             self.plan(
                 self.now + WAIT,
@@ -72,7 +73,8 @@ impl World {
                 },
             );
         } else {
-            let (at, run) = (self.when_durable(node), self.node(node).run);
+            let at = self.when_durable(node);
+            let run = self.node(node).run;
             self.plan(
                 at,
                 Event::Published {
@@ -115,10 +117,13 @@ impl World {
         number: u64,
         measured: bool,
     ) {
-        let signer = self.node(node).signer.clone();
-        let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {
+        if !self.is_running(node, run) {
+            return;
+        }
+        let Some(signer) = self.node(node).signer.clone() else {
             return;
         };
+
         let county = self.cast.original(node);
         let before = self.node(node).store.catalog(county).cloned();
         let draft = self.draft(node, number, before.as_deref());
@@ -126,13 +131,17 @@ impl World {
             self.unpublished += 1;
             return;
         };
+
         let held = self.keep_signed(node, held);
         self.convergence.disturbed(self.now);
         if measured {
             self.propagation.published(county, held.head.seq, self.now);
         }
+
         let has_crashed = self.step_towards_crash(node);
-        if let Some(before) = before.as_ref().filter(|_| self.scenario.forks()) {
+        if self.scenario.forks()
+            && let Some(before) = &before
+        {
             self.acknowledged
                 .published(county, &before.leaves, &held.leaves, !has_crashed);
         } else if !has_crashed && !self.cast.is_false(county) {
@@ -141,6 +150,7 @@ impl World {
         if has_crashed {
             return;
         }
+
         self.take_snapshot(node);
         let change = before.and_then(|before| {
             self.small_delta(&held, Since::Seq(before.head.seq), GOSSIP_MESSAGE_BYTES_MAX)
@@ -158,7 +168,8 @@ impl World {
         node: NodeId,
         signed: SignedCatalog,
     ) -> Arc<SignedCatalog> {
-        let (county, signed) = (self.cast.original(node), self.catalog_cache.add(signed));
+        let county = self.cast.original(node);
+        let signed = self.catalog_cache.add(signed);
         if !self.cast.is_false(county) {
             self.convergence.signed(county, signed.rank());
         }

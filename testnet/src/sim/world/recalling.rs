@@ -27,6 +27,7 @@ impl World {
         let Some(publisher) = self.cast.by_name(&plan.node) else {
             return;
         };
+
         let adopters: BTreeSet<NodeId> = plan
             .adopters
             .iter()
@@ -34,6 +35,7 @@ impl World {
             .collect();
         self.recall = Some(Recall::new(publisher, adopters));
         self.plan(plan.at_s * SECOND, Event::Recall { node: publisher });
+
         let gone = plan.at_s + plan.away_after_s.unwrap_or_default();
         let late: Vec<NodeId> = plan
             .late
@@ -51,6 +53,7 @@ impl World {
                 },
             );
         }
+
         if let Some(after) = plan.away_after_s {
             self.plan(
                 (plan.at_s + after) * SECOND,
@@ -95,18 +98,13 @@ impl World {
     /// Records that node `from` queried node `to`, provided that `to` is honest and has the recall.
     pub(super) fn record_query(&mut self, from: NodeId, to: NodeId) {
         let now = self.now;
-        let Some((publisher, signed)) = self
-            .recall
-            .as_ref()
-            .and_then(|recall| Some((recall.publisher, recall.signed?.1)))
-        else {
+        let Some(recall) = &self.recall else { return };
+        let Some((_, recalled_seq)) = recall.signed else {
             return;
         };
-        let holds = self
-            .node(to)
-            .store
-            .rank(publisher)
-            .is_some_and(|rank| rank.seq >= signed);
+
+        let held = self.node(to).store.rank(recall.publisher);
+        let holds = held.is_some_and(|rank| rank.seq >= recalled_seq);
         if holds
             && !self.node(to).is_suspect
             && let Some(recall) = self.recall.as_mut()

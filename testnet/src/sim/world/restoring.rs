@@ -22,9 +22,11 @@ impl World {
         let peers = self.node(node).connections.iter().copied();
         let peers: Vec<NodeId> = peers.filter(|peer| self.never_loses_data(*peer)).collect();
         let peer = self.rngs.snapshots.pick(&peers).copied();
-        let Some(peer) = peer.filter(|_| self.island.is_none()) else {
-            return self.plan(self.now + SECOND, Event::Strand { node, away });
+        let peer = match peer {
+            Some(peer) if self.island.is_none() => peer,
+            _ => return self.plan(self.now + SECOND, Event::Strand { node, away }),
         };
+
         self.island = Some([node, peer]);
         self.node_mut(node).anchors.insert(peer, 0);
         for inside in [node, peer] {
@@ -34,6 +36,7 @@ impl World {
                 }
             }
         }
+
         for _ in 0..self.rngs.snapshots.between(STRANDED_CHANGES) {
             self.plan_change(self.now, node);
         }

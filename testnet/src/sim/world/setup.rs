@@ -53,7 +53,10 @@ pub(crate) fn initial_state(
     if !scenario.synced {
         return Ok(InitialState::new(cast, Vec::new()));
     }
-    let given = (scenario.vouching.as_ref())
+
+    let given = scenario
+        .vouching
+        .as_ref()
         .map(|vouching| grown(cast, vouching.founders, &mut SimRng::of(seed, "vouches")));
     let signed = cast.initial().map(|node| {
         let changes = match &given {
@@ -101,6 +104,7 @@ impl World {
             .collect();
         let nodes = nodes(scenario, cast, initial_state, seed);
         let honest = nodes.iter().filter(|node| !node.is_suspect).count();
+
         let mut world = Self {
             scenario: Arc::clone(scenario),
             cast: Arc::clone(cast),
@@ -137,6 +141,7 @@ impl World {
             #[cfg(test)]
             injected_bug: None,
         };
+
         world.plan_all(side);
         world
     }
@@ -146,38 +151,31 @@ impl World {
         let mut rng = SimRng::of(self.seed, "plan");
         self.plan_joins(&mut rng);
         self.plan_publications(&mut rng);
-        for (number, partition) in scenario.partitions.iter().enumerate() {
-            self.cuts.push(Cut::new(partition, self.nodes.len()));
-            self.plan(
-                partition.from_s * SECOND,
-                Event::Cut {
-                    number,
-                    active: true,
-                },
-            );
-            self.plan(
-                (partition.from_s + partition.noticed_s) * SECOND,
-                Event::CutNoticed { number },
-            );
-            self.plan(
-                partition.until_s * SECOND,
-                Event::Cut {
-                    number,
-                    active: false,
-                },
-            );
-        }
+        self.plan_partitions(&scenario);
         self.plan_outages(&mut rng);
         self.plan_recall();
         self.plan_vouching(&mut rng);
         self.plan_copies(&mut rng);
         self.plan_forgers(&mut rng);
+
         self.empty_newcomers(&mut rng);
         for node in self.cast.all() {
             self.take_snapshot(node);
         }
         if side == Side::Hostile {
             self.arm(&scenario);
+        }
+    }
+
+    fn plan_partitions(&mut self, scenario: &Scenario) {
+        for (number, partition) in scenario.partitions.iter().enumerate() {
+            self.cuts.push(Cut::new(partition, self.nodes.len()));
+
+            let cut = |active| Event::Cut { number, active };
+            let noticed_s = partition.from_s + partition.noticed_s;
+            self.plan(partition.from_s * SECOND, cut(true));
+            self.plan(noticed_s * SECOND, Event::CutNoticed { number });
+            self.plan(partition.until_s * SECOND, cut(false));
         }
     }
 
@@ -191,11 +189,7 @@ impl World {
     }
 
     fn plan_publications(&mut self, rng: &mut SimRng) {
-        let authors: Vec<NodeId> = self
-            .cast
-            .all()
-            .filter(|node| !self.node(*node).is_suspect)
-            .collect();
+        let authors: Vec<NodeId> = self.honest().collect();
         let mut number = 1;
         for publications in self.scenario.publications.clone() {
             for _ in 0..publications.count {
@@ -216,25 +210,23 @@ impl World {
     }
 
     fn plan_outages(&mut self, rng: &mut SimRng) {
-        let honest: Vec<NodeId> = self
-            .cast
-            .all()
-            .filter(|node| !self.node(*node).is_suspect)
-            .collect();
+        let honest: Vec<NodeId> = self.honest().collect();
         let scenario = Arc::clone(&self.scenario);
         for outages in &scenario.outages {
             for _ in 0..outages.count {
                 let at = outages.from_s * SECOND + rng.below(outages.over_s * SECOND);
-                let away = rng.between((outages.away_s.0 * SECOND, outages.away_s.1 * SECOND));
-                let open = scenario.firewalls.filter(|_| outages.open);
-                let first = match open {
-                    Some(firewalls) => firewalls.open,
-                    None if outages.restored => RESTORED,
-                    None => honest.len(),
+                let (shortest_s, longest_s) = outages.away_s;
+                let away = rng.between((shortest_s * SECOND, longest_s * SECOND));
+
+                let eligible = match scenario.firewalls {
+                    Some(firewalls) if outages.open => firewalls.open,
+                    _ if outages.restored => RESTORED,
+                    _ => honest.len(),
                 };
-                let Some(node) = rng.pick(&honest[..first]).copied() else {
+                let Some(node) = rng.pick(&honest[..eligible]).copied() else {
                     continue;
                 };
+
                 let crash = outages.crash;
                 let event = match (outages.restored, outages.stranded) {
                     (true, true) => Event::Strand { node, away },
@@ -256,10 +248,8 @@ fn nodes(
     let mut rng = SimRng::of(seed, "nodes");
     let seconds = i64::from(scenario.clocks.seconds);
     let node = |id: NodeId| {
-        let (is_wrong, is_slow) = (
-            rng.per_mille(scenario.clocks.wrong),
-            rng.per_mille(scenario.links.slow),
-        );
+        let is_wrong = rng.per_mille(scenario.clocks.wrong);
+        let is_slow = rng.per_mille(scenario.links.slow);
         let drawn = rng.between((0, 2 * u64::from(scenario.clocks.seconds)));
         let skew = if is_wrong {
             i64::try_from(drawn).unwrap_or_default() - seconds
@@ -271,11 +261,13 @@ fn nodes(
         } else {
             scenario.links.kbit
         };
+
         let is_armed = scenario
             .hostile
             .iter()
             .any(|hostile| hostile.node == cast.name(id));
         let is_suspect = is_armed || cast.is_false(id);
+
         let mut store = Store::new(Arc::clone(initial_state), id);
         store.charter.clone_from(&cast.charter);
         Node {

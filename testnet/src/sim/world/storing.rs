@@ -32,7 +32,8 @@ impl World {
         if !self.is_running(node, run) {
             return;
         }
-        let (store, signer) = (&self.node(node).store, self.node(node).signer.as_ref());
+        let store = &self.node(node).store;
+        let signer = self.node(node).signer.as_ref();
         let publisher = self.cast.number(&head.publisher);
         let conflict = publisher.and_then(|publisher| store.find_conflict(publisher, &head));
         let input = Input::Examined {
@@ -46,11 +47,14 @@ impl World {
 
     /// Verifies and stores a pulled catalog, and reports the outcome to the engine.
     pub(super) fn commit(&mut self, node: NodeId, run: u32, delta: Delta) {
+        if !self.is_running(node, run) {
+            return;
+        }
         let publisher = delta.head.publisher;
-        let number = self.cast.number(&publisher);
-        let Some(number) = number.filter(|_| self.is_running(node, run)) else {
+        let Some(number) = self.cast.number(&publisher) else {
             return;
         };
+
         let losers = self.node(node).store.loser_digests(number);
         let signer = self.node(node).signer.clone();
         let outcome = match signer.filter(|signer| signer.publisher() == publisher) {
@@ -60,6 +64,7 @@ impl World {
         if self.step_towards_crash(node) {
             return;
         }
+
         self.feed(node, Input::Stored { publisher, outcome });
         if self.node(node).store.loser_digests(number) != losers {
             let heads = self.node(node).store.losers();
@@ -70,10 +75,13 @@ impl World {
 
     /// Merges a fork of the node's own catalog, and reports the outcome to the engine.
     pub(super) fn merge(&mut self, node: NodeId, run: u32, delta: Delta) {
-        let signer = self.node(node).signer.clone();
-        let Some(signer) = signer.filter(|_| self.is_running(node, run)) else {
+        if !self.is_running(node, run) {
+            return;
+        }
+        let Some(signer) = self.node(node).signer.clone() else {
             return;
         };
+
         self.counts.losers_pulled += 1;
         let outcome = self.repair(node, &signer, delta);
         if !self.step_towards_crash(node) {
@@ -88,6 +96,7 @@ impl World {
         {
             return StoreOutcome::Superseded;
         }
+
         let catalog = match self.verify(node, publisher, delta) {
             Ok(catalog) => catalog,
             Err(outcome) => return *outcome,
@@ -119,10 +128,12 @@ impl World {
             Ok(foreign) => foreign,
             Err(outcome) => return *outcome,
         };
+
         let now = moment(self.now, self.node(node).skew).wall;
         let store = &mut self.node_mut(node).store;
         let (repair, lost) = store.repair((county, signer), &foreign, now);
         self.acknowledged.reported(county, &lost);
+
         match repair {
             Repair::Unchanged => StoreOutcome::Superseded,
             Repair::Adopted => {
@@ -154,6 +165,7 @@ impl World {
         {
             self.count("pulls that lacked a blocked entry", 1);
         }
+
         applied.map_err(|error| {
             Box::new(match error {
                 CatalogError::RootMismatch if is_partial => StoreOutcome::RootMismatch,
@@ -166,13 +178,15 @@ impl World {
     /// Stores a newer version of a catalog on a node, checks the invariants and updates the
     /// statistics.
     pub(super) fn keep(&mut self, node: NodeId, publisher: NodeId, catalog: Arc<SignedCatalog>) {
-        let (before, rank) = (self.node(node).store.rank(publisher), catalog.rank());
+        let before = self.node(node).store.rank(publisher);
+        let rank = catalog.rank();
         self.checker.check_monotonic(
             checkpoint(&self.cast, node, self.now),
             publisher,
             before,
             rank,
         );
+
         self.node_mut(node)
             .store
             .put(publisher, Arc::clone(&catalog));
@@ -180,8 +194,11 @@ impl World {
         if self.node(node).is_suspect || self.cast.is_copy(node) {
             return;
         }
+
         self.check_epoch(node, publisher);
-        self.counts.forgeries_stored += u64::from(catalog.is_forged);
+        if catalog.is_forged {
+            self.counts.forgeries_stored += 1;
+        }
         if !self.cast.is_false(publisher) {
             // Hostile publishers also sign heads without going through their store, so record those
             // heads here.
@@ -193,10 +210,9 @@ impl World {
             }
             self.convergence.stored(node, publisher, rank, self.now);
         }
-        if let Some(recall) = self
-            .recall
-            .as_mut()
-            .filter(|recall| recall.publisher == publisher)
+
+        if let Some(recall) = &mut self.recall
+            && recall.publisher == publisher
         {
             recall.stored(node, rank.seq, self.now);
         }

@@ -29,6 +29,7 @@ impl World {
         if is_pull || matches!(decoded, Ok(Request::Loser { .. })) {
             self.record_activity(node, "pulled a catalog");
         }
+
         let peer = self.process_of(node, peer).unwrap_or(peer.node());
         let run = self.node(node).run;
         self.node_mut(node)
@@ -49,10 +50,12 @@ impl World {
         requester: Requester,
         bytes: &[u8],
     ) {
-        let (kind, wire) = (kind(bytes), frame_bytes(bytes.len()));
+        let kind = kind(bytes);
+        let wire = frame_bytes(bytes.len());
         let now = self.now;
         let sent = self.node_mut(node).send(now, wire);
         self.node_mut(node).traffic.sent.add(kind, wire);
+
         if !self.node(node).connections.contains(&peer) {
             self.plan(
                 now + MILLISECOND,
@@ -88,6 +91,7 @@ impl World {
             return;
         }
         self.record_query(from, to);
+
         let stream = StreamToken(self.next_token());
         self.streams.insert(
             stream.0,
@@ -97,6 +101,7 @@ impl World {
                 kind: kind(bytes),
             },
         );
+
         if !self.intercepts_request(to, from, stream, bytes) {
             self.feed(
                 to,
@@ -148,20 +153,20 @@ impl World {
         else {
             return;
         };
+
         let breaks = self.rngs.links.per_mille(self.scenario.links.broken);
         let broken_at = if breaks {
             self.rngs.links.below(frames.len() as u64) as usize
         } else {
             frames.len()
         };
-        let (kind, latency) = (
-            if kind == Kind::Pull {
-                Kind::Frames
-            } else {
-                kind
-            },
-            self.latency(node, peer),
-        );
+        let kind = if kind == Kind::Pull {
+            Kind::Frames
+        } else {
+            kind
+        };
+        let latency = self.latency(node, peer);
+
         let now = self.now;
         let mut at = now;
         for (number, bytes) in frames.iter().enumerate() {
@@ -171,8 +176,12 @@ impl World {
                 0
             };
             let wire = frame_bytes(bytes.len()) + extra;
-            at = self.node_mut(node).send(now, wire).max(at) + if number > 0 { pace } else { 0 };
+            at = self.node_mut(node).send(now, wire).max(at);
+            if number > 0 {
+                at += pace;
+            }
             self.node_mut(node).traffic.sent.add(kind, wire);
+
             if number == broken_at {
                 return self.break_stream(peer, requester, at + latency);
             }
@@ -217,6 +226,7 @@ impl World {
         if !self.is_running(to, run) || !self.node(to).open.contains_key(&request) {
             return;
         }
+
         let input = match part {
             Part::Frame {
                 bytes,

@@ -27,7 +27,9 @@ struct Attack<'a> {
 
 pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> {
     let cast = Arc::clone(&world.cast);
-    let (municipalities, sybils) = (cast.all().filter(|node| cast.is_false(*node)))
+    let (municipalities, sybils) = cast
+        .all()
+        .filter(|node| cast.is_false(*node))
         .partition(|node| cast.part(*node).identity.class() == Class::Municipality);
     let mut attack = Attack {
         operators: Operators::new(world)?,
@@ -47,7 +49,9 @@ impl Attack<'_> {
     /// Stolen keys only have to vouch for the first 24 fake identities. After that, earlier fake
     /// identities vouch for later ones.
     fn prepare(&mut self) -> Result<(), Violation> {
-        let (cast, attacker) = (Arc::clone(&self.cast), self.attacker);
+        let cast = Arc::clone(&self.cast);
+        let attacker = self.attacker;
+
         let mut given = vec![Vec::new(); cast.len()];
         let mut counties = self.sybils.clone();
         counties.retain(|node| cast.ags(*node).is_some());
@@ -57,8 +61,10 @@ impl Attack<'_> {
                 given[author.index()] = self.vouches(subjects);
             }
         }
+
         let charter = self.operators.charter(self.operators.observer()?)?;
-        (self.operators).init(attacker, charter, given[attacker.index()].clone())?;
+        self.operators
+            .init(attacker, charter, given[attacker.index()].clone())?;
         for node in cast.all().skip(attacker.index() + 1) {
             let catalog = self
                 .operators
@@ -67,16 +73,17 @@ impl Attack<'_> {
             store.keep_identity(node);
             store.put(node, Arc::new(catalog));
         }
+
         self.operators.world.node_mut(attacker).anchors =
-            cast.initial().map(|it| (it, 0)).collect();
+            cast.initial().map(|county| (county, 0)).collect();
         self.operators.start_node(attacker);
         self.operators.expect_members()
     }
 
     fn vouches(&self, subjects: &[NodeId]) -> Vec<Change> {
-        let subjects = subjects.iter();
         subjects
-            .filter_map(|it| vouches::put(&self.cast, *it))
+            .iter()
+            .filter_map(|subject| vouches::put(&self.cast, *subject))
             .collect()
     }
 
@@ -84,9 +91,9 @@ impl Attack<'_> {
     /// `victim`.
     fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut own = self.municipalities.clone();
-        own.retain(|it| self.cast.ags(*it).map(|ags| ags.county()) == self.cast.ags(victim));
+        own.retain(|node| self.cast.ags(*node).map(|ags| ags.county()) == self.cast.ags(victim));
         let mut first = self.vouches(&self.sybils[..self.sybils.len().min(VOUCHES_MAX)]);
-        first.retain(|vouch| genuine.iter().all(|it| it.slug() != vouch.slug()));
+        first.retain(|vouch| genuine.iter().all(|change| change.slug() != vouch.slug()));
         first.truncate(count);
         [first, self.vouches(&own)].concat()
     }
@@ -102,7 +109,10 @@ impl Attack<'_> {
     fn expect_no_false_member(&self) -> Result<(), Violation> {
         match self.admitted()?.first() {
             Some(node) => {
-                Err((self.operators.world).failure(Invariant::FalseMembers, *node, "a member"))
+                Err(self
+                    .operators
+                    .world
+                    .failure(Invariant::FalseMembers, *node, "a member"))
             }
             None => Ok(()),
         }
@@ -111,8 +121,9 @@ impl Attack<'_> {
     /// Runs the attack in which all stolen keys come from one federal state.
     fn with_one_land(&mut self, land: &str, keys: usize) -> Result<(), Violation> {
         let mut victims: Vec<NodeId> = self.cast.initial().collect();
-        victims.retain(|it| self.cast.land(*it).as_deref() == Some(land));
+        victims.retain(|county| self.cast.land(*county).as_deref() == Some(land));
         victims.truncate(keys);
+
         let mut trusted = Vec::new();
         for victim in &victims {
             let genuine = withdraw_vouches(&*self.operators.catalog(*victim, *victim)?);
@@ -120,15 +131,19 @@ impl Attack<'_> {
             trusted.push(self.operators.forge(*victim, self.attacker, |_| changes)?);
         }
         self.operators.expect_members()?;
+
         // Inceptions of pending identities arrive with later rounds of reconciliation.
         let world = &mut *self.operators.world;
         world.run_until(world.now + 2 * world.scenario.reconcile_every_s * SECOND)?;
-        let (admitted, observer) = (self.admitted()?, self.operators.observer()?);
+
+        let admitted = self.admitted()?;
+        let observer = self.operators.observer()?;
         let world = &mut *self.operators.world;
         if world.false_members > 0 {
             let what = "the keys of one Land admitted a county or partner";
             return Err(world.failure(Invariant::FalseMembers, self.attacker, what));
         }
+
         let admission = world.admission(observer);
         let vouchers = |node: &NodeId| admission.vouchers(&self.cast.publisher(*node)).len();
         let most = self.sybils.iter().map(vouchers).max().unwrap_or(0);
@@ -136,9 +151,11 @@ impl Attack<'_> {
             let what = format!("only {most} of {keys} stolen keys vouch for one identity");
             return Err(self.operators.impossible(observer, what));
         }
+
         world.count("one Land: stolen keys", keys);
         world.count("one Land: false counties and partners admitted", 0);
         world.count("one Land: false municipalities admitted", admitted.len());
+
         for (victim, genuine) in victims.into_iter().zip(trusted) {
             self.operators.recover(victim, &genuine)?;
         }
@@ -149,8 +166,9 @@ impl Attack<'_> {
     fn with_quorum(&mut self, names: &[String]) -> Result<(), Violation> {
         let victims: Vec<NodeId> = names
             .iter()
-            .filter_map(|it| self.cast.by_name(it))
+            .filter_map(|name| self.cast.by_name(name))
             .collect();
+
         let received = self.received_bytes();
         for victim in &victims {
             let vouches = self.false_vouches(*victim, &[], VOUCHES_MAX);
@@ -161,6 +179,7 @@ impl Attack<'_> {
         }
         self.operators.converge()?;
         self.measure(self.received_bytes() - received)?;
+
         let mut terms = self.operators.terms()?;
         for victim in &victims {
             terms.block(self.cast.publisher(*victim));
@@ -171,9 +190,11 @@ impl Attack<'_> {
                 .impossible(self.attacker, "the trustees could not block"));
         }
         self.expect_no_false_member()?;
-        let (observer, seconds) = (self.operators.observer()?, self.operators.took / SECOND);
+
+        let observer = self.operators.observer()?;
+        let seconds = self.operators.took / SECOND;
         let world = &mut *self.operators.world;
-        let is_stored = |it: &NodeId| world.node(observer).store.catalog(*it).is_some();
+        let is_stored = |node: &NodeId| world.node(observer).store.catalog(*node).is_some();
         let stored = self
             .cast
             .all()
@@ -188,6 +209,7 @@ impl Attack<'_> {
             "when blocked: false catalogs that stay stored, hidden",
             stored,
         );
+
         self.operators.readmit()?;
         self.expect_no_false_member()
     }
@@ -202,21 +224,32 @@ impl Attack<'_> {
     }
 
     fn measure(&mut self, received_bytes: u64) -> Result<(), Violation> {
-        let (observer, lapsed) = (self.operators.observer()?, self.operators.lapsed()?.len());
-        let (admitted, seconds) = (self.admitted()?.len(), self.operators.took / SECOND);
-        let (cast, world) = (&self.cast, &mut *self.operators.world);
+        let observer = self.operators.observer()?;
+        let lapsed = self.operators.lapsed()?.len();
+        let admitted = self.admitted()?.len();
+        let seconds = self.operators.took / SECOND;
+
+        let cast = &self.cast;
+        let world = &mut *self.operators.world;
         let admission = world.admission(observer);
-        let is_disputed = |it: &&NodeId| !admission.disputes(&cast.publisher(**it)).is_empty();
+        let is_disputed =
+            |county: &&NodeId| !admission.disputes(&cast.publisher(**county)).is_empty();
         let disputed = self.operators.counties.iter().filter(is_disputed).count();
-        let (files, candidates) = (world.live_files(observer), world.candidates(observer));
+
+        let files = world.live_files(observer);
+        let candidates = world.candidates(observer);
         let captured = files.iter().filter(|(publisher, file)| {
             let chosen = stewards(
                 file,
                 &cast.publisher(*publisher),
                 candidates.iter().copied(),
             );
-            (chosen.iter().filter_map(|id| cast.number(id))).all(|node| cast.is_false(node))
+            chosen
+                .iter()
+                .filter_map(|id| cast.number(id))
+                .all(|node| cast.is_false(node))
         });
+
         let figures = [
             ("two Länder: false members admitted", admitted),
             (

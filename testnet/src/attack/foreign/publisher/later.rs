@@ -24,6 +24,7 @@ impl Publisher {
         ]);
         let inception = sign("kreisnetz/inception/1", &cbor::extend(payload), &[&root]);
         let inception = add_signature(&inception);
+
         let id = cbor::sha256(&inception);
         let payload = cbor::extend(delegation(&id, &signer.verifying_key()));
         let delegation = sign("kreisnetz/delegation/1", &payload, &[&root, &signer]);
@@ -49,7 +50,8 @@ impl Publisher {
     /// Returns a catalog's initial head, with ML-DSA as its only signature algorithm.
     pub(crate) fn head_of_another_algorithm(&self) -> Vec<u8> {
         edit(&self.head(1, None, Summary::empty()), |parts| {
-            (parts[0], parts[3]) = (cbor::bytes(ML_DSA), cbor::bytes(ML_DSA_SIGNATURE));
+            parts[0] = cbor::bytes(ML_DSA);
+            parts[3] = cbor::bytes(ML_DSA_SIGNATURE);
         })
     }
 }
@@ -57,7 +59,8 @@ impl Publisher {
 fn add_signature(statement: &[u8]) -> Vec<u8> {
     edit(statement, |parts| {
         if let Value::Array(signatures) = &mut parts[3] {
-            let (header, signature) = (cbor::bytes(ML_DSA), cbor::bytes(ML_DSA_SIGNATURE));
+            let header = cbor::bytes(ML_DSA);
+            let signature = cbor::bytes(ML_DSA_SIGNATURE);
             signatures.push(vec![header, Value::Map(Vec::new()), signature].into());
         }
     })
