@@ -46,6 +46,7 @@ use std::process::ExitCode;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::system::clock::{Clock, moment_of};
+use kreisnetz_home::system::hardening::protect_memory;
 use rustix::termios::tcgetwinsize;
 
 use commands::GRAMMAR;
@@ -53,6 +54,8 @@ use output::Output;
 
 /// Runs the program with this process's arguments, environment and streams.
 pub fn main() -> ExitCode {
+    // Best effort: a sandbox may forbid this.
+    let _ = protect_memory();
     kreisnetz_home::system::panics::install_hook();
     let sources = kreisnetz_home::config::Sources::from_process(None);
     // Tests can override the clock. An invalid override is reported by the commands that sign.
