@@ -4,7 +4,8 @@
 //! command's run time, and the tests run thousands of commands.
 
 fn main() {
-    println!("cargo::rerun-if-changed=build.rs");
+    // `crates/e2e` uses this script too, so the path must be valid from both folders.
+    println!("cargo::rerun-if-changed=../cli/build.rs");
     let is = |name, value| std::env::var(name).is_ok_and(|found| found == value);
     if is("PROFILE", "debug")
         && is("CARGO_CFG_TARGET_OS", "linux")

@@ -118,7 +118,7 @@ def mirroring(text):
 
 @section("Mail")
 def mail(text):
-    """There is no relay here. The process tests in crates/cli deliver mail."""
+    """There is no relay here. The process tests in crates/e2e deliver mail."""
     with settings_put_back():
         text.run(until="reload")
         assert "the mail server is unreachable" in sh(text.commands.pop(), exits=(1, 3))

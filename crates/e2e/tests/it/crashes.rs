@@ -20,7 +20,7 @@ use crate::town::{COUNTIES, Node, STALL_TIMEOUT, Town, random_below, service, wa
 
 /// Default number of kills.
 ///
-/// For a long run: `TEST_KILLS=1000 cargo test -p kreisnetz --test it crashes -- --nocapture`.
+/// For a long run: `TEST_KILLS=1000 cargo test -p kreisnetz-e2e --test it crashes -- --nocapture`.
 const KILLS: usize = 22;
 /// Number of nodes in the test.
 const NODES: usize = 3;

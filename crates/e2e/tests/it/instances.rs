@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use crate::prerequisites::require_root;
-use crate::town::{CommandOutput, NOBODY, Running, Tmpfs, Town, wait_for, wrap_command};
+use crate::town::{CommandOutput, NOBODY, PROGRAM, Running, Tmpfs, Town, wait_for, wrap_command};
 
 #[test]
 #[ignore = "needs root and namespaces"]
@@ -19,7 +19,7 @@ fn status_command_lists_healthy_and_broken_instances() {
     let machine = Tmpfs::unshare(&["--mount", "sh", "-c", script], &town.nodes[0].home);
     let holder = machine.pid().to_string();
     let command_as = |user: u32, line: &str| {
-        let mut call = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
+        let mut call = Command::new(PROGRAM);
         call.args(line.split(' ')).args(["--lang", "en"]);
         call.env("KREISNETZ_NODE__RESERVE", "0B");
         let prefix = format!("nsenter --mount --target {holder} -S {user} -G {user}");

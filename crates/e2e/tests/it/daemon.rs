@@ -9,7 +9,7 @@ use rustix::process::Signal;
 
 use crate::health::{assert_check_level, enable_metrics, wait_check_level};
 use crate::prerequisites::require_root;
-use crate::town::{CommandOutput, NOBODY, Tmpfs, Town, service, wait_for, wrap_command};
+use crate::town::{CommandOutput, NOBODY, PROGRAM, Tmpfs, Town, service, wait_for, wrap_command};
 
 #[test]
 fn sighup_reloads_the_settings_only_if_they_are_valid() {
@@ -198,7 +198,7 @@ fn unix_group_members_get_read_only_access() {
             &group,
             "--clear-groups",
         ];
-        let mut call = Command::new(env!("CARGO_BIN_EXE_kreisnetz"));
+        let mut call = Command::new(PROGRAM);
         for name in [
             "KREISNETZ_HOME",
             "STATE_DIRECTORY",

@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::io::{BufRead, BufReader};
+use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -19,13 +20,18 @@ const PATIENT: &str = "--timeout=400s";
 
 /// Returns a shell command that runs `script` in `folder`, with `kreisnetz` in its `PATH`.
 fn shell(script: &str, folder: &Path) -> Command {
-    let programs = Path::new(PROGRAM).parent().unwrap().display();
+    let programs = folder.join("bin");
+    if !programs.exists() {
+        fs::create_dir(&programs).unwrap();
+        symlink(PROGRAM, programs.join("kreisnetz")).unwrap();
+    }
+
     let mut command = Command::new("sh");
     command
         .args(["-ec", script, "publish.sh"])
         .current_dir(folder)
         .env_clear()
-        .env("PATH", format!("{programs}:/usr/bin:/bin"))
+        .env("PATH", format!("{}:/usr/bin:/bin", programs.display()))
         .env("KREISNETZ_NODE__RESERVE", "0B")
         .env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
     command

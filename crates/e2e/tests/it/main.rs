@@ -5,8 +5,7 @@
     clippy::unwrap_used,
     clippy::expect_used,
     clippy::print_stdout,
-    clippy::print_stderr,
-    clippy::disallowed_methods
+    clippy::print_stderr
 )]
 
 mod access;

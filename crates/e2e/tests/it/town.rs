@@ -45,7 +45,8 @@ const QUICK: Timing = Timing {
 };
 /// The uid of `nobody`.
 pub(crate) const NOBODY: u32 = 65_534;
-pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz");
+/// The path of the program. Its file name is not `kreisnetz`.
+pub(crate) const PROGRAM: &str = env!("CARGO_BIN_EXE_kreisnetz-e2e");
 /// Official code and slug of each test county.
 pub(crate) const COUNTIES: [(&str, &str); 8] = [
     ("03360", "uelzen"),

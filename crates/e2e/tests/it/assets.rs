@@ -506,7 +506,7 @@ fn downloads_only_the_requested_file() {
 
 /// Measures download throughput from a single node.
 ///
-/// Run with `cargo test -p kreisnetz --test it --release download_throughput -- --ignored --nocapture`.
+/// Run with `cargo test -p kreisnetz-e2e --test it --release download_throughput -- --ignored --nocapture`.
 #[test]
 #[ignore = "a measurement"]
 fn measure_download_throughput() {

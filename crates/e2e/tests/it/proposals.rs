@@ -355,7 +355,7 @@ fn enable_editing(node: &Node) {
     }
 }
 
-/// For a long run: `TEST_KILLS=200 cargo test -p kreisnetz --test it approvals_and -- --nocapture`.
+/// For a long run: `TEST_KILLS=200 cargo test -p kreisnetz-e2e --test it approvals_and -- --nocapture`.
 #[test]
 fn approvals_and_imports_survive_kills() {
     let kills = std::env::var("TEST_KILLS").map_or(12, |count| count.parse().unwrap());
