@@ -30,9 +30,6 @@ mod recall;
 pub mod starter;
 pub mod table;
 #[cfg(test)]
-#[path = "../../replica/src/test_home.rs"]
-mod test_home;
-#[cfg(test)]
 mod tests;
 pub mod undo;
 mod vouch;

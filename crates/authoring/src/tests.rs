@@ -27,10 +27,10 @@ use kreisnetz_home::{Home, own_identity};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_replica::storage;
 use kreisnetz_search::Query;
+use kreisnetz_testworld::home::test_home;
 use tempfile::TempDir;
 
 use super::*;
-use crate::test_home::test_home;
 
 /// Maximum number of times that a test polls the search index.
 const POLLS_MAX: usize = 40_000;

@@ -14,5 +14,3 @@ pub mod files;
 pub mod index;
 pub mod outbound;
 pub mod storage;
-#[cfg(test)]
-mod test_home;

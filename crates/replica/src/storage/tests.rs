@@ -59,7 +59,7 @@ impl Node {
     async fn start() -> Self {
         let folder = TempDir::new().unwrap();
         let (own, other) = (County::new(UELZEN).signer, County::new(COESFELD));
-        let home = crate::test_home::test_home(folder.path(), "uelzen", None);
+        let home = kreisnetz_testworld::home::test_home(folder.path(), "uelzen", None);
         std::fs::remove_file(home.store()).unwrap();
         drop(create_store(&home.store(), &own));
         home.write_signer(&own).unwrap();
@@ -104,7 +104,7 @@ impl Node {
 fn pending_publisher_causes_no_recount() {
     let folder = TempDir::new().unwrap();
     let own = County::new(UELZEN).signer;
-    let home = crate::test_home::test_home(folder.path(), "uelzen", None);
+    let home = kreisnetz_testworld::home::test_home(folder.path(), "uelzen", None);
     std::fs::remove_file(home.store()).unwrap();
     drop(create_store(&home.store(), &own));
     home.write_signer(&own).unwrap();

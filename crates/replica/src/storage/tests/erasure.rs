@@ -47,7 +47,7 @@ struct Running {
 impl Fixture {
     fn new() -> Self {
         let folder = TempDir::new().unwrap();
-        let home = crate::test_home::test_home(folder.path(), "uelzen", None);
+        let home = kreisnetz_testworld::home::test_home(folder.path(), "uelzen", None);
         let own = County::new(UELZEN).signer;
         fs::remove_file(home.store()).unwrap();
         let mut store = create_store(&home.store(), &own);

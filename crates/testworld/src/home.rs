@@ -1,4 +1,4 @@
-//! An initialised home for tests. `kreisnetz-authoring` includes this file too.
+//! An initialised home for tests.
 
 use std::path::Path;
 
@@ -8,7 +8,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::system::clock::Clock;
 
 /// Initialises a node's home directory in `folder/home`.
-pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
+pub fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
     let request = InitRequest {
         home: folder.join("home"),
         county: county.to_owned(),
