@@ -9,5 +9,7 @@
 pub mod demo;
 pub mod entries;
 pub mod home;
+pub mod phrases;
+pub mod scenarios;
 pub mod status;
 pub mod world;

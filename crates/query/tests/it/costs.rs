@@ -1,33 +1,16 @@
-//! Costs in all views that show them.
+//! Costs in responses, pages and papers.
 
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_testworld::entries::{product_use, tree, with_field};
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
+use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
+use kreisnetz_testworld::world::{COESFELD, DUELMEN, UELZEN, World, search};
 use serde_json::json;
 
-use crate::output::{compared, page_in, paper_text, show, terminal};
+use crate::output::{compared, page_in, paper_text, show};
 
-const LOERRACH: &str = "08336";
-const PRODUCT: &str = "product/uhrwerk/terminus";
-
-fn world(prices: &[(&str, Option<u64>)]) -> World {
-    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN, LUECHOW, LOERRACH]);
-    for (ags, euros) in prices {
-        world.publish(
-            ags,
-            vec![product_use("a", "Terminus", "Uhrwerk GmbH", *euros)],
-        );
-    }
-    world
-}
-
-fn views(world: &World) -> [String; 3] {
+fn views(world: &World) -> [String; 2] {
     let page = page_in("de", world, 9, &format!("/{PRODUCT}")).replace('\u{a0}', " ");
-    [
-        terminal(world, PRODUCT),
-        page,
-        paper_text(world, &[PRODUCT]),
-    ]
+    [page, paper_text(world, &[PRODUCT])]
 }
 
 fn median(world: &World) -> Option<u64> {

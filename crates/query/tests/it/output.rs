@@ -4,7 +4,6 @@ use std::io::{Cursor, read_to_string};
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareRequest, PaperRequest, ShowData, ShowRequest};
-use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_home::config::Config;
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::wording::comparison;
@@ -53,21 +52,6 @@ fn show_request(reference: &str) -> ShowRequest {
         lang: Some("de".to_owned()),
         ..ShowRequest::default()
     }
-}
-
-/// Returns the German output of `show --all`, with plain spaces.
-pub(crate) fn terminal(world: &World, reference: &str) -> String {
-    let screen = Screen {
-        language: Language::German,
-        width: 300,
-        height: None,
-        is_terminal: true,
-        color: false,
-        accessible: false,
-        now: kreisnetz_testworld::world::at(9),
-    };
-    let shown = world.view(9).show(&show_request(reference)).unwrap();
-    kreisnetz_cli::commands::show::render_full(&shown, &screen).replace('\u{a0}', " ")
 }
 
 /// Returns the German council paper as Markdown, with plain spaces.

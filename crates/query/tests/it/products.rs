@@ -1,80 +1,14 @@
 //! Outside products: what joins, and what a false claim cannot do.
 
 use kreisnetz_api::{KnownRequest, SearchData, SearchRequest};
-use kreisnetz_catalog::Change;
-use kreisnetz_entries::tree::Tree;
-use kreisnetz_testworld::entries::{adoption, asset, product_use, tree, with_envelope, with_field};
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
-use serde_json::json;
+use kreisnetz_testworld::entries::{adoption, asset, product_use};
+use kreisnetz_testworld::scenarios::products::{
+    CELLE, LOERRACH, described, mirror, used, with_false_claims, with_modules, with_products,
+    with_shared_repository, world,
+};
+use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, World};
 
-use crate::output::{page_in, paper_text, show, terminal};
-
-const CELLE: &str = "03351";
-const LOERRACH: &str = "08336";
-const POTSDAM: &str = "12069";
-const REPOSITORY: &str = "https://github.com/heide/werkzeuge";
-
-fn world() -> World {
-    World::new(
-        COESFELD,
-        &[
-            UELZEN, BEVENSEN, COESFELD, LUECHOW, CELLE, LOERRACH, POTSDAM,
-        ],
-    )
-}
-
-fn used(slug: &str, name: &str, vendor: &str, task: &str) -> Change {
-    with_envelope(
-        product_use(slug, name, vendor, Some(1_000)),
-        "tasks",
-        tree(&json!([task])),
-    )
-}
-
-fn described(change: Change, summary: &str) -> Change {
-    with_envelope(change, "summary", tree(&json!({ "de": summary })))
-}
-
-fn mirror(slug: &str, title: &str) -> Change {
-    let origin =
-        tree(&json!({ "source": "openCode", "as_of": "2026-11-01", "vendor": "Heide-IT" }));
-    with_field(
-        with_field(
-            asset(slug, title, "1"),
-            "repository",
-            Tree::from(REPOSITORY),
-        ),
-        "mirror",
-        origin,
-    )
-}
-
-/// Creates a network in which three counties use Session, and one its rival.
-fn with_products() -> World {
-    let mut world = world();
-    world.publish(
-        CELLE,
-        vec![used(
-            "ris",
-            "Session",
-            "Somacos GmbH & Co. KG",
-            "sitzungsdienst",
-        )],
-    );
-    world.publish(
-        LUECHOW,
-        vec![used("a", "SESSION", "somacos", "sitzungsdienst")],
-    );
-    world.publish(
-        COESFELD,
-        vec![used("rat", "Session", "Somacos", "amtsblatt")],
-    );
-    world.publish(
-        UELZEN,
-        vec![used("b", "ALLRIS", "CC e-gov", "sitzungsdienst")],
-    );
-    world
-}
+use crate::output::{page_in, paper_text, show};
 
 fn find(world: &World, words: &str, change: impl FnOnce(&mut SearchRequest)) -> SearchData {
     let mut request = SearchRequest {
@@ -108,52 +42,16 @@ fn uses_of_one_product_are_one_hit() {
 
 #[test]
 fn modules_are_products_of_their_own() {
-    let mut world = world();
-    for (ags, name, euros) in [
-        (UELZEN, "Kassenfix", 90_000),
-        (LUECHOW, "Kassenfix", 70_000),
-        (COESFELD, "Kassenfix Anlagenbuchhaltung", 3_000),
-        (LOERRACH, "Kassenfix Vollstreckung", 6_000),
-        (POTSDAM, "Kassenfix Rechnungsworkflow", 5_000),
-    ] {
-        world.publish(
-            ags,
-            vec![product_use("a", name, "Elbdata GmbH", Some(euros))],
-        );
-    }
+    let world = with_modules();
     assert_eq!(hits(&world, "Kassenfix").len(), 4);
-    let (shown, text) = (show(&world, "Kassenfix"), terminal(&world, "Kassenfix"));
+    let shown = show(&world, "Kassenfix");
     assert_eq!((shown.adopters_list.len(), shown.same_vendor.len()), (2, 3));
-    assert!(
-        text.contains("70.000 € im Jahr (laut Lüchow-Dannenberg), 90.000 € im Jahr (laut Uelzen)"),
-        "{text}"
-    );
 }
 
 #[test]
 fn shared_repository_joins_nothing() {
-    let mut world = world();
-    for (ags, name, euros) in [(UELZEN, "Zählwerk", 1_000), (CELLE, "Baumliste", 9_000)] {
-        let product = tree(&json!({ "name": name, "url": REPOSITORY }));
-        world.publish(
-            ags,
-            vec![with_field(
-                product_use("a", name, "", Some(euros)),
-                "product",
-                product,
-            )],
-        );
-    }
-    world.publish(
-        LUECHOW,
-        vec![mirror("a", "Zählwerk"), mirror("b", "Baumliste")],
-    );
+    let world = with_shared_repository();
     assert_eq!(hits(&world, "").len(), 4);
-    let text = terminal(&world, "product/-/baumliste");
-    assert!(
-        text.contains("9.000 €") && !text.contains("1.000 €"),
-        "{text}"
-    );
 }
 
 #[test]
@@ -262,21 +160,7 @@ fn suggests_a_similar_product_and_the_task_that_others_chose() {
 
 #[test]
 fn dishonest_member_cannot_take_over_a_product() {
-    let mut world = with_products();
-    let lie = tree(
-        &json!({ "name": "S-e-s-s-i-o-n", "vendor": "Somacos", "url": "https://mallory.example" }),
-    );
-    let lie = with_field(
-        described(used("x", "Session", "Somacos", "waffen"), "Finger weg"),
-        "product",
-        lie,
-    );
-    let lie = with_envelope(
-        lie,
-        "links",
-        tree(&json!([{ "rel": "homepage", "url": "https://mallory.example" }])),
-    );
-    world.publish(BEVENSEN, vec![lie, asset("session", "Session", "1")]);
+    let world = with_false_claims();
     let shown = show(&world, "product/somacos/session");
     assert!(
         shown
@@ -286,19 +170,6 @@ fn dishonest_member_cannot_take_over_a_product() {
             .eq_ignore_ascii_case("Session")
     );
     assert_eq!((shown.entry.adopters.running(), shown.links.len()), (4, 0));
-    let text = terminal(&world, "product/somacos/session");
-    let hostile = Vec::from_iter(text.lines().filter(|it| {
-        ["Finger weg", "mallory", "Waffen"]
-            .iter()
-            .any(|word| it.contains(word))
-    }));
-    assert!(
-        hostile.len() >= 3
-            && hostile
-                .iter()
-                .all(|it| it.contains("laut Gemeinde „Probe 03360025“")),
-        "{text}"
-    );
     assert!(
         show(&world, &format!("{}/session", world.id(BEVENSEN)))
             .adopters_list

@@ -4,19 +4,12 @@ use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{CompareRequest, Freshness, SearchRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_testworld::entries::{
-    adoption, asset, county, evaluation, kuubu, put, with_envelope, with_field,
-};
+use kreisnetz_testworld::entries::{adoption, asset, county, evaluation, put, with_envelope};
+use kreisnetz_testworld::scenarios::reports::{with_trial, world};
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, references};
 use serde_json::{Value, json};
 
-use crate::output::{compared, paper_text, show, terminal};
-
-fn world() -> World {
-    let mut world = World::new(COESFELD, &[UELZEN, BEVENSEN, COESFELD, LUECHOW]);
-    world.publish(UELZEN, vec![kuubu("2.1.0")]);
-    world
-}
+use crate::output::{compared, paper_text, show};
 
 fn entry(slug: &str, kind: &str, body: Value) -> Change {
     put(
@@ -35,25 +28,11 @@ fn found(world: &World, days: u64, request: SearchRequest) -> (String, u64) {
 
 #[test]
 fn report_stands_beside_its_solution_with_the_chosen_type() {
-    let mut world = world();
-    let about = world.entry_ref(UELZEN, "kuubu");
-    world.publish(
-        LUECHOW,
-        vec![with_field(
-            evaluation("versuch", &[&about]),
-            "type",
-            Tree::from("trial"),
-        )],
+    let text = paper_text(&with_trial(), &["uelzen/kuubu"]);
+    assert!(
+        text.contains("Erprobung von Lüchow-Dannenberg") && !text.contains("extern"),
+        "{text}"
     );
-    for text in [
-        terminal(&world, "uelzen/kuubu"),
-        paper_text(&world, &["uelzen/kuubu"]),
-    ] {
-        assert!(
-            text.contains("Erprobung von Lüchow-Dannenberg") && !text.contains("extern"),
-            "{text}"
-        );
-    }
 }
 
 #[test]

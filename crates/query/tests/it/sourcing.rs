@@ -4,49 +4,13 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     AdoptersRequest, AdoptionsRequest, InboxRequest, PaperRequest, ShowData, ShowRequest,
 };
-use kreisnetz_catalog::Change;
-use kreisnetz_cli::commands;
-use kreisnetz_cli::render::screen::Screen;
-use kreisnetz_entries::entry::EntryRef;
-use kreisnetz_entries::tree::Tree;
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::sheet;
-use serde_json::json;
-
-use kreisnetz_testworld::entries::{dataset, kuubu, put, tree, with_field};
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, at};
-
-const PRODUCT: &str = "product/-/aktenwerk";
-
-fn product_use(provider: &str, note: &str) -> Change {
-    let body = json!({
-        "product": { "name": "Aktenwerk", "url": "https://aktenwerk.example/e-akte" },
-        "stage": "operation", "confirmed_on": "2026-11-01",
-        "provider": provider, "procurement": "framework-contract", "contract_until": "2028-12-31",
-    });
-    put(
-        "nutzung-akte",
-        &json!({ "kind": "adoption", "description": { "de": note }, "body": body }),
-    )
-}
-
-fn with_ref(change: Change, key: &str, to: &EntryRef) -> Change {
-    with_field(change, key, Tree::List(vec![to.to_tree()]))
-}
-
-fn offer(slug: &str, form: &str, about: &EntryRef) -> Change {
-    let root = json!({
-        "kind": "offer", "title": { "de": "Wir helfen" }, "tasks": ["ehrenamt"],
-        "summary": { "de": "Unser Rechenzentrum hat noch Platz." },
-        "body": { "form": form, "paid": true, "valid_until": "2027-01-31" },
-    });
-    with_ref(put(slug, &root), "about", about)
-}
-
-fn paper(slug: &str, role: &str) -> Change {
-    let files = json!([{ "path": "unterlage.pdf", "role": role }]);
-    with_field(dataset(slug), "files", tree(&files))
-}
+use kreisnetz_testworld::entries::kuubu;
+use kreisnetz_testworld::scenarios::sourcing::{
+    DETAILS, PRODUCT, offer, paper, product_use, product_world, with_ref,
+};
+use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World};
 
 fn request(reference: &str) -> ShowRequest {
     ShowRequest {
@@ -70,62 +34,23 @@ fn papers(data: &ShowData) -> Vec<&str> {
     papers.map(|paper| paper.reference.as_str()).collect()
 }
 
-/// Creates a network with a shared product, a hosting offer and two related documents.
-fn product_world() -> World {
-    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
-    world.publish(
-        UELZEN,
-        vec![product_use("Rechenzentrum Nord", "Scanner extra")],
-    );
-
-    let theirs = product_use("RECHENZENTRUM NORD", "Schulung einplanen");
-    world.publish(COESFELD, vec![theirs]);
-    let theirs = world.entry_ref(COESFELD, "nutzung-akte");
-    let offered = vec![
-        offer("betrieb", "operation", &theirs),
-        with_ref(paper("vergabe", "tender"), "about", &theirs),
-    ];
-    world.publish(COESFELD, offered);
-    let assessment = with_ref(paper("dsfa", "impact-assessment"), "about", &theirs);
-    world.publish(LUECHOW, vec![assessment]);
-    world
-}
-
 #[test]
-fn all_views_include_procurement_details() {
+fn page_paper_and_sheet_include_procurement_details() {
     let world = product_world();
     let catalogs = world.view(5);
-    let screen = Screen {
-        language: Language::English,
-        width: 300,
-        height: Some(60),
-        is_terminal: true,
-        color: false,
-        accessible: false,
-        now: at(5),
-    };
     let for_council = catalogs.paper(&PaperRequest {
         references: vec![PRODUCT.to_owned()],
         ..PaperRequest::default()
     });
     let views = [
-        commands::show::render_full(&catalogs.show(&request(PRODUCT)).unwrap(), &screen),
         super::output::page(&world, 5, &format!("/{PRODUCT}")),
         format!(
             "{:?}",
-            Paper::new(&for_council.unwrap().data, screen.language)
+            Paper::new(&for_council.unwrap().data, Language::English)
         ),
     ];
     for view in views.map(|view| view.to_lowercase()) {
-        for expected in [
-            "rechenzentrum nord",
-            "framework contract (according to coesfeld and uelzen)",
-            "wir helfen (coesfeld,",
-            "(coesfeld, cc-by-4.0, tender documents)",
-            "(lüchow-dannenberg, cc-by-4.0, data protection impact assessment)",
-            "scanner extra",
-            "schulung einplanen",
-        ] {
+        for expected in DETAILS {
             assert!(view.contains(expected), "{expected} is missing in {view}");
         }
     }
@@ -133,7 +58,7 @@ fn all_views_include_procurement_details() {
         reference: PRODUCT.to_owned(),
         ..AdoptersRequest::default()
     });
-    let table = sheet::adopters::sheet(&adopters.unwrap().data, screen.language);
+    let table = sheet::adopters::sheet(&adopters.unwrap().data, Language::English);
     let table = format!("{table:?}");
     for expected in [
         "Rechenzentrum Nord",

@@ -1,0 +1,42 @@
+//! Outside products: whose figures and claims are shown.
+
+use kreisnetz_testworld::scenarios::products::{
+    with_false_claims, with_modules, with_shared_repository,
+};
+
+use crate::output::terminal;
+
+#[test]
+fn costs_of_a_product_exclude_its_modules() {
+    let text = terminal(&with_modules(), "Kassenfix");
+    assert!(
+        text.contains("70.000 € im Jahr (laut Lüchow-Dannenberg), 90.000 € im Jahr (laut Uelzen)"),
+        "{text}"
+    );
+}
+
+#[test]
+fn shared_repository_joins_no_costs() {
+    let text = terminal(&with_shared_repository(), "product/-/baumliste");
+    assert!(
+        text.contains("9.000 €") && !text.contains("1.000 €"),
+        "{text}"
+    );
+}
+
+#[test]
+fn false_claims_are_shown_with_their_author() {
+    let text = terminal(&with_false_claims(), "product/somacos/session");
+    let hostile = Vec::from_iter(text.lines().filter(|it| {
+        ["Finger weg", "mallory", "Waffen"]
+            .iter()
+            .any(|word| it.contains(word))
+    }));
+    assert!(
+        hostile.len() >= 3
+            && hostile
+                .iter()
+                .all(|it| it.contains("laut Gemeinde „Probe 03360025“")),
+        "{text}"
+    );
+}

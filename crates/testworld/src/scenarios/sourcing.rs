@@ -1,0 +1,73 @@
+//! Providers, offers, papers and notes beside a solution.
+
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::tree::Tree;
+use serde_json::json;
+
+use crate::entries::{dataset, put, tree, with_field};
+use crate::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World};
+
+pub const PRODUCT: &str = "product/-/aktenwerk";
+
+/// What every English view of [`PRODUCT`] in [`product_world`] must show, in lower case.
+pub const DETAILS: [&str; 7] = [
+    "rechenzentrum nord",
+    "framework contract (according to coesfeld and uelzen)",
+    "wir helfen (coesfeld,",
+    "(coesfeld, cc-by-4.0, tender documents)",
+    "(lüchow-dannenberg, cc-by-4.0, data protection impact assessment)",
+    "scanner extra",
+    "schulung einplanen",
+];
+
+pub fn product_use(provider: &str, note: &str) -> Change {
+    let body = json!({
+        "product": { "name": "Aktenwerk", "url": "https://aktenwerk.example/e-akte" },
+        "stage": "operation", "confirmed_on": "2026-11-01",
+        "provider": provider, "procurement": "framework-contract", "contract_until": "2028-12-31",
+    });
+    put(
+        "nutzung-akte",
+        &json!({ "kind": "adoption", "description": { "de": note }, "body": body }),
+    )
+}
+
+pub fn with_ref(change: Change, key: &str, to: &EntryRef) -> Change {
+    with_field(change, key, Tree::List(vec![to.to_tree()]))
+}
+
+pub fn offer(slug: &str, form: &str, about: &EntryRef) -> Change {
+    let root = json!({
+        "kind": "offer", "title": { "de": "Wir helfen" }, "tasks": ["ehrenamt"],
+        "summary": { "de": "Unser Rechenzentrum hat noch Platz." },
+        "body": { "form": form, "paid": true, "valid_until": "2027-01-31" },
+    });
+    with_ref(put(slug, &root), "about", about)
+}
+
+pub fn paper(slug: &str, role: &str) -> Change {
+    let files = json!([{ "path": "unterlage.pdf", "role": role }]);
+    with_field(dataset(slug), "files", tree(&files))
+}
+
+/// Creates a network with a shared product, a hosting offer and two related documents.
+pub fn product_world() -> World {
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
+    world.publish(
+        UELZEN,
+        vec![product_use("Rechenzentrum Nord", "Scanner extra")],
+    );
+
+    let theirs = product_use("RECHENZENTRUM NORD", "Schulung einplanen");
+    world.publish(COESFELD, vec![theirs]);
+    let theirs = world.entry_ref(COESFELD, "nutzung-akte");
+    let offered = vec![
+        offer("betrieb", "operation", &theirs),
+        with_ref(paper("vergabe", "tender"), "about", &theirs),
+    ];
+    world.publish(COESFELD, offered);
+    let assessment = with_ref(paper("dsfa", "impact-assessment"), "about", &theirs);
+    world.publish(LUECHOW, vec![assessment]);
+    world
+}
