@@ -216,10 +216,8 @@ fn spawn_service_tasks(
         });
     }
 
-    if let Some(limit) = notifier.watchdog() {
-        let probes = watchdog::probes(node);
-        tasks.spawn_until_stop("watchdog", watchdog::feed(notifier.clone(), limit, probes));
-    }
+    let watchdog = watchdog::run(node.clone(), Some(notifier.clone()));
+    tasks.spawn_until_stop("watchdog", watchdog);
     if notifier.is_connected() {
         tasks.spawn_until_stop(
             "status_line",

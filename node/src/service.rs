@@ -127,6 +127,10 @@ pub(crate) struct NodeState {
     pub(crate) stale_addresses: watch::Sender<Vec<String>>,
     /// Notified when a user saves a search.
     pub(crate) search_saved: tokio::sync::Notify,
+    /// Asks the watchdog to check the node's parts now.
+    pub(crate) check_requested: tokio::sync::Notify,
+    /// Changes each time the watchdog has seen every part make progress.
+    pub(crate) check_passed: watch::Sender<()>,
     sync: sync::SyncState,
     handover: tokio::sync::Mutex<Option<handover::Handover>>,
 }
@@ -229,6 +233,8 @@ impl Node {
                 this_node,
                 stale_addresses: watch::Sender::default(),
                 search_saved: tokio::sync::Notify::new(),
+                check_requested: tokio::sync::Notify::new(),
+                check_passed: watch::Sender::new(()),
                 sync: sync::SyncState::default(),
                 handover: tokio::sync::Mutex::default(),
             }),

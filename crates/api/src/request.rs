@@ -83,6 +83,8 @@ endpoints! {
     Operation {
         /// Returns the version of the program.
         VersionRequest => ApiResponse<VersionData>, Route::get("/v1/version");
+        /// Responds once every part of the node has shown progress. A stuck node does not respond.
+        AliveRequest => ApiResponse<VersionData>, Route::get("/v1/alive");
         /// Returns the OpenAPI description of this API.
         OpenApiRequest => Json, Route::get("/v1/openapi.json");
         /// Returns the encoded list of an asset's files.
@@ -759,6 +761,10 @@ pub struct EditRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct VersionRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct AliveRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]

@@ -19,7 +19,9 @@ use tokio_util::sync::CancellationToken;
 
 use super::readers::retry_while_in_use;
 use super::startup::Startup;
-use super::{Host, Timing, Verbosity, block_on, log, run_service, shut_down, spawn_common_tasks};
+use super::{
+    Host, Timing, Verbosity, block_on, log, run_service, shut_down, spawn_common_tasks, watchdog,
+};
 use crate::assets;
 
 /// A temporary node that runs on a thread of the current process. Dropping this value stops the
@@ -69,6 +71,11 @@ impl Embedded {
     /// If the node had already failed, returns that error, such as `disk_full`.
     pub fn stop(mut self) -> Result<(), Failure> {
         self.join()
+    }
+
+    /// Asks the node to stop, but does not wait for it. A stuck node would never finish.
+    pub fn abandon(mut self) {
+        self.thread = None;
     }
 
     fn spawn(
@@ -177,6 +184,7 @@ fn run(
 
         spawn_common_tasks(&node, started.tasks);
         let tasks = &node.supervisor;
+        tasks.spawn_until_stop("watchdog", watchdog::run(node.clone(), None));
         if !home.is_reader() {
             tasks.spawn_until_stop(
                 "files",

@@ -1,4 +1,4 @@
-//! Feeds the systemd watchdog as long as every part of the node makes progress.
+//! Checks that every part of the node makes progress, for systemd and for waiting commands.
 //!
 //! Each part is sent a trivial request. A part counts as making progress if it responds, or if its
 //! threads use CPU time while the request is queued. A part shows no such progress if it is
@@ -20,12 +20,17 @@ use kreisnetz_home::system::threads::cpu_time;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;
+/// The watchdog timeout if systemd sets none. Equals `WatchdogSec` in the packaged unit.
+const DEFAULT_LIMIT: Duration = Duration::from_secs(60);
+/// Maximum time between two readings of a part's CPU time. A busy part passes after two readings,
+/// which must be well before a waiting command gives up.
+const SAMPLE_INTERVAL_MAX: Duration = Duration::from_secs(1);
 /// Number of watchdog timeouts after which an unresponsive component counts as stuck even though it
 /// is still using CPU.
 const BUSY_TIMEOUTS_MAX: u32 = 30;
 
 /// Checks whether one component of the node is making progress.
-pub(super) struct Probe {
+struct Probe {
     part: &'static str,
     /// Name prefixes of the threads that run the component.
     threads: &'static [&'static str],
@@ -36,7 +41,7 @@ pub(super) struct Probe {
 
 /// Returns a liveness probe for each component of the node. A probe passes on any response, even an
 /// error.
-pub(super) fn probes(node: &Node) -> Vec<Probe> {
+fn probes(node: &Node) -> Vec<Probe> {
     let net = node.net.clone();
     let storage = node.storage.clone();
     let index = node.store_view.index();
@@ -66,18 +71,35 @@ pub(super) fn probes(node: &Node) -> Vec<Probe> {
     ]
 }
 
-/// Feeds systemd's watchdog as long as all `probes` pass. `limit` is the watchdog timeout.
-pub(super) async fn feed(notifier: Notifier, limit: Duration, mut probes: Vec<Probe>) {
+/// Probes the node on request, and reports each round that all parts pass.
+///
+/// If systemd watches the node, the rounds also run periodically and feed its watchdog.
+pub(super) async fn run(node: Node, notifier: Option<Notifier>) {
+    let systemd = notifier.filter(|notifier| notifier.watchdog().is_some());
+    let limit = systemd
+        .as_ref()
+        .and_then(Notifier::watchdog)
+        .unwrap_or(DEFAULT_LIMIT);
+    let mut probes = probes(&node);
+
+    let mut next_round = sleep(Duration::ZERO);
     loop {
-        let round = sleep(limit / ROUNDS);
+        tokio::select! {
+            () = next_round, if systemd.is_some() => {}
+            () = node.check_requested.notified() => {}
+        }
+        next_round = sleep(limit / ROUNDS);
+
         join_all(
             probes
                 .iter_mut()
                 .map(|probe| probe.wait_for_progress(limit)),
         )
         .await;
-        notifier.alive();
-        round.await;
+        node.check_passed.send_replace(());
+        if let Some(systemd) = &systemd {
+            systemd.alive();
+        }
     }
 }
 
@@ -107,7 +129,8 @@ impl Probe {
         let mut before = None;
         let mut is_logged = false;
 
-        while timeout(limit / ROUNDS / 2, &mut *response).await.is_err() {
+        let interval = SAMPLE_INTERVAL_MAX.min(limit / ROUNDS / 2);
+        while timeout(interval, &mut *response).await.is_err() {
             let now = cpu_time(self.threads);
             let has_run = before.replace(now).is_some_and(|before| before != now);
             if has_run && sent_at.elapsed() < limit.saturating_mul(BUSY_TIMEOUTS_MAX) {
@@ -118,7 +141,7 @@ impl Probe {
                 tracing::error!(
                     event = "part_stuck",
                     part = self.part,
-                    "a part of the node makes no progress; systemd restarts the node if this lasts"
+                    "a part of the node makes no progress; if this lasts, the node must be restarted"
                 );
             }
         }

@@ -3,9 +3,9 @@
 use kreisnetz_api::endpoint::{Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment, OpenApiRequest,
-    PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest, Source, VersionData,
-    VersionRequest, openapi,
+    AliveRequest, ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment,
+    OpenApiRequest, PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest, Source,
+    VersionData, VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::READ_IDS_KEY;
@@ -20,6 +20,19 @@ impl Handler for VersionRequest {
             Moment::now(),
             Source::Node,
         ))
+    }
+}
+
+impl Handler for AliveRequest {
+    async fn handle(self, node: &Node) -> ApiResult<VersionData> {
+        let mut passed = node.check_passed.subscribe();
+        node.check_requested.notify_one();
+        tokio::select! {
+            _ = passed.changed() => Ok(node.respond(VersionData::current())),
+            () = node.supervisor.stopping() => {
+                Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))
+            }
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use axum::routing::{MethodFilter, on};
 use futures::future::BoxFuture;
 use kreisnetz_api::endpoint::{self, Endpoint, Route, Visit, kind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ExportRequest, OpenApiRequest, openapi};
+use kreisnetz_api::{AliveRequest, ExportRequest, OpenApiRequest, openapi};
 use kreisnetz_query::Query;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -108,6 +108,10 @@ struct Socket {
 impl Socket {
     /// Serves a request if a slot is free, and holds the slot until the response is sent.
     async fn respond(&self, endpoint: ErasedEndpoint, request: Request) -> Reply {
+        // A client must be able to tell a busy node from a stuck one while all slots are taken.
+        if endpoint.route == AliveRequest::ROUTE {
+            return self.serve(endpoint, request).await.into_reply();
+        }
         let Some(permits) = self.acquire(endpoint.route) else {
             let mut busy = reply::busy();
             busy.headers_mut()
