@@ -1,4 +1,7 @@
 //! Control API client. Each request opens a new connection to the Unix socket.
+//!
+//! Without `--timeout`, a request may take any time. While it is pending, the client asks the node
+//! whether it makes progress, and gives up only if the node stops confirming that.
 
 mod streams;
 
@@ -10,52 +13,83 @@ use hyper::body::{Body, Bytes, Incoming};
 use hyper::client::conn::http1;
 use hyper::{HeaderMap, Request, Response, header};
 use hyper_util::rt::TokioIo;
-use kreisnetz_api::ApiResponse;
 use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method, Rdf, Yaml};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{AliveRequest, ApiResponse};
+use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_node::http::control::LEFT_OUT_HEADER;
 use serde::de::DeserializeOwned;
 use tokio::net::UnixStream;
+use tokio::time::sleep;
 
+use crate::embedded;
 use crate::shell::shell_quote;
 
 /// Maximum size of a response body that is not streamed.
 const RESPONSE_BYTES_MAX: usize = 64 * 1024 * 1024;
 const JSON: &str = "application/json";
+/// How long a command without `--timeout` waits for a node that shows no progress.
+const SILENCE_MAX: Duration = Duration::from_secs(30);
+/// Number of intervals into which that time is divided. The node is asked once per interval.
+const INTERVALS: u32 = 6;
+
+/// How long a client waits for a response.
+#[derive(Clone, Debug)]
+enum Patience {
+    Unlimited,
+    Fixed(Duration),
+    /// Until the node of `home` has shown no progress for `silence_max`.
+    WhileAlive {
+        home: PathBuf,
+        silence_max: Duration,
+    },
+}
 
 /// Client for a running node's Unix sockets.
 #[derive(Clone, Debug)]
 pub struct Client {
     read: PathBuf,
     control: PathBuf,
-    timeout: Option<Duration>,
+    patience: Patience,
 }
 
 impl Client {
     /// Creates a client for the given sockets. `timeout` applies per request; `None` disables it.
-    pub const fn new(read: PathBuf, control: PathBuf, timeout: Option<Duration>) -> Self {
+    pub fn new(read: PathBuf, control: PathBuf, timeout: Option<Duration>) -> Self {
         Self {
             read,
             control,
-            timeout,
+            patience: timeout.map_or(Patience::Unlimited, Patience::Fixed),
         }
     }
 
-    pub fn with_timeout(self, timeout: Duration) -> Self {
+    /// Creates the client of a command. `timeout` is the value of `--timeout`, if given.
+    pub(crate) fn for_command(
+        read: PathBuf,
+        loaded: &LoadedConfig,
+        timeout: Option<Duration>,
+    ) -> Self {
+        let patience = match timeout {
+            Some(timeout) if timeout.is_zero() => Patience::Unlimited,
+            Some(timeout) => Patience::Fixed(timeout),
+            None => Patience::WhileAlive {
+                home: loaded.home().to_owned(),
+                silence_max: SILENCE_MAX,
+            },
+        };
         Self {
-            timeout: Some(timeout),
-            ..self
+            read,
+            control: loaded.control_socket(),
+            patience,
         }
     }
 
+    /// Returns how long to wait if there is no node to ask about its progress.
     pub(crate) const fn timeout(&self) -> Option<Duration> {
-        self.timeout
-    }
-
-    pub fn without_timeout(self) -> Self {
-        Self {
-            timeout: None,
-            ..self
+        match &self.patience {
+            Patience::Unlimited => None,
+            Patience::Fixed(timeout) => Some(*timeout),
+            Patience::WhileAlive { silence_max, .. } => Some(*silence_max),
         }
     }
 
@@ -85,18 +119,72 @@ impl Client {
         map_lost_response(result, false, &format!("kreisnetz {}", words.join(" ")))
     }
 
-    /// Sends a request and reads the complete response within the timeout.
+    /// Sends a request and reads the complete response.
     async fn exchange(&self, request: Request<Full<Bytes>>) -> Result<(HeaderMap, Bytes), Failure> {
         let exchange = async {
             let (parts, body) = self.send(request).await?.into_parts();
             Ok((parts.headers, read_body(body).await?))
         };
-        let Some(timeout) = self.timeout else {
-            return exchange.await;
+        self.wait(exchange).await?
+    }
+
+    /// Awaits `work`, which depends on the node. Fails with `timeout` if the client gives up.
+    fn wait<T>(&self, work: impl Future<Output = T>) -> impl Future<Output = Result<T, Failure>> {
+        // Boxed to keep the futures of the commands small.
+        let work = Box::pin(work);
+        let give_up = Box::pin(self.give_up());
+        async move {
+            tokio::select! {
+                biased;
+                output = work => Ok(output),
+                failure = give_up => Err(failure),
+            }
+        }
+    }
+
+    /// Completes when the client should stop waiting, and returns the reason.
+    async fn give_up(&self) -> Failure {
+        match &self.patience {
+            Patience::Unlimited => std::future::pending().await,
+            Patience::Fixed(timeout) => {
+                sleep(*timeout).await;
+                Failure::new(ErrorCode::Timeout).with("seconds", timeout.as_secs())
+            }
+            Patience::WhileAlive { home, silence_max } => {
+                while self.shows_progress(*silence_max).await {}
+                embedded::abandon(home);
+                node_stuck()
+            }
+        }
+    }
+
+    /// Returns whether the node confirms within `limit` that it makes progress.
+    async fn shows_progress(&self, limit: Duration) -> bool {
+        let interval = limit / INTERVALS;
+        let confirmation = async {
+            // Pause first, so that a quick request causes no second one.
+            sleep(interval).await;
+            while self.ask_alive().await.is_err() {
+                sleep(interval).await;
+            }
         };
-        tokio::time::timeout(timeout, exchange)
-            .await
-            .map_err(|_| Failure::new(ErrorCode::Timeout).with("seconds", timeout.as_secs()))?
+        // Time during which this process is suspended counts as one interval at most.
+        let silence = async {
+            for _ in 0..INTERVALS {
+                sleep(interval).await;
+            }
+        };
+
+        tokio::select! {
+            biased;
+            () = confirmation => true,
+            () = silence => false,
+        }
+    }
+
+    async fn ask_alive(&self) -> Result<Bytes, Failure> {
+        let request = http_request(&AliveRequest {})?;
+        read_body(self.send(request).await?.into_body()).await
     }
 
     /// Sends a request without a timeout, and converts an error response to a `Failure`.
@@ -234,6 +322,7 @@ pub(crate) fn map_lost_response<T>(
             Some(seconds) if failure.code() == ErrorCode::Timeout => {
                 unknown.with("seconds", seconds)
             }
+            _ if failure == node_stuck() => unknown.detail("stuck"),
             _ if failure == connection_lost() || failure == response_too_large() => unknown,
             _ => failure,
         }
@@ -245,6 +334,13 @@ fn connection_lost() -> Failure {
     Failure::new(ErrorCode::NodeNotRunning)
         .detail("broken_off")
         .hint("broken_off")
+}
+
+/// Returns the error for a node that is frozen, or of which a part hangs.
+fn node_stuck() -> Failure {
+    Failure::new(ErrorCode::Timeout)
+        .detail("stuck")
+        .hint("stuck")
 }
 
 fn response_too_large() -> Failure {
@@ -268,7 +364,73 @@ fn malformed_response(error: serde_json::Error) -> Failure {
 
 #[cfg(test)]
 mod tests {
+    use kreisnetz_api::SyncRequest;
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    use tokio::net::UnixListener;
+
     use super::*;
+
+    /// Returns a client with little patience, and the read and control sockets of its fake node.
+    fn fake_node(home: &Path) -> (Client, UnixListener, UnixListener) {
+        let client = Client {
+            read: home.join("read.sock"),
+            control: home.join("control.sock"),
+            patience: Patience::WhileAlive {
+                home: home.to_owned(),
+                silence_max: Duration::from_millis(1_200),
+            },
+        };
+        let read = UnixListener::bind(&client.read).unwrap();
+        let control = UnixListener::bind(&client.control).unwrap();
+        (client, read, control)
+    }
+
+    /// Responds to one request, which must begin with `expected`.
+    async fn respond(socket: &UnixListener, expected: &str) {
+        let (mut stream, _) = socket.accept().await.unwrap();
+        let mut request = [0; 1024];
+        let length = stream.read(&mut request).await.unwrap();
+        assert!(request[..length].starts_with(expected.as_bytes()));
+        let response = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok";
+        stream.write_all(response).await.unwrap();
+    }
+
+    async fn sync(client: &Client) -> Result<Bytes, Failure> {
+        let (_, body) = client.exchange(http_request(&SyncRequest {})?).await?;
+        Ok(body)
+    }
+
+    #[tokio::test]
+    async fn waits_for_a_slow_node() {
+        let home = tempfile::tempdir().unwrap();
+        let (client, read, control) = fake_node(home.path());
+        tokio::spawn(async move {
+            // This takes twice as long as the client waits for a silent node.
+            for _ in 0..2 * INTERVALS {
+                respond(&read, "GET /v1/alive").await;
+            }
+            respond(&control, "POST /v1/sync").await;
+        });
+        assert_eq!(sync(&client).await.unwrap(), "ok");
+    }
+
+    #[tokio::test]
+    async fn gives_up_on_a_node_that_freezes() {
+        let home = tempfile::tempdir().unwrap();
+        let (client, read, _control) = fake_node(home.path());
+        let (result, ()) = tokio::join!(sync(&client), respond(&read, "GET /v1/alive"));
+        assert_eq!(result.as_ref().unwrap_err(), &node_stuck());
+
+        let write = map_lost_response(result, false, "kreisnetz status");
+        assert_eq!(write.unwrap_err().code(), ErrorCode::OutcomeUnknown);
+    }
+
+    #[tokio::test]
+    async fn download_from_a_frozen_node_fails() {
+        let home = tempfile::tempdir().unwrap();
+        let (client, _read, _control) = fake_node(home.path());
+        assert_eq!(client.site().await.unwrap_err(), node_stuck());
+    }
 
     #[tokio::test]
     async fn oversized_response_is_too_large() {

@@ -53,16 +53,14 @@ impl Node {
         self.embedded.map_or(Ok(()), |(node, _lock)| node.stop())
     }
 
-    /// Fetches the latest catalogs from peers, calling `on_progress` periodically. Ignores
-    /// `--timeout`.
+    /// Fetches the latest catalogs from peers, calling `on_progress` periodically.
     pub(super) async fn sync(&self, mut on_progress: impl FnMut(&SyncData)) -> ApiResult<SyncData> {
-        let client = self.client.clone().without_timeout();
         let request = SyncRequest {};
-        let mut sync = pin!(client.call(&request));
+        let mut sync = pin!(self.call(&request));
         loop {
             let progress = async {
                 tokio::time::sleep(POLL_INTERVAL).await;
-                client.call(&SyncProgressRequest {}).await
+                self.call(&SyncProgressRequest {}).await
             };
             tokio::select! {
                 result = &mut sync => return result.map_err(|failure| self.cause_of(failure)),
@@ -111,9 +109,7 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
             None => Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display())),
         };
 
-        let has_time = session
-            .timeout()
-            .is_none_or(|limit| start.elapsed() < limit);
+        let has_time = client.timeout().is_none_or(|limit| start.elapsed() < limit);
         match attempt {
             Err(failure) if failure.code() == ErrorCode::HomeInUse && has_time => {}
             attempt => {
@@ -125,7 +121,8 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
     }
 }
 
-/// Starts an in-process node with the given settings, and makes it dial `contacts`.
+/// Starts an in-process node with the given settings, and makes it dial `contacts`. `timeout` is
+/// the value of `--timeout`, if given.
 pub(super) fn embedded(
     loaded: &LoadedConfig,
     contacts: Vec<Contact>,
@@ -133,7 +130,7 @@ pub(super) fn embedded(
 ) -> Result<Node, Failure> {
     let lock = HomeLock::try_acquire_for_command(&Home::new(loaded.home()))?;
     Ok(Node {
-        client: Client::new(loaded.read_socket(), loaded.control_socket(), timeout),
+        client: Client::for_command(loaded.read_socket(), loaded, timeout),
         embedded: Some((Guard::start(loaded, contacts)?, lock)),
     })
 }

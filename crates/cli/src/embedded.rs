@@ -46,6 +46,14 @@ pub(crate) fn is_running(home: &Path) -> bool {
     nodes().contains_key(home)
 }
 
+/// Gives up the in-process node of `home`, if any, so that the command can end although the node
+/// is stuck.
+pub(crate) fn abandon(home: &Path) {
+    if let Some(node) = nodes().remove(home) {
+        node.abandon();
+    }
+}
+
 /// Stops all in-process nodes and prevents new ones from starting. The process must exit
 /// afterwards.
 pub(crate) fn stop_all() {

@@ -12,7 +12,6 @@ use kreisnetz_api::{
 use kreisnetz_home::{EmbeddedMark, Home, reader};
 use serde::Serialize;
 
-use crate::client::Client;
 use crate::connect::{Node, node_or_embedded};
 use crate::output::OutputFormat;
 use crate::progress::{Progress, Unit};
@@ -136,11 +135,11 @@ async fn wait(
     node: &Node,
     data: &mut HandoverData,
 ) -> Result<(), Failure> {
-    let stall_timeout = match session.global.timeout {
-        Some(_) => session.timeout().unwrap_or(DURATION_MAX),
+    let stall_timeout = match session.timeout_flag() {
+        Some(timeout) if timeout.is_zero() => DURATION_MAX,
+        Some(timeout) => timeout,
         None => STALL_TIMEOUT,
     };
-    let client = Client::clone(node).with_timeout(STALL_TIMEOUT);
 
     let started = Instant::now();
     let mut pause = PAUSE_MIN;
@@ -148,7 +147,7 @@ async fn wait(
     let mut advanced = started;
     let mut bar: Option<Progress> = None;
     let result = loop {
-        *data = match client.call(&HandoverRequest {}).await {
+        *data = match node.call(&HandoverRequest {}).await {
             Ok(response) => response.data,
             Err(failure) => break Err(failure),
         };

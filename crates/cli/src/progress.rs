@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, args, integer, size};
 
 use super::output::{Output, OutputFormat};
@@ -83,40 +83,19 @@ impl Progress {
     }
 
     /// Awaits `work` while displaying the progress in `counter`.
-    ///
-    /// # Errors
-    ///
-    /// Returns any error from `work`. Returns `timeout` if `counter`
-    /// stalls for longer than `stall_timeout`.
     pub(super) async fn track<T>(
         mut self,
         work: impl Future<Output = Result<T, Failure>>,
         counter: &AtomicU64,
-        stall_timeout: Option<Duration>,
         output: &mut Output<'_>,
     ) -> Result<T, Failure> {
         let mut work = std::pin::pin!(work);
-        let mut last = 0;
-        let mut last_change = Instant::now();
         let done = loop {
             tokio::select! {
                 done = &mut work => break done,
                 () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
-
-            let now = counter.load(Ordering::Relaxed);
-            if now != last {
-                last = now;
-                last_change = Instant::now();
-            }
-            if let Some(stall_timeout) = stall_timeout
-                && last_change.elapsed() > stall_timeout
-            {
-                return Err(
-                    Failure::new(ErrorCode::Timeout).with("seconds", stall_timeout.as_secs())
-                );
-            }
-            self.update(output, now);
+            self.update(output, counter.load(Ordering::Relaxed));
         };
 
         self.finish(output, done.is_ok());

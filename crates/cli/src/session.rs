@@ -19,9 +19,6 @@ use crate::render::command_names;
 use crate::render::screen::Screen;
 use crate::{page_url, row_numbers, style};
 
-/// Default response timeout, overridden by `--timeout`.
-const DEFAULT_TIMEOUT: Duration = Duration::from_secs(30);
-
 /// Context passed to every command.
 pub(super) struct Session<'a> {
     pub(super) loaded: &'a LoadedConfig,
@@ -126,12 +123,9 @@ impl<'a> Session<'a> {
         &self.loaded.config
     }
 
-    pub(super) fn timeout(&self) -> Option<Duration> {
-        let timeout = self
-            .global
-            .timeout
-            .map_or(DEFAULT_TIMEOUT, |span| span.duration());
-        (!timeout.is_zero()).then_some(timeout)
+    /// Returns the value of `--timeout`, if given. Zero means no limit.
+    pub(super) fn timeout_flag(&self) -> Option<Duration> {
+        self.global.timeout.map(|span| span.duration())
     }
 
     /// Creates a client for the home's node, without checking that it is running.
@@ -143,7 +137,7 @@ impl<'a> Session<'a> {
             .group_socket()
             .filter(|group| !own.exists() && group.exists())
             .unwrap_or(own);
-        Client::new(read, self.loaded.control_socket(), self.timeout())
+        Client::for_command(read, self.loaded, self.timeout_flag())
     }
 
     /// Preferred language tag for titles.

@@ -233,8 +233,10 @@ error-no_holder = Kein verbundener Knoten hat die Datei
 
 error-timeout = Die Antwort kam nicht rechtzeitig
 error-timeout-seconds = Keine Antwort nach { $seconds } s
+error-timeout-stuck = Der Knoten kommt nicht mehr voran
 error-timeout-held_by = Der Stand ist signiert und gespeichert; bisher haben ihn { $held_by } von { $wait } Knoten
 error-outcome_unknown = Die Verbindung zum Knoten ist abgebrochen. Ob er den Auftrag ausgeführt hat, ist unbekannt
+error-outcome_unknown-stuck = Der Knoten kommt nicht mehr voran. Ob er den Auftrag ausgeführt hat oder noch ausführt, ist unbekannt
 error-outcome_unknown-seconds = Der Knoten hat nach { $seconds } s nicht geantwortet. Ob er den Auftrag ausgeführt hat oder noch ausführt, ist unbekannt
 
 error-disk_full = Der Datenträger ist voll

@@ -31,7 +31,7 @@ help-global =
       -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
       -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
       --no-input           nichts fragen
-      --timeout 30s        Wartezeit je Anfrage an den Knoten; 0: unbegrenzt
+      --timeout 30s        Frist je Anfrage; 0: keine; sonst bis zum Stillstand
       --color auto|always|never
 
 help-global-see = Optionen aller Befehle: kreisnetz hilfe flags

@@ -96,6 +96,7 @@ hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-timeout =
     mehr Zeit geben: --timeout 2min
     kreisnetz status
+hint-timeout-stuck = Datenträger und Protokoll prüfen; notfalls den Knoten neu starten
 hint-timeout-held_by = kreisnetz peers
 hint-outcome_unknown = kreisnetz status
 hint-outcome_unknown-check =

@@ -216,8 +216,10 @@ error-no_holder = no connected node holds the file
 
 error-timeout = the answer did not come in time
 error-timeout-seconds = no answer within { $seconds } s
+error-timeout-stuck = the node has stopped making progress
 error-timeout-held_by = it is published: the head is signed and kept; { $held_by } of { $wait } nodes hold it so far
 error-outcome_unknown = the connection to the node was lost; it is unknown whether the request was carried out
+error-outcome_unknown-stuck = the node has stopped making progress; it is unknown whether the request was carried out, or still will be
 error-outcome_unknown-seconds = no response within { $seconds } s; it is unknown whether the request was carried out, or still will be
 
 error-disk_full = the disk is full

@@ -31,7 +31,7 @@ help-global =
       -n, --dry-run        preview without changing anything
       -y, --yes            skip confirmations; does not supply missing values
       --no-input           never prompt
-      --timeout 30s        timeout for each request to the node; 0 disables it
+      --timeout 30s        limit per request; 0: none; default: until it stalls
       --color auto|always|never
 
 help-global-see = Global flags: kreisnetz help flags

@@ -96,6 +96,7 @@ hint-no_holder = run it again when more nodes are online
 hint-timeout =
     allow more time: --timeout 2min
     kreisnetz status
+hint-timeout-stuck = check the disk and the log; if this lasts, restart the node
 hint-timeout-held_by = kreisnetz peers
 hint-outcome_unknown = kreisnetz status
 hint-outcome_unknown-check =

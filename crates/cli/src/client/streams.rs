@@ -1,5 +1,5 @@
-//! The requests that stream their body or response. They have no timeout; the caller monitors
-//! progress instead.
+//! The requests that stream their body or response. For a streamed response, `--timeout` limits
+//! the wait for each piece.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use futures::stream;
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
+use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
@@ -36,7 +37,9 @@ impl Client {
         } else {
             &self.read
         };
-        let response = Self::send_to(socket, http_request(request)?).await?;
+        let response = self
+            .wait(Self::send_to(socket, http_request(request)?))
+            .await??;
 
         let plan = response
             .headers()
@@ -46,7 +49,7 @@ impl Client {
         let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
         Ok(Export {
             plan: plan.unwrap_or_default(),
-            chunks: receive(response.into_body(), truncated),
+            chunks: self.receive(response.into_body(), truncated),
             source: Source::Node,
             as_of: Moment::now(),
         })
@@ -54,10 +57,10 @@ impl Client {
 
     /// Opens a reader for the tar archive of an exported site.
     pub async fn site(&self) -> Result<ChunkReader, Failure> {
-        let body = self.send(http_request(&SiteRequest {})?).await?.into_body();
+        let body = self.open_stream(&SiteRequest {}).await?;
         // The node logs the cause.
         let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
-        Ok(ChunkReader::new(receive(body, truncated)))
+        Ok(ChunkReader::new(self.receive(body, truncated)))
     }
 
     /// Uploads a bundle, counting the uploaded bytes in `sent`.
@@ -69,14 +72,15 @@ impl Client {
     ) -> ApiResult<ImportData> {
         let frames = std::iter::from_fn(move || read_frame(&mut file, &sent).transpose());
         let request = http_request(request)?.map(|_| StreamBody::new(stream::iter(frames)));
-        let body = read_body(self.send(request).await?.into_body()).await?;
+        let exchange = async { read_body(self.send(request).await?.into_body()).await };
+        let body = self.wait(exchange).await??;
         serde_json::from_slice(&body).map_err(malformed_response)
     }
 
     /// Opens a reader for one file of a locally stored asset.
     pub async fn file(&self, request: &FileRequest) -> Result<ChunkReader, Failure> {
-        let body = self.send(http_request(request)?).await?.into_body();
-        let chunks = receive(body, ErrorCode::NodeNotRunning.into());
+        let body = self.open_stream(request).await?;
+        let chunks = self.receive(body, ErrorCode::NodeNotRunning.into());
         Ok(ChunkReader::new(chunks))
     }
 
@@ -86,9 +90,9 @@ impl Client {
         request: &FetchRequest,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
-        let mut body = self.send(http_request(request)?).await?.into_body();
+        let mut body = self.open_stream(request).await?;
         let mut buffer = Vec::new();
-        while let Some(line) = read_line(&mut body, &mut buffer).await? {
+        while let Some(line) = self.wait(read_line(&mut body, &mut buffer)).await?? {
             match serde_json::from_slice(&line).map_err(malformed_response)? {
                 FetchLine::Progress(now) => progress.send_modify(|shown| *shown = now),
                 FetchLine::Done(data) => return Ok(*data),
@@ -97,24 +101,36 @@ impl Client {
         }
         Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))
     }
-}
 
-/// Forwards a response body to a channel. Sends the error `truncated` if the body ends early.
-fn receive(mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
-    let (sender, receiver) = chunks::channel();
-    tokio::spawn(async move {
-        while let Some(frame) = body.frame().await {
-            let chunk = match frame.map(Frame::into_data) {
-                Ok(Ok(data)) => Ok(data),
-                Ok(Err(_trailers)) => continue,
-                Err(_) => Err(truncated.clone()),
-            };
-            if sender.send(chunk).await.is_err() {
-                return;
+    /// Sends a request and returns the unread body of its response.
+    async fn open_stream<E: Endpoint>(&self, request: &E) -> Result<Incoming, Failure> {
+        let response = self.wait(self.send(http_request(request)?)).await??;
+        Ok(response.into_body())
+    }
+
+    /// Forwards a response body to a channel. Sends the error `truncated` if the body ends early.
+    fn receive(&self, mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
+        let (sender, receiver) = chunks::channel();
+        let client = self.clone();
+        tokio::spawn(async move {
+            loop {
+                let chunk = match client.wait(body.frame()).await {
+                    Ok(None) => return,
+                    Ok(Some(Ok(frame))) => match frame.into_data() {
+                        Ok(data) => Ok(data),
+                        Err(_trailers) => continue,
+                    },
+                    Ok(Some(Err(_))) => Err(truncated.clone()),
+                    Err(failure) => Err(failure),
+                };
+                let is_last = chunk.is_err();
+                if sender.send(chunk).await.is_err() || is_last {
+                    return;
+                }
             }
-        }
-    });
-    receiver
+        });
+        receiver
+    }
 }
 
 fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Bytes>>> {

@@ -212,7 +212,7 @@ async fn fill(
 async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
     if !session.client().is_running().await {
         let settings = network.settings(session.loaded);
-        return embedded(&settings, network.contacts.clone(), session.timeout());
+        return embedded(&settings, network.contacts.clone(), session.timeout_flag());
     }
     let node = node_or_embedded(session).await?;
     for contact in &network.contacts {

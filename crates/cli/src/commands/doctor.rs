@@ -2,7 +2,6 @@
 //! problems and who can fix them.
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
@@ -20,9 +19,6 @@ use crate::invocation::Invocation;
 use crate::render::layout::message_line;
 use crate::render::screen::Screen;
 use crate::session::Session;
-
-/// Timeout for checking whether other nodes can reach this one.
-const REACHABILITY_TIMEOUT: Duration = Duration::from_secs(45);
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "doctor", alias = "diagnose")]
@@ -66,7 +62,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
                 // addresses in the charter may be outdated.
                 targets.splice(..0, peer_addresses(&client).await?);
             }
-            node = Some(client.with_timeout(REACHABILITY_TIMEOUT));
+            node = Some(client);
         }
     }
 

@@ -51,9 +51,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
         let response = client.import(&request, file, Arc::clone(&sent)).await;
         response.map_err(|failure| with_file_context(failure, &args.file))
     };
-    let response = progress
-        .track(importing, &sent, session.timeout(), &mut session.output)
-        .await;
+    let response = progress.track(importing, &sent, &mut session.output).await;
     let response = map_lost_response(response, request.check, "kreisnetz status")?;
 
     session.print(&response, render)?;
@@ -71,7 +69,7 @@ pub(super) async fn send(
     let sent = Arc::new(AtomicU64::new(0));
     let importing = node.import(&request, file, Arc::clone(&sent));
     Progress::start("import", Unit::Bytes, Some(bytes))
-        .track(importing, &sent, session.timeout(), &mut session.output)
+        .track(importing, &sent, &mut session.output)
         .await
 }
 

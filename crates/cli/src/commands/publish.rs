@@ -3,7 +3,6 @@
 //! Signed entries are public, so every writing command shows its changes and asks first.
 
 use std::path::PathBuf;
-use std::time::Duration;
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -24,11 +23,6 @@ use crate::session::Session;
 
 mod document;
 pub(super) mod input;
-
-/// Timeout for the node's response to `publish --wait`.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(90);
-/// Timeout for `publish --from`, which fetches all files of a county.
-const IMPORT_TIMEOUT: Duration = Duration::from_secs(6 * 60 * 60);
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
@@ -130,17 +124,8 @@ pub(super) async fn sign(
         return Err(Failure::new(ErrorCode::DraftInvalid).with_problems(input.problems.clone()));
     }
 
-    let mut client = Client::clone(node);
-    if session.global.timeout.is_none() {
-        if input.request.from.is_some() {
-            client = client.with_timeout(IMPORT_TIMEOUT);
-        } else if wait.is_some() {
-            client = client.with_timeout(WAIT_TIMEOUT);
-        }
-    }
-
     let shown = if session.needs_confirmation() {
-        Some(review(session, &client, input).await?)
+        Some(review(session, node, input).await?)
     } else {
         None
     };
@@ -157,7 +142,7 @@ pub(super) async fn sign(
         ..input.request.clone()
     };
 
-    let result = input.call(&client, &request).await;
+    let result = input.call(node, &request).await;
     if result
         .as_ref()
         .is_err_and(|failure| failure.context().contains_key("held_by"))

@@ -139,7 +139,7 @@ async fn wait_until_ready(
     request: StatusRequest,
 ) -> Result<ApiResponse<StatusData>, Failure> {
     let client = session.client();
-    let deadline = session.timeout().map(|timeout| Instant::now() + timeout);
+    let deadline = client.timeout().map(|timeout| Instant::now() + timeout);
 
     loop {
         let result = client.call(&request).await;
@@ -158,7 +158,7 @@ async fn wait_until_ready(
             }
             Err(_) if timed_out => {
                 return Err(Failure::new(ErrorCode::Timeout)
-                    .with("seconds", session.timeout().unwrap_or_default().as_secs()));
+                    .with("seconds", client.timeout().unwrap_or_default().as_secs()));
             }
             _ => tokio::time::sleep(POLL_INTERVAL).await,
         }

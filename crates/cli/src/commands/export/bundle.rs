@@ -60,7 +60,7 @@ pub(super) async fn run(
         Some(plan.catalogs).filter(|count| *count > 0),
     );
     let received = progress
-        .track(writing, &counter, None, &mut session.output)
+        .track(writing, &counter, &mut session.output)
         .await?;
 
     let data = ExportData {
