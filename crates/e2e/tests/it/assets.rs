@@ -530,7 +530,7 @@ fn measure_download_throughput() {
         town.nodes[0].write_draft(slug, DRAFT);
         let started = Instant::now();
         town.nodes[0]
-            .publish_with(&["--yes", "--no-input", "--json", "--timeout", "10min"])
+            .publish_with(&["--yes", "--no-input", "--json"])
             .ok();
         println!(
             "{files} files, {all} bytes: published in {:.2?}",

@@ -287,10 +287,7 @@ fn import_can_be_resumed_after_truncation_or_crash() {
 
     node.start();
     node.wait_ready();
-    let again = node
-        .run(&["import", path, "--json", "--timeout", "0"])
-        .ok()
-        .json();
+    let again = node.run(&["import", path, "--json"]).ok().json();
     let counts = &again["data"]["catalogs"];
     let (stored, held) = (
         counts["stored"].as_u64().unwrap(),
@@ -333,19 +330,13 @@ fn measure_bundle_of_400_counties() {
     };
     let file = path.to_str().unwrap();
     let copy = format!("{file}.copy");
-    timed(
-        "check",
-        &["import", file, "--dry-run", "--json", "--timeout", "0"],
-    );
+    timed("check", &["import", file, "--dry-run", "--json"]);
     assert_eq!(
-        timed("import", &["import", file, "--json", "--timeout", "0"])["data"]["catalogs"]["stored"],
+        timed("import", &["import", file, "--json"])["data"]["catalogs"]["stored"],
         400
     );
     assert_eq!(
-        timed(
-            "import again",
-            &["import", file, "--json", "--timeout", "0"]
-        )["data"]["catalogs"]["held"],
+        timed("import again", &["import", file, "--json"])["data"]["catalogs"]["held"],
         400
     );
     timed("export", &["export", "bundle", "-o", &copy, "--json"]);

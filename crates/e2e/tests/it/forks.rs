@@ -127,7 +127,7 @@ fn nodes_sharing_a_key_converge() {
     let converge = |slugs: &[&str]| {
         wait_for("the same head everywhere", || {
             for twin in [&*uelzen, &clone] {
-                twin.run(&["sync", "--timeout", "2s"]);
+                twin.run(&["sync"]);
             }
             nodes.iter().all(|node| {
                 let has = |slug| node.title(&format!("uelzen/{slug}")).is_some();

@@ -2,9 +2,10 @@
 //! while the node is starting.
 
 use std::fs::{self, File};
+use std::io::{Read, Write};
 use std::os::linux::net::SocketAddrExt;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
-use std::os::unix::net::{SocketAddr, UnixDatagram};
+use std::os::unix::net::{SocketAddr, UnixDatagram, UnixStream};
 use std::process::Stdio;
 use std::time::Duration;
 
@@ -12,7 +13,7 @@ use kreisnetz_home::{Home, open_reader};
 use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::town::{CommandOutput, Node, Town, service, wait_for};
+use crate::town::{CommandOutput, Node, STALL_TIMEOUT, Town, service, wait_for};
 
 /// The receiving end of `NOTIFY_SOCKET`.
 struct Systemd(UnixDatagram);
@@ -89,6 +90,21 @@ fn systemd_is_notified_of_start_reload_and_stop() {
     assert_eq!(uelzen.wait_exit(), Some(0));
 }
 
+/// Returns whether the node confirms within `limit` that it makes progress.
+fn confirms_progress(node: &Node, limit: Duration) -> bool {
+    let mut stream = UnixStream::connect(node.home.join("run/read.sock")).unwrap();
+    stream.set_read_timeout(Some(limit)).unwrap();
+    stream.write_all(b"GET /v1/alive HTTP/1.0\r\n\r\n").unwrap();
+    let mut status = [0; 12];
+    stream.read_exact(&mut status).is_ok() && status.ends_with(b" 200")
+}
+
+#[test]
+fn node_confirms_progress_without_systemd() {
+    let town = Town::started(1);
+    assert!(confirms_progress(&town.nodes[0], STALL_TIMEOUT));
+}
+
 #[test]
 fn watchdog_distinguishes_busy_from_stuck_node() {
     for (write, part) in [("publication", "storage"), ("index-commit", "index")] {
@@ -108,6 +124,7 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
         for _ in 0..15 {
             systemd.wait_message("WATCHDOG=1");
         }
+        assert!(confirms_progress(uelzen, STALL_TIMEOUT));
 
         let mut logged = uelzen.log().len();
         set_failpoint("hang");
@@ -123,6 +140,7 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
             std::thread::sleep(Duration::from_millis(600));
             systemd.messages().all(|message| message != "WATCHDOG=1")
         });
+        assert!(!confirms_progress(uelzen, Duration::from_millis(300)));
         uelzen.kill();
         publish.wait().unwrap();
     }

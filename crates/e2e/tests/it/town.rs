@@ -811,10 +811,13 @@ impl Node {
     }
 
     pub(crate) fn publish(&self) -> Value {
-        let timeout = format!("{}s", STALL_TIMEOUT.as_secs());
-        self.publish_with(&["--yes", "--json", "--wait", "0", "--timeout", &timeout])
-            .ok()
-            .json()
+        let timeout = format!("--timeout={}s", STALL_TIMEOUT.as_secs());
+        let mut flags = vec!["--yes", "--json", "--wait", "0"];
+        // Without the flag, an embedded node goes on offline if its peers are slow.
+        if self.daemon.is_none() {
+            flags.push(&timeout);
+        }
+        self.publish_with(&flags).ok().json()
     }
 
     /// Runs a search and returns the references of the hits.

@@ -3,7 +3,6 @@
 use std::fs;
 use std::future::poll_fn;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use kreisnetz_blobs::Blob;
 use kreisnetz_blobs::FileSet;
@@ -18,7 +17,7 @@ use libp2p::{tcp, tls, yamux};
 use multistream_select::dialer_select_proto;
 use tantivy::{Document, TantivyDocument};
 
-use crate::town::Node;
+use crate::town::{Node, STALL_TIMEOUT};
 
 /// Case-insensitive search for `word`.
 pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
@@ -153,11 +152,11 @@ pub(super) fn count_served(node: &Node, reference: &str, manifest: &Manifest) ->
                 .is_ok()
             {}
         });
-        let deadline = tokio::time::Instant::now() + Duration::from_secs(60);
         let mut count = 0;
         for (stream, request) in streams.into_iter().zip(requests) {
             let selected = dialer_select_proto(stream, ["/kreisnetz/files/1"], Version::V1).await;
             let (_, mut stream) = selected.unwrap();
+            let deadline = tokio::time::Instant::now() + STALL_TIMEOUT;
             frames::write(&mut stream, &request.encode(), 1024, deadline)
                 .await
                 .unwrap();
