@@ -6,10 +6,12 @@
 
 #![allow(clippy::unwrap_used)]
 
+pub mod codes;
 pub mod demo;
 pub mod entries;
 pub mod home;
 pub mod phrases;
 pub mod scenarios;
 pub mod status;
+pub mod verbatim;
 pub mod world;

@@ -5,7 +5,9 @@
 mod contacts;
 mod costs;
 mod decision_support;
+mod german;
 mod output;
 mod products;
 mod reports;
 mod sourcing;
+mod verbatim;

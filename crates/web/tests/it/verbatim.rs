@@ -1,99 +1,20 @@
 //! Rendering never drops letters, digits or punctuation within a word.
 
+use kreisnetz_api::PaperRequest;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{PaperRequest, ShowRequest};
 use kreisnetz_catalog::Change;
-use kreisnetz_cli::commands::show;
-use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_present::paper::Paper;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use proptest::sample::select;
 use pulldown_cmark::{Event, Options, Parser};
 use serde_json::json;
 
 use super::site::Site;
-use kreisnetz_testworld::entries::{asset, put, tree};
-use kreisnetz_testworld::world::{UELZEN, World, at, search};
-
-const PIECES: [&str; 40] = [
-    "Euro",
-    "Schüler",
-    "innen",
-    "x",
-    "3",
-    "400",
-    "15. ",
-    "1) ",
-    " ",
-    " ",
-    " ",
-    "\n",
-    "\n\n",
-    "\n- ",
-    "\n* ",
-    "\n+ ",
-    "\n# ",
-    "\n> ",
-    "\n    ",
-    "\n```",
-    "\n---",
-    "*",
-    "**",
-    " **",
-    "** ",
-    "_",
-    "__",
-    "`",
-    "\\",
-    "&amp;",
-    "&#65;",
-    " [",
-    "]",
-    "]: ",
-    "](y)",
-    "](https://a.example/b_c) ",
-    " <https://a.example/d> ",
-    "#",
-    "~~",
-    "|",
-];
-
-fn text(pieces: usize) -> impl Strategy<Value = String> {
-    vec(select(&PIECES[..]), 1..pieces).prop_map(|pieces| pieces.concat())
-}
-
-/// Splits a text into words, trimming surrounding punctuation.
-fn words(text: &str) -> Vec<String> {
-    text.replace("](https:", " (https:")
-        .split_whitespace()
-        .map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()).to_owned())
-        .filter(|word| !word.is_empty())
-        .collect()
-}
-
-#[track_caller]
-fn assert_shows(view: &str, shown: &str, signed: &str) {
-    let joined = |text| format!(" {} ", words(text).join(" "));
-    assert!(
-        words(signed).is_empty() || joined(shown).contains(&joined(signed)),
-        "{view} shows {shown:?} for {signed:?}"
-    );
-}
-
-/// Creates a test world with one entry for each description.
-fn world(descriptions: &[String]) -> World {
-    let mut world = World::with_kuubu();
-    let entry = |(number, text)| {
-        let root =
-            json!({ "kind": "service", "title": { "de": "Probe" }, "description": { "de": text } });
-        put(&format!("text-{number}"), &root)
-    };
-    world.publish(UELZEN, descriptions.iter().enumerate().map(entry).collect());
-    world
-}
+use kreisnetz_testworld::entries::{asset, tree};
+use kreisnetz_testworld::verbatim::{assert_shows, text, words, world};
+use kreisnetz_testworld::world::{UELZEN, World, search};
 
 fn description(site: &Site, number: usize) -> Vec<String> {
     let page = site.page(&format!("/entries/uelzen/text-{number}"), "de");
@@ -123,12 +44,9 @@ proptest! {
     fn descriptions_are_rendered_without_losing_words(texts in vec(text(30), 100)) {
         let texts: Vec<_> = texts.iter().map(|text| format!("{text} Ende").trim().to_owned()).collect();
         let world = world(&texts);
-        let (site, catalogs) = (Site::new(&world, 3), world.view(3));
-        let screen = Screen { language: Language::German, width: 40, height: None, is_terminal: true, color: false, accessible: false, now: at(3) };
+        let site = Site::new(&world, 3);
         for (number, text) in texts.iter().enumerate() {
             prop_assert_eq!(words(&description(&site, number).join(" ")), words(text), "{:?}", text);
-            let request = ShowRequest { reference: format!("uelzen/text-{number}"), ..ShowRequest::default() };
-            assert_shows("the terminal", &show::render_full(&catalogs.show(&request).unwrap(), &screen), text);
         }
     }
 
