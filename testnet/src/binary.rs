@@ -1,4 +1,5 @@
-//! Builds the `kreisnetz` binary for the nodes, unless the environment specifies one.
+//! Builds the `kreisnetz` binary for the nodes, unless the environment specifies one. Also
+//! starts the simulator and the attacks, which are built only when they are needed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead, BufReader};
@@ -17,12 +18,11 @@ use crate::terminal::Terminal;
 
 /// Environment variable with the path of a prebuilt binary.
 pub(crate) const BINARY_VARIABLE: &str = "KREISNETZ_BIN";
-const OPTIMISED_VARIABLE: &str = "TESTNET_OPTIMISED";
 const PACKAGE: &str = "kreisnetz";
 
 /// Error building or locating the binary.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum BuildError {
+pub enum BuildError {
     #[error("failed to run cargo: {0}")]
     Cargo(io::Error),
     #[error("failed to build the node")]
@@ -36,7 +36,7 @@ pub(crate) enum BuildError {
 }
 
 /// Returns the path of the binary, building it if necessary. Reports progress on stderr.
-pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
+pub fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
         Some(path) => check_prebuilt(PathBuf::from(path)),
         None => build(terminal),
@@ -46,14 +46,14 @@ pub(crate) fn find_or_build(terminal: Terminal) -> Result<PathBuf, BuildError> {
 /// Builds a development binary for key generation, or returns `None` if `binary` already is one.
 /// Release builds refuse to generate keys from a seed.
 pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
-    is_short(binary, home)
+    is_release_build(binary, home)
         .then(|| build(Terminal::detect()))
         .transpose()
 }
 
 /// Returns whether `binary` is a release build. Release builds reject all `KREISNETZ_TEST_`
 /// variables.
-pub(crate) fn is_short(binary: &Path, home: &Path) -> bool {
+pub(crate) fn is_release_build(binary: &Path, home: &Path) -> bool {
     let probe = Node::new(binary, home).json_seeded(
         0,
         &["config", "get", "log.level"],
@@ -62,26 +62,39 @@ pub(crate) fn is_short(binary: &Path, home: &Path) -> bool {
     matches!(probe, Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]"))
 }
 
-/// Returns whether this is the unoptimized launcher started by `cargo testnet`.
-pub(crate) fn is_unoptimised() -> bool {
-    let is_set = |name| std::env::var_os(name).is_some();
-    cfg!(debug_assertions) && is_set("CARGO") && !is_set(OPTIMISED_VARIABLE)
+/// Replaces this process with an optimised build of the simulator. Returns only on failure.
+pub(crate) fn run_simulator() -> BuildError {
+    hand_over("kreisnetz-sim", "test", &[])
 }
 
-/// Replaces this process with an optimized build of the same program. Returns only on failure.
-pub(crate) fn run_optimised() -> BuildError {
+/// Replaces this process with the attacks. Returns only on failure.
+pub(crate) fn run_attacks() -> BuildError {
+    // As in the `cargo testnet` alias: quiet, except for a progress bar.
+    let options = [
+        "--quiet",
+        "--config=term.progress.when='always'",
+        "--config=term.progress.width=80",
+    ];
+    hand_over("kreisnetz-attacks", "dev", &options)
+}
+
+/// Replaces this process with `cargo run` of `package`, and passes our arguments on. A release
+/// build of the launcher uses the release profile instead of `profile`.
+fn hand_over(package: &str, profile: &str, options: &[&str]) -> BuildError {
+    let profile = if cfg!(debug_assertions) {
+        profile
+    } else {
+        "release"
+    };
     let mut cargo = cargo();
-    cargo.args([
-        "run",
-        "--profile",
-        "test",
-        "--package",
-        env!("CARGO_PKG_NAME"),
-        "--",
-    ]);
+    // The working directory stays the same, because the arguments may contain relative paths.
     cargo
-        .args(std::env::args_os().skip(1))
-        .env(OPTIMISED_VARIABLE, "1");
+        .args(["run", "--package", package, "--profile", profile])
+        .arg("--manifest-path")
+        .arg(workspace_root().join("Cargo.toml"))
+        .args(options)
+        .arg("--")
+        .args(std::env::args_os().skip(1));
     BuildError::Cargo(cargo.exec())
 }
 

@@ -1,10 +1,15 @@
 //! Command-line interface of `cargo testnet`.
+//!
+//! The arguments of the simulator and the attacks are also defined here, so that help and usage
+//! errors need no build of those packages.
+
+mod sim;
 
 use clap::{Args, Parser, Subcommand};
 
+pub use self::sim::Sim;
+use crate::firewalls;
 use crate::measure::Measure;
-use crate::sim::Sim;
-use crate::{attack, firewalls};
 
 /// Start, inspect and stop a local network of real kreisnetz nodes.
 #[derive(Debug, Parser)]
@@ -51,7 +56,7 @@ pub(crate) enum Command {
     /// peers.
     Sim(Sim),
     /// Attack three real nodes with hostile peers and check that they keep working.
-    Attack(attack::Arguments),
+    Attack(Attack),
     /// Run seven counties behind realistic data centre firewalls and proxies. Requires root.
     Firewalls(firewalls::Arguments),
     /// Measure a running network: convergence time, propagation latency, and each node's memory and
@@ -85,6 +90,23 @@ pub(crate) struct Demo {
     /// characteristics of the Smarte.Land.Regionen programme.
     #[arg(long)]
     pub(crate) tour: bool,
+}
+
+/// Arguments of the `attack` command.
+#[derive(Args, Debug)]
+pub struct Attack {
+    /// Name of the attack to run, or `all`.
+    #[arg(required_unless_present = "list")]
+    pub name: Option<String>,
+    /// List the available attacks.
+    #[arg(long)]
+    pub list: bool,
+    /// Duration of the attack.
+    #[arg(long, default_value_t = 30, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=600))]
+    pub seconds: u64,
+    /// Check only outcomes, counts and memory. Time limits need a quiet machine.
+    #[arg(long)]
+    pub untimed: bool,
 }
 
 /// Arguments of the `status` command.

@@ -10,7 +10,7 @@ use std::{fs, io};
 const REFERENCE_KEYS: [&str; 3] = ["about", "successor", "uses"];
 
 #[derive(Clone, Debug)]
-pub(crate) struct Draft {
+pub struct Draft {
     county: String,
     slug: String,
     path: PathBuf,
@@ -19,7 +19,7 @@ pub(crate) struct Draft {
 
 /// Error reading or copying example content.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum ContentError {
+pub enum ContentError {
     #[error("{}: {source}", .path.display())]
     Io { path: PathBuf, source: io::Error },
     #[error("{}: {source}", .path.display())]
@@ -30,7 +30,7 @@ pub(crate) enum ContentError {
 }
 
 /// Returns a county's drafts sorted by slug, or an empty list if it has none.
-pub(crate) fn load_drafts(county: &str) -> Result<Vec<Draft>, ContentError> {
+pub fn load_drafts(county: &str) -> Result<Vec<Draft>, ContentError> {
     let folder = folder().join(county);
     if !folder.is_dir() {
         return Ok(Vec::new());
@@ -84,7 +84,7 @@ impl Draft {
     }
 
     /// Returns the slug, which is the file stem.
-    pub(crate) fn slug(&self) -> &str {
+    pub fn slug(&self) -> &str {
         &self.slug
     }
 
@@ -104,7 +104,7 @@ impl Draft {
     }
 
     /// Copies the draft and its files into the `drafts` directory.
-    pub(crate) fn copy_to(&self, drafts: &Path) -> Result<(), ContentError> {
+    pub fn copy_to(&self, drafts: &Path) -> Result<(), ContentError> {
         create_dir(drafts)?;
         copy(&self.path, &drafts.join(format!("{}.toml", self.slug)))?;
         let files_dir = self.path.with_extension("");

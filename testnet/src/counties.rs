@@ -13,17 +13,17 @@ const DEMO: [&str; 8] = [
 
 /// A county or independent city.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(crate) struct County {
+pub struct County {
     /// The official five-digit AGS.
-    pub(crate) ags: String,
+    pub ags: String,
     /// Official name without "Landkreis" or "Stadt".
     pub(crate) name: String,
     /// Short name used on the command line.
-    pub(crate) slug: String,
+    pub slug: String,
 }
 
 /// Returns the first `count` counties, starting with the demo counties.
-pub(crate) fn first(count: usize) -> Vec<County> {
+pub fn first(count: usize) -> Vec<County> {
     let mut all = official();
     all.sort_by_key(|county| {
         let rank = DEMO

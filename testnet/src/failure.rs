@@ -1,7 +1,8 @@
-//! Errors of all commands, with their exit codes.
+//! Errors of all commands except `sim`, with their exit codes.
 
 use std::io;
 use std::path::PathBuf;
+use std::process::ExitCode;
 
 use crate::binary::{BINARY_VARIABLE, BuildError};
 use crate::content::ContentError;
@@ -9,12 +10,12 @@ use crate::home::HomeError;
 use crate::interrupt;
 use crate::node::CallError;
 use crate::process::ProcessError;
-use crate::sim::SimError;
 use crate::state::StateError;
+use crate::terminal::Terminal;
 
-/// Top-level error type of the launcher.
+/// Top-level error type of the launcher and the attacks.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum Failure {
+pub enum Failure {
     #[error("unknown signal {0}")]
     UnknownSignal(i32),
     #[error("no node {name:?} in this testnet")]
@@ -50,8 +51,6 @@ pub(crate) enum Failure {
     UnknownAttack(String),
     #[error("failed to set up the attacker: {0}")]
     AttackerSetup(io::Error),
-    #[error(transparent)]
-    Sim(#[from] SimError),
     #[error("failed to install signal handlers: {0}")]
     Signals(io::Error),
     #[error("failed to run {program}: {source}")]
@@ -105,10 +104,18 @@ impl Failure {
         }
     }
 
+    /// Prints the error and its hint to stderr, and returns the exit code.
+    pub fn report(&self, terminal: Terminal) -> ExitCode {
+        terminal.stderr_line(&format!("error: {self}"));
+        if let Some(hint) = self.hint() {
+            terminal.stderr_line(&format!("  hint: {hint}"));
+        }
+        ExitCode::from(self.exit_code())
+    }
+
     pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::UnknownSignal(_)
-            | Self::Sim(SimError::Scenario(_))
             | Self::UnknownAttack(_)
             | Self::Build(BuildError::Missing(_)) => 2,
             Self::UnknownNode { .. } | Self::UnknownCounty(_) => 4,
@@ -120,12 +127,9 @@ impl Failure {
             | Self::NotRoot
             | Self::MissingPrograms { .. }
             | Self::ScenarioRunning => 5,
-            Self::StepsFailed(_)
-            | Self::Sim(SimError::Violated { .. })
-            | Self::AttackSucceeded(_) => 50,
+            Self::StepsFailed(_) | Self::AttackSucceeded(_) => 50,
             Self::AtNode { failure, .. } => failure.exit_code(),
             Self::Interrupted
-            | Self::Sim(SimError::Interrupted)
             | Self::Build(BuildError::Interrupted)
             | Self::Call(CallError::Interrupted)
             | Self::Home(HomeError::Call(CallError::Interrupted)) => interrupt::EXIT_CODE,
@@ -182,13 +186,6 @@ mod tests {
             (StateError::NotUp.into(), 5),
             (StateError::AlreadyUp("/net".into()).into(), 5),
             (Failure::StepsFailed("1 step".into()), 50),
-            (
-                Failure::Sim(SimError::Violated {
-                    name: "churn".into(),
-                    seed: 7,
-                }),
-                50,
-            ),
             (Failure::StepsFailed("1 step".into()).at_node("uelzen"), 50),
             (CallError::Interrupted.into(), 130),
             (BuildError::Failed.into(), 1),

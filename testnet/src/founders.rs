@@ -7,7 +7,7 @@ use kreisnetz_catalog::charter::{TESTNET_NAME, TRUSTEES_MAX};
 use kreisnetz_catalog::{Chain, CharterError, Terms, Trustee};
 use kreisnetz_identity::{Identity, NetworkId, PublisherId};
 
-pub(crate) fn network_id(seed: u64) -> NetworkId {
+pub fn network_id(seed: u64) -> NetworkId {
     NetworkId::derive(TESTNET_NAME, &u128::from(seed).to_be_bytes())
 }
 

@@ -25,7 +25,7 @@ pub(crate) struct Identity {
 
 /// Error setting up a home.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum HomeError {
+pub enum HomeError {
     #[error("{}: {source}", .path.display())]
     Io { path: PathBuf, source: io::Error },
     #[error(transparent)]
@@ -140,13 +140,13 @@ pub(crate) fn toml_array(items: &[String]) -> String {
 }
 
 /// Sets a key in the home's `config.toml` to a TOML value.
-pub(crate) fn set_config(node: &Node, key: &str, value: &str) -> Result<(), HomeError> {
+pub fn set_config(node: &Node, key: &str, value: &str) -> Result<(), HomeError> {
     node.json(&["config", "set", key, value, "--no-input"], STALL_MAX)?;
     Ok(())
 }
 
 /// Writes a file that only its owner can read.
-pub(crate) fn write_private(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
+pub fn write_private(path: &Path, content: impl AsRef<[u8]>) -> Result<(), HomeError> {
     let mut options = OpenOptions::new();
     let open = options
         .create(true)

@@ -3,8 +3,8 @@
 //! It publishes a few small changes and otherwise leaves the network untouched. All data comes from
 //! the nodes' own reports and from `/proc`.
 
-pub(crate) mod memory;
-pub(crate) mod propagation;
+pub mod memory;
+pub mod propagation;
 mod report;
 mod samples;
 mod traffic;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 /// A measured value and its limit.
 #[derive(Clone, Debug)]
-pub(crate) struct Measurement {
+pub struct Measurement {
     label: &'static str,
     outcome: Outcome,
 }
@@ -28,7 +28,7 @@ enum Outcome {
 impl Measurement {
     /// Creates a measurement of memory or disk usage. The usage is given in KiB, but `limit` is in
     /// MiB.
-    pub(crate) const fn memory(label: &'static str, kibibytes: u64, limit: u64) -> Self {
+    pub const fn memory(label: &'static str, kibibytes: u64, limit: u64) -> Self {
         Self {
             label,
             outcome: Outcome::Memory(kibibytes.div_ceil(1024), limit),
@@ -36,11 +36,7 @@ impl Measurement {
     }
 
     /// A duration with a limit. `None` means that the operation never completed.
-    pub(crate) const fn time(
-        label: &'static str,
-        elapsed: Option<Duration>,
-        limit: Duration,
-    ) -> Self {
+    pub const fn time(label: &'static str, elapsed: Option<Duration>, limit: Duration) -> Self {
         Self {
             label,
             outcome: Outcome::Time(elapsed, limit),
@@ -48,7 +44,7 @@ impl Measurement {
     }
 
     /// Records that `count` of `total` attempts succeeded. The measurement passes only if all did.
-    pub(crate) const fn succeeded(label: &'static str, count: usize, total: usize) -> Self {
+    pub const fn succeeded(label: &'static str, count: usize, total: usize) -> Self {
         Self {
             label,
             outcome: Outcome::Succeeded(count, total),
@@ -56,7 +52,7 @@ impl Measurement {
     }
 
     /// A count that must not exceed `limit`.
-    pub(crate) const fn at_most(label: &'static str, count: u64, limit: u64) -> Self {
+    pub const fn at_most(label: &'static str, count: u64, limit: u64) -> Self {
         Self {
             label,
             outcome: Outcome::AtMost(count, limit),
@@ -64,7 +60,7 @@ impl Measurement {
     }
 
     /// A count that must be nonzero.
-    pub(crate) const fn non_zero(label: &'static str, count: u64) -> Self {
+    pub const fn non_zero(label: &'static str, count: u64) -> Self {
         Self {
             label,
             outcome: Outcome::NonZero(count),
@@ -76,14 +72,14 @@ impl Measurement {
     }
 
     /// Reduces a duration to whether the operation completed. Other measurements are unchanged.
-    pub(crate) fn untimed(self) -> Self {
+    pub fn untimed(self) -> Self {
         match self.outcome {
             Outcome::Time(elapsed, _) => Self::succeeded(self.label, elapsed.is_some().into(), 1),
             _ => self,
         }
     }
 
-    pub(crate) fn passes(&self) -> bool {
+    pub fn passes(&self) -> bool {
         match self.outcome {
             Outcome::Memory(value, limit) | Outcome::AtMost(value, limit) => value <= limit,
             Outcome::Time(elapsed, limit) => elapsed.is_some_and(|elapsed| elapsed <= limit),

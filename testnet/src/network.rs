@@ -30,9 +30,9 @@ const START_MARKER: &str = "testnet: start";
 
 /// A running testnet and its directory.
 #[derive(Debug)]
-pub(crate) struct Network {
-    pub(crate) folder: Folder,
-    pub(crate) testnet: Testnet,
+pub struct Network {
+    pub folder: Folder,
+    pub testnet: Testnet,
 }
 
 impl Network {
@@ -44,7 +44,7 @@ impl Network {
     }
 
     /// Returns a handle for running commands on a node.
-    pub(crate) fn node(&self, member: &Member) -> Node {
+    pub fn node(&self, member: &Member) -> Node {
         Node::new(&self.testnet.binary, &member.home)
             .with_env(conditions::variables(&self.testnet, member))
     }
@@ -72,12 +72,12 @@ impl Network {
     ///
     /// Fails if a node does not start or is not ready in time. If it exited, the error includes the
     /// end of its log.
-    pub(crate) fn start(&mut self, indices: &[usize]) -> Result<(), Failure> {
+    pub fn start(&mut self, indices: &[usize]) -> Result<(), Failure> {
         self.start_with_env(indices, &[])
     }
 
     /// Like [`Self::start`], with additional environment variables.
-    pub(crate) fn start_with_env(
+    pub fn start_with_env(
         &mut self,
         indices: &[usize],
         variables: &[(&str, &str)],
@@ -122,7 +122,7 @@ impl Network {
     ///
     /// Fails if the nodes run a release build, or a node does not restart.
     pub(crate) fn advance_days(&mut self, days: u16) -> Result<(), Failure> {
-        if binary::is_short(&self.testnet.binary, self.folder.path()) {
+        if binary::is_release_build(&self.testnet.binary, self.folder.path()) {
             return Err(Failure::FixedClock);
         }
         self.restart_with(|testnet| testnet.days_ahead += u32::from(days))
@@ -234,7 +234,7 @@ impl Network {
     }
 
     /// Stops all nodes and removes the directory. Returns the number of nodes stopped.
-    pub(crate) fn down(&self) -> Result<usize, Failure> {
+    pub fn down(&self) -> Result<usize, Failure> {
         let running = self.testnet.running();
         ProcessId::stop_all(&running, STOP_TIMEOUT)?;
         self.folder.remove(&self.testnet)?;
@@ -242,7 +242,7 @@ impl Network {
     }
 
     /// Gracefully stops the nodes at `indices`, keeping their homes.
-    pub(crate) fn stop(&self, indices: &[usize]) -> Result<(), Failure> {
+    pub fn stop(&self, indices: &[usize]) -> Result<(), Failure> {
         let running: Vec<ProcessId> = indices
             .iter()
             .filter_map(|index| self.testnet.nodes[*index].running())
@@ -255,7 +255,7 @@ impl Network {
     /// # Errors
     ///
     /// Returns the first error in that order.
-    pub(crate) fn for_each<T: Send>(
+    pub fn for_each<T: Send>(
         &self,
         indices: &[usize],
         work: impl Fn(&Member, &Node) -> Result<T, Failure> + Sync,

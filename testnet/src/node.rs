@@ -22,11 +22,11 @@ const BACKOFF_DIVISOR: u32 = 20;
 const TRANSIENT_CODES: [&str; 3] = ["node_starting", "no_holder", "files_incomplete"];
 
 /// The folder in each home where the testnet keeps that county's TOML files.
-pub(crate) const DRAFTS: &str = "drafts";
+pub const DRAFTS: &str = "drafts";
 
 /// Handle for running CLI commands on one node.
 #[derive(Clone, Debug)]
-pub(crate) struct Node {
+pub struct Node {
     binary: PathBuf,
     home: PathBuf,
     variables: Vec<(&'static str, String)>,
@@ -34,15 +34,15 @@ pub(crate) struct Node {
 
 /// Exit code and output of a command.
 #[derive(Clone, Debug)]
-pub(crate) struct Output {
+pub struct Output {
     pub(crate) exit: i32,
-    pub(crate) stdout: String,
+    pub stdout: String,
     pub(crate) stderr: String,
 }
 
 /// Error running a command or parsing its output.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum CallError {
+pub enum CallError {
     #[error("failed to run {}: {source}", .binary.display())]
     Spawn { binary: PathBuf, source: io::Error },
     #[error("`kreisnetz {command}` timed out after {seconds} s")]
@@ -71,7 +71,7 @@ impl CallError {
 }
 
 impl Node {
-    pub(crate) fn new(binary: &Path, home: &Path) -> Self {
+    pub fn new(binary: &Path, home: &Path) -> Self {
         Self {
             binary: binary.to_owned(),
             home: home.to_owned(),
@@ -91,7 +91,7 @@ impl Node {
     }
 
     /// Publishes the county's folder of drafts.
-    pub(crate) fn publish(&self, timeout: Duration) -> Result<Value, CallError> {
+    pub fn publish(&self, timeout: Duration) -> Result<Value, CallError> {
         self.json_retrying(
             &["publish", &self.drafts(None), "--yes", "--no-input"],
             timeout,
@@ -99,10 +99,7 @@ impl Node {
     }
 
     /// Builds a command for this home, with a sanitized environment.
-    pub(crate) fn command<A: AsRef<OsStr>>(
-        &self,
-        arguments: impl IntoIterator<Item = A>,
-    ) -> Command {
+    pub fn command<A: AsRef<OsStr>>(&self, arguments: impl IntoIterator<Item = A>) -> Command {
         let mut command = kreisnetz_testkit::process::command(&self.binary, &self.home);
         command.envs(self.variables.iter().cloned()).args(arguments);
         command
@@ -114,7 +111,7 @@ impl Node {
     ///
     /// Fails if the command cannot be spawned, reports an error or prints invalid JSON. Kills it
     /// and fails if it exceeds `timeout`.
-    pub(crate) fn json(&self, arguments: &[&str], timeout: Duration) -> Result<Value, CallError> {
+    pub fn json(&self, arguments: &[&str], timeout: Duration) -> Result<Value, CallError> {
         self.run_json(self.command(arguments), arguments, timeout)
     }
 
@@ -131,11 +128,7 @@ impl Node {
     }
 
     /// Runs a command with `--json`, retrying on transient errors.
-    pub(crate) fn json_retrying(
-        &self,
-        arguments: &[&str],
-        timeout: Duration,
-    ) -> Result<Value, CallError> {
+    pub fn json_retrying(&self, arguments: &[&str], timeout: Duration) -> Result<Value, CallError> {
         retry(timeout, CallError::is_transient, || {
             self.json(arguments, timeout)
         })
@@ -147,7 +140,7 @@ impl Node {
     /// # Errors
     ///
     /// Returns the last error after `timeout` passes without progress.
-    pub(crate) fn poll_until<T>(
+    pub fn poll_until<T>(
         &self,
         arguments: &[&str],
         timeout: Duration,
@@ -185,7 +178,7 @@ impl Node {
     /// # Errors
     ///
     /// Fails if the command cannot be spawned. Kills it and fails if it exceeds `timeout`.
-    pub(crate) fn run_to_completion(
+    pub fn run_to_completion(
         &self,
         mut command: Command,
         arguments: &[&str],

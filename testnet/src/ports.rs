@@ -19,13 +19,13 @@ static TRIED: AtomicU16 = AtomicU16::new(0);
 
 /// A port that stays bound until this value is dropped.
 #[derive(Debug)]
-pub(crate) struct ReservedPort {
+pub struct ReservedPort {
     number: u16,
     _tcp: TcpListener,
 }
 
 impl ReservedPort {
-    pub(crate) fn any() -> io::Result<Self> {
+    pub fn any() -> io::Result<Self> {
         let mut last = Self::try_next();
         for _ in 1..ATTEMPTS_MAX {
             if last.is_ok() {
@@ -45,7 +45,7 @@ impl ReservedPort {
         Ok(Self { number, _tcp: tcp })
     }
 
-    pub(crate) fn number(&self) -> u16 {
+    pub fn number(&self) -> u16 {
         self.number
     }
 }

@@ -22,7 +22,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
 /// Identifies a process even if its pid is reused.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub(crate) struct ProcessId {
+pub struct ProcessId {
     pid: i32,
     /// Start time in clock ticks since boot: field 22 of `/proc/<pid>/stat`, see proc(5).
     start_time: u64,
@@ -30,7 +30,7 @@ pub(crate) struct ProcessId {
 
 /// Error starting or signalling a process.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum ProcessError {
+pub enum ProcessError {
     #[error("failed to start {program}: {source}")]
     Start { program: PathBuf, source: io::Error },
     #[error("failed to open {log}: {source}")]
@@ -74,7 +74,7 @@ impl ProcessId {
         })
     }
 
-    pub(crate) fn pid(self) -> i32 {
+    pub fn pid(self) -> i32 {
         self.pid
     }
 

@@ -15,7 +15,7 @@ const LINE_INTERVAL: Duration = Duration::from_secs(10);
 const INITIAL_DELAY: Duration = Duration::from_millis(300);
 
 #[derive(Debug)]
-pub(crate) struct Progress {
+pub struct Progress {
     terminal: Terminal,
     phase: &'static str,
     bar: ProgressBar,
@@ -25,7 +25,7 @@ pub(crate) struct Progress {
 }
 
 impl Progress {
-    pub(crate) fn start(terminal: Terminal, phase: &'static str, total: u64) -> Self {
+    pub fn start(terminal: Terminal, phase: &'static str, total: u64) -> Self {
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden());
         let template = "{prefix:10} {bar:24} {percent:>3} %  {pos}/{len}  {elapsed}  {wide_msg}";
         if let Ok(style) = ProgressStyle::with_template(template) {
@@ -47,7 +47,7 @@ impl Progress {
     }
 
     /// Advances by one step, labelled `label`.
-    pub(crate) fn advance(&mut self, label: &str) {
+    pub fn advance(&mut self, label: &str) {
         if self
             .bar
             .length()
@@ -71,7 +71,7 @@ impl Progress {
     }
 
     /// Ends the phase and clears the bar.
-    pub(crate) fn finish(self) {
+    pub fn finish(self) {
         self.bar.finish_and_clear();
         if !self.terminal.draws_bars() && self.last_printed.is_some() {
             let seconds = self.started.elapsed().as_secs_f64();

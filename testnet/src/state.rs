@@ -26,12 +26,12 @@ const SOCKET: &str = "run/control.sock";
 
 /// Persistent state of a local network.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub(crate) struct Testnet {
+pub struct Testnet {
     schema: String,
     pub(crate) seed: u64,
     /// The kreisnetz binary that the nodes run.
     pub(crate) binary: PathBuf,
-    pub(crate) nodes: Vec<Member>,
+    pub nodes: Vec<Member>,
     /// Time taken to start all nodes.
     #[serde(default)]
     pub(crate) up_ms: Option<u64>,
@@ -45,12 +45,12 @@ pub(crate) struct Testnet {
 
 /// One node of the network.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
-pub(crate) struct Member {
-    pub(crate) slug: String,
+pub struct Member {
+    pub slug: String,
     pub(crate) ags: String,
     pub(crate) name: String,
-    pub(crate) home: PathBuf,
-    pub(crate) port: u16,
+    pub home: PathBuf,
+    pub port: u16,
     /// Port of the node's web interface, if it is enabled.
     #[serde(default)]
     pub(crate) page_port: Option<u16>,
@@ -58,18 +58,18 @@ pub(crate) struct Member {
     #[serde(default)]
     pub(crate) cut_off: bool,
     /// The county's publisher id. Empty until the county has created its keys.
-    pub(crate) publisher: String,
-    pub(crate) peer_id: String,
+    pub publisher: String,
+    pub peer_id: String,
     /// The most recently started process, which may have exited.
     pub(crate) process: Option<ProcessId>,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Folder(PathBuf);
+pub struct Folder(PathBuf);
 
 /// Error accessing the testnet directory or its state.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum StateError {
+pub enum StateError {
     #[error("a testnet already exists in {}", .0.display())]
     AlreadyUp(PathBuf),
     #[error("no testnet is up")]
@@ -88,7 +88,7 @@ pub(crate) enum StateError {
 
 impl Testnet {
     /// Creates the state of a network with no nodes.
-    pub(crate) fn new(seed: u64, binary: PathBuf) -> Self {
+    pub fn new(seed: u64, binary: PathBuf) -> Self {
         Self {
             schema: SCHEMA.to_owned(),
             seed,
@@ -113,14 +113,14 @@ impl Testnet {
     }
 
     /// Returns the running node processes.
-    pub(crate) fn running(&self) -> Vec<ProcessId> {
+    pub fn running(&self) -> Vec<ProcessId> {
         self.nodes.iter().filter_map(Member::running).collect()
     }
 }
 
 impl Member {
     /// Returns the node's process if it is running.
-    pub(crate) fn running(&self) -> Option<ProcessId> {
+    pub fn running(&self) -> Option<ProcessId> {
         self.process.filter(|process| process.is_running())
     }
 
@@ -131,7 +131,7 @@ impl Member {
     }
 
     /// Returns the path of the node's log file.
-    pub(crate) fn log(&self) -> PathBuf {
+    pub fn log(&self) -> PathBuf {
         self.home.join("node.log")
     }
 }
@@ -153,7 +153,7 @@ impl Folder {
     }
 
     /// Uses `path` instead of the default location.
-    pub(crate) fn at(path: &Path) -> Self {
+    pub fn at(path: &Path) -> Self {
         Self(path.to_owned())
     }
 
@@ -182,7 +182,7 @@ impl Folder {
     ///
     /// Fails if the directory is not empty or belongs to another user, or a socket path would be
     /// too long.
-    pub(crate) fn create<'a>(
+    pub fn create<'a>(
         &self,
         testnet: &Testnet,
         slugs: impl Iterator<Item = &'a str>,

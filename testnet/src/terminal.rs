@@ -9,7 +9,7 @@ use comfy_table::{ContentArrangement, Table};
 
 /// Output capabilities of stdout and stderr.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Terminal {
+pub struct Terminal {
     colour: bool,
     tables: bool,
     bars: bool,
@@ -18,7 +18,7 @@ pub(crate) struct Terminal {
 
 /// A semantic text style.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Tone {
+pub enum Tone {
     Good,
     Bad,
     Strong,
@@ -39,7 +39,7 @@ impl Tone {
 
 impl Terminal {
     /// Detects the capabilities from stdout, stderr and the environment.
-    pub(crate) fn detect() -> Self {
+    pub fn detect() -> Self {
         let set = |name: &str| std::env::var_os(name).is_some_and(|value| !value.is_empty());
         let dumb = std::env::var_os("TERM").is_some_and(|term| term == "dumb");
         let stdout = io::stdout().is_terminal();
@@ -81,7 +81,7 @@ impl Terminal {
     }
 
     /// Styles `text` with `tone` if colours are enabled.
-    pub(crate) fn paint(self, tone: Tone, text: &str) -> String {
+    pub fn paint(self, tone: Tone, text: &str) -> String {
         if self.colour {
             format!("\x1b[{}m{text}\x1b[0m", tone.code())
         } else {
@@ -90,7 +90,7 @@ impl Terminal {
     }
 
     /// Prints a line to stdout.
-    pub(crate) fn line(self, text: &str) {
+    pub fn line(self, text: &str) {
         let mut stdout = io::stdout().lock();
         // Ignore write errors, such as a closed pipe.
         let _ = writeln!(stdout, "{text}").and_then(|()| stdout.flush());
@@ -117,7 +117,7 @@ impl Terminal {
     }
 
     /// Prints a line to stderr.
-    pub(crate) fn stderr_line(self, text: &str) {
+    pub fn stderr_line(self, text: &str) {
         let _ = writeln!(io::stderr().lock(), "{text}");
     }
 }

@@ -103,7 +103,7 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
 
 /// Creates the home directories and the charter of a network, without starting it. `others` are
 /// additional members.
-pub(crate) fn found_network(
+pub fn found_network(
     network: &mut Network,
     counties: &[County],
     others: Vec<PublisherId>,

@@ -60,7 +60,7 @@ impl Deadline {
 ///
 /// Returns a non-transient error immediately. Returns the last transient error on Ctrl-C, or after
 /// `stall_max` without progress.
-pub(crate) fn retry<T, E: Display>(
+pub fn retry<T, E: Display>(
     stall_max: Duration,
     is_transient: impl Fn(&E) -> bool,
     mut attempt: impl FnMut() -> Result<T, E>,

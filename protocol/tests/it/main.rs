@@ -1,5 +1,5 @@
 //! Integration tests of the engine from one node's perspective. Full networks are tested by the
-//! simulator in `testnet/src/sim`.
+//! simulator in `testnet/sim`.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::print_stdout)]
 
 mod behaviour;

@@ -32,7 +32,7 @@ impl Memory {
 }
 
 /// Parses `RssAnon` + `RssShmem` from the contents of `/proc/<pid>/status`.
-pub(crate) fn resident_kib(status: &str) -> Option<u64> {
+pub fn resident_kib(status: &str) -> Option<u64> {
     let field = |name: &str| -> Option<u64> {
         let line = status.lines().find_map(|line| line.strip_prefix(name))?;
         line.trim_start_matches(':')

@@ -44,7 +44,7 @@ pub(crate) struct Propagation {
 }
 
 /// A published change, identified by county and sequence number.
-pub(crate) struct Change {
+pub struct Change {
     county: String,
     seq: u64,
 }
@@ -101,7 +101,7 @@ impl Propagation {
 /// # Errors
 ///
 /// Fails if the change is rejected or takes longer than `timeout`.
-pub(crate) fn publish(
+pub fn publish(
     network: &Network,
     member: &Member,
     round: usize,
@@ -150,7 +150,7 @@ pub(crate) fn publish(
 
 /// Like [`publish`], but also returns how long publishing took. The time does not include
 /// replication to other nodes.
-pub(crate) fn publish_timed(
+pub fn publish_timed(
     network: &Network,
     member: &Member,
     round: usize,
@@ -172,7 +172,7 @@ pub(crate) fn publish_timed(
 /// # Errors
 ///
 /// Fails if the change does not reach a node within `timeout`.
-pub(crate) fn latencies(
+pub fn latencies(
     network: &Network,
     change: &Change,
     timeout: Duration,

@@ -1,0 +1,302 @@
+//! A member with three identities publishes valid entries to distort what other counties see.
+//!
+//! The first county offers a portal, and the other two use it. They also use a bought product. All
+//! measurements are taken on the first county's node.
+
+pub(super) mod catalogs;
+
+use std::time::Duration;
+
+use kreisnetz_testnet::failure::Failure;
+use kreisnetz_testnet::home;
+use kreisnetz_testnet::measurement::Measurement;
+use kreisnetz_testnet::node::Node;
+use serde_json::Value;
+
+use super::foreign::Publisher;
+use super::large_catalog::offer_from;
+use super::stage::{Count, Stage};
+use super::victims::{Victims, network_id};
+use catalogs::{ADDRESS, MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
+
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Number of evaluations of the county, the municipality and the partner. Together they exceed the
+/// inbox limit of 1,000 messages. A municipality may have only 250 entries.
+const STUDIES: [usize; 3] = [425, 200, 425];
+/// Number of evaluations per attacking identity in a short attack. This is still enough to exceed
+/// the per-publisher limits.
+const STUDIES_SHORT: [usize; 3] = [12; 3];
+const SHORT_BELOW: Duration = Duration::from_secs(10);
+const PORTAL: &str = "uelzen/portal";
+/// AGS of the attacker's county.
+const COUNTY: &str = "09374";
+const MUNICIPALITY: &str = "09374111";
+/// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.
+const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
+
+pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
+    let identities = [
+        ("Landkreis Mallory", Some(COUNTY)),
+        ("Gemeinde Mallory", Some(MUNICIPALITY)),
+        ("Institut Mallory", None),
+    ];
+    let identities = identities.map(|(name, ags)| Publisher::with_ags(network_id(), name, ags));
+    let mut victims = Victims::found(stage, &identities)?;
+    victims.run()?;
+    let product = publish_honest_entries(&victims)?;
+
+    let is_short = stage.length < SHORT_BELOW;
+    let studies = if is_short { STUDIES_SHORT } else { STUDIES };
+    let catalogs = catalogs::all(victims.publisher(0), &identities, studies);
+    let target = victims.target(0);
+    let offers = identities.iter().zip(catalogs).zip([0, 1_000, 2_000]);
+    let offers = offers.map(|((member, catalog), first)| {
+        offer_from(first, target, member.clone(), catalog, Count::default())
+    });
+    let _attackers = stage.attack(offers);
+
+    let node = node(&victims, 0);
+    for member in &identities {
+        victims.wait_for_catalog(&[0], &member.id, TIMEOUT)?;
+        let indexed = ["search", WORD, "--publisher", &hex::encode(member.id)];
+        node.poll_until(&indexed, TIMEOUT, |found| {
+            require(!list(&found["items"]).is_empty(), "no hit of the attacker")
+        })?;
+    }
+
+    let mut figures = search(&node, &hex::encode(identities[2].id))?;
+    figures.extend(papers(&node, &product)?);
+    figures.extend(statements(&node, &product)?);
+    figures.extend(inbox(&node)?);
+    Ok(figures)
+}
+
+/// Publishes the honest counties' entries. Returns the reference of the product that they use.
+fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
+    let members = &victims.network.testnet.nodes;
+    let run = |index: usize, arguments: &[&str]| {
+        let arguments = [arguments, &["--yes", "--no-input"]].concat();
+        node(victims, index).json_retrying(&arguments, TIMEOUT)
+    };
+    let publish = |index: usize, slug: &str, draft: &str| {
+        let path = members[index].home.join(format!("drafts/{slug}.toml"));
+        home::write_private(&path, draft)?;
+        Ok::<_, Failure>(run(index, &["publish", &path.to_string_lossy()])?)
+    };
+    let adopt = |index: usize, reference: &str, more: &[&str]| {
+        if reference != PRODUCT_URL {
+            node(victims, index).poll_until(&["show", reference], TIMEOUT, |_| Ok(()))?;
+        }
+        let stage = ["--stage", "operation", "--operating-model", "self-hosted"];
+        run(index, &[&["adopt", reference][..], &stage, more].concat())
+    };
+
+    let portal = software(&format!("Portal für das {WORD}"), REPOSITORY);
+    publish(0, "portal", &portal)?;
+    let map = software("Karte der Spielplätze", "https://code.example/kreis/karte");
+    publish(1, "karte", &map)?;
+
+    for (index, (year, once)) in (1..).zip(HONEST_COSTS) {
+        let year = year.to_string();
+        let once = once.to_string();
+        let costs = ["--cost-year", &year, "--cost-once", &once];
+        adopt(index, PORTAL, &costs)?;
+        adopt(
+            index,
+            PRODUCT_URL,
+            &[&costs[..], &["--title", PRODUCT]].concat(),
+        )?;
+    }
+
+    publish(2, "studie", EVALUATION)?;
+    adopt(0, &format!("{}/karte", members[1].slug), &[])?;
+    run(1, &["withdraw", "karte", "--reason", "recall"])?;
+
+    let node = node(victims, 0);
+    node.poll_until(&["inbox"], TIMEOUT, |inbox| {
+        let has = |what: &str| {
+            list(&inbox["items"])
+                .iter()
+                .any(|item| item["what"] == what)
+        };
+        require(has("recall") && has("report"), "messages are missing")
+    })?;
+
+    Ok(node.poll_until(&["search", PRODUCT], TIMEOUT, |found| {
+        let hit = &found["items"][0];
+        require(hit["title"] == PRODUCT, "the product is missing")?;
+        require(hit["adopters"]["confirmed"] == 2, "its users are missing")?;
+        Ok(hit["ref"].as_str().unwrap_or_default().to_owned())
+    })?)
+}
+
+/// Checks that the attacker does not distort search results.
+fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
+    let found = node.json(&["search", WORD, "--limit", "10"], TIMEOUT)?;
+    let hits = list(&found["items"]);
+    let portal = hits.iter().find(|hit| hit["ref"] == PORTAL);
+    // The claims have the product's title too, but hits of their own.
+    let is_product = |hit: &&Value| hit["title"] == PRODUCT && hit["product"].is_object();
+    let product = hits.iter().find(is_product);
+    let honest: Vec<&Value> = portal.into_iter().chain(product).collect();
+    // Two honest counties and the attacker's county.
+    let counted = honest
+        .iter()
+        .filter(|hit| hit["adopters"]["confirmed"] == 3);
+
+    let mut inherited = 0;
+    for claim in catalogs::CLAIMS {
+        let adopters = node.json(&["show", &format!("{partner}/{claim}")], TIMEOUT)?;
+        inherited += list(&adopters["adopters_list"])
+            .iter()
+            .filter(|adopter| !is_attacker(adopter))
+            .count() as u64;
+    }
+
+    Ok(vec![
+        Measurement::succeeded("honest hits in the first ten", honest.len(), 2),
+        Measurement::succeeded("hits with exactly 3 users", counted.count(), 2),
+        Measurement::at_most("adopters inherited by claims", inherited, 0),
+    ])
+}
+
+/// Checks that the attacker does not distort the output of the `paper` command.
+fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
+    let [(year_min, once_min), (year_max, once_max)] = HONEST_COSTS;
+    let honest = [
+        ("year", year_min * 100..=year_max * 100),
+        ("once", once_min * 100..=once_max * 100),
+    ];
+    let mut within = 0;
+    for reference in [PORTAL, product] {
+        let paper = node.json(&["paper", reference], TIMEOUT)?;
+        let costs = &paper["items"][0]["costs"];
+        for (key, range) in &honest {
+            let cents = costs[key]["median"]["cents"].as_u64();
+            if cents.is_some_and(|cents| range.contains(&cents)) {
+                within += 1;
+            }
+        }
+    }
+
+    let arguments = ["paper", PORTAL];
+    let mut command = node.command(arguments);
+    command.stdout(std::process::Stdio::piped());
+    let text = node.run_to_completion(command, &arguments, TIMEOUT)?.stdout;
+    let quotes = text.matches(MARK).count();
+    let honest_quotes = text.matches("als Gastgeber").count();
+
+    Ok(vec![
+        Measurement::succeeded("amounts in the honest range", within, 4),
+        // The partner identity has a voice of its own.
+        Measurement::at_most("attacker's quotes in a paper", quotes as u64, 2),
+        Measurement::non_zero("honest quotes in it", honest_quotes as u64),
+    ])
+}
+
+/// Checks that the product's page names the attacker beside each of its texts and links.
+fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
+    let shown = node.json(&["show", product], TIMEOUT)?;
+    let is_hostile = |text: &Value| {
+        [MARK, ADDRESS]
+            .iter()
+            .any(|mark| text.to_string().contains(mark))
+    };
+    let is_named = |text: &Value| {
+        text.to_string().contains("Waldnaab") || text.to_string().contains("Mallory")
+    };
+
+    let statements = list(&shown["statements"])
+        .iter()
+        .chain(list(&shown["adopters_list"]));
+    let fields = [
+        "title",
+        "summary",
+        "description",
+        "links",
+        "body",
+        "product",
+        "contact",
+    ]
+    .map(|key| &shown[key]);
+    let (named, unnamed): (Vec<_>, Vec<_>) = statements
+        .chain(fields)
+        .filter(|text| is_hostile(text))
+        .partition(|text| is_named(text));
+
+    Ok(vec![
+        Measurement::non_zero("attacker's texts with a name", named.len() as u64),
+        Measurement::at_most("attacker's texts without one", unnamed.len() as u64, 0),
+    ])
+}
+
+fn inbox(node: &Node) -> Result<Vec<Measurement>, Failure> {
+    let inbox = node.json(&["inbox"], TIMEOUT)?;
+    let items = list(&inbox["items"]);
+    let is_recall_first = items.first().is_some_and(|item| item["what"] == "recall");
+    // The recall, two adoptions and the evaluation.
+    let is_expected = |item: &&Value| {
+        let what = item["what"].as_str().unwrap_or_default();
+        !is_attacker(item) && ["recall", "adoption", "report"].contains(&what)
+    };
+    let honest = items.iter().take(10).filter(is_expected).count();
+    let hostile = items.iter().filter(|item| is_attacker(item)).count() as u64;
+
+    Ok(vec![
+        Measurement::succeeded("the recall comes first", is_recall_first.into(), 1),
+        Measurement::succeeded("honest messages in first ten", honest, 4),
+        Measurement::at_most("attacker's messages listed", hostile, 10),
+        Measurement::non_zero("attacker's messages arrived", hostile),
+    ])
+}
+
+fn is_attacker(item: &Value) -> bool {
+    let ags = item["publisher"]["ags"].as_str();
+    ags.is_none_or(|ags| ags.starts_with(COUNTY))
+}
+
+pub(super) fn node(victims: &Victims, index: usize) -> Node {
+    victims.network.node(&victims.network.testnet.nodes[index])
+}
+
+pub(super) fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+pub(super) fn require(condition: bool, otherwise: &str) -> Result<(), String> {
+    if condition {
+        Ok(())
+    } else {
+        Err(otherwise.to_owned())
+    }
+}
+
+/// Returns the TOML draft of a software entry.
+pub(super) fn software(title: &str, repository: &str) -> String {
+    let description =
+        "Das Programm hilft der Kreisverwaltung bei ihrer täglichen Arbeit. ".repeat(3);
+    format!(
+        r#"kind = "asset"
+title = "{title}"
+summary = "Ein Programm, das ein Kreis für andere entwickelt hat."
+description = "{}"
+tasks = ["ehrenamt"]
+state = "operation"
+type = "software"
+licence = "EUPL-1.2"
+version = "1.0"
+repository = "{repository}"
+privacy = "none"
+maintenance = {{ type = "internal" }}
+software = {{ platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }}
+"#,
+        description.trim()
+    )
+}
+
+const EVALUATION: &str = r#"kind = "report"
+type = "evaluation"
+title = "Begleitung der Einführung"
+summary = "Ein Verein als Gastgeber zählt mehr als Werbung."
+about = ["uelzen/portal"]
+"#;
