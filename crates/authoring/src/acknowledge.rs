@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResponse, Source};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::{Announce, Authoring, blocking};
 use kreisnetz_home::system::clock::moment_of;
@@ -57,7 +57,7 @@ pub fn acknowledge_stopped(
     Ok(ApiResponse::new(data, moment_of(now), Source::Store))
 }
 
-fn plan(reader: &Reader, request: AcknowledgeRequest) -> Result<AcknowledgeData, Failure> {
+fn plan(reader: &StoreReader, request: AcknowledgeRequest) -> Result<AcknowledgeData, Failure> {
     let foreign_heads = foreign_heads(reader)?;
     if request
         .count

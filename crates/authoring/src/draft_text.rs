@@ -9,7 +9,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::derived::KnownPublisher;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use toml::Table;
 use toml_edit::{DocumentMut, InlineTable, Value};
 
@@ -132,17 +132,17 @@ pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
 }
 
 /// Returns the fields of `entry` as a draft has them.
-pub(crate) fn fields(reader: &Reader, entry: &Entry) -> Table {
+pub(crate) fn fields(reader: &StoreReader, entry: &Entry) -> Table {
     of(reader, entry).parse().unwrap_or_default()
 }
 
 /// Formats the reference `to` for the field `about`.
-pub(crate) fn about(reader: &Reader, to: &EntryRef) -> String {
+pub(crate) fn about(reader: &StoreReader, to: &EntryRef) -> String {
     Converter { reader }.reference("about", to)
 }
 
 /// Converts an entry back into a TOML draft. Unknown fields are kept.
-pub(crate) fn of(reader: &Reader, entry: &Entry) -> String {
+pub(crate) fn of(reader: &StoreReader, entry: &Entry) -> String {
     let schema = entry.kind().map(schema::of);
     let envelope = schema.map(schema::envelope).unwrap_or_default();
     let mut root = entry.root().clone();
@@ -161,7 +161,7 @@ pub(crate) fn of(reader: &Reader, entry: &Entry) -> String {
 }
 
 struct Converter<'a> {
-    reader: &'a Reader,
+    reader: &'a StoreReader,
 }
 
 impl Converter<'_> {

@@ -17,7 +17,7 @@ use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::derived::Adoption;
 use kreisnetz_replica::derived::Subject;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources, View};
@@ -201,7 +201,7 @@ fn resolve_source<'v>(
 
 struct Copier<'a> {
     view: &'a View,
-    reader: &'a Reader,
+    reader: &'a StoreReader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
     /// Whether the entries come from a predecessor county rather than from our own former identity.

@@ -56,7 +56,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_query::QueryView;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
 use kreisnetz_home::system::clock::{Clock, moment_of};
@@ -245,7 +245,7 @@ impl PlanSources {
 
 impl View {
     /// Returns a helper that suggests similar entries for an unresolved reference.
-    fn suggester<'a>(&'a self, reader: &'a Reader) -> Suggester<'a> {
+    fn suggester<'a>(&'a self, reader: &'a StoreReader) -> Suggester<'a> {
         Suggester {
             reader,
             derived: &self.derived,
@@ -269,7 +269,7 @@ impl View {
     }
 
     /// Returns the error for an entry that our catalog lacks, with suggestions.
-    fn not_found(&self, reader: &Reader, slug: &str) -> Result<Failure, Failure> {
+    fn not_found(&self, reader: &StoreReader, slug: &str) -> Result<Failure, Failure> {
         let prefix = format!("{}/", self.own_publisher()?.slug);
         let reference = format!("{prefix}{slug}");
         let mut similar = self.suggester(reader).references(&reference);

@@ -11,7 +11,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::{io_failure, is_absent};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, PLAIN_MODE};
@@ -28,7 +28,7 @@ const NAME_DIGITS: usize = 8;
 /// # Errors
 ///
 /// Fails on disk errors. The call is safe to retry.
-pub fn save_all(home: &Home, reader: &Reader) -> Result<Vec<Leaf>, Failure> {
+pub fn save_all(home: &Home, reader: &StoreReader) -> Result<Vec<Leaf>, Failure> {
     let lost = reader.lost_entries().map_err(read_failure)?;
     // The `node` entry is maintained automatically.
     for leaf in lost.iter().filter(|leaf| leaf.kind() != Kind::Node.name()) {
@@ -44,7 +44,7 @@ pub fn save_all(home: &Home, reader: &Reader) -> Result<Vec<Leaf>, Failure> {
     Ok(lost)
 }
 
-fn save(home: &Home, reader: &Reader, entry: &Entry) -> Result<(), Failure> {
+fn save(home: &Home, reader: &StoreReader, entry: &Entry) -> Result<(), Failure> {
     let slug = entry.slug();
     let digest = entry.digest().to_string();
     let folder = home.conflicts();

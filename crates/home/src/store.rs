@@ -4,7 +4,7 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Identity;
-use kreisnetz_store::{FORMAT, OpenError, ReadError, Reader, StorageError, Store};
+use kreisnetz_store::{FORMAT, OpenError, ReadError, StorageError, Store, StoreReader};
 
 use crate::system::panics::catch_silently;
 use crate::{Home, HomeLock};
@@ -21,14 +21,14 @@ pub fn open(home: &Home) -> Result<Store, Failure> {
 ///
 /// `not_initialised`, `home_in_use` if a node starts concurrently, `store_damaged`,
 /// `store_incompatible`, `permission_denied`.
-pub fn open_reader(home: &Home) -> Result<Reader, Failure> {
+pub fn open_reader(home: &Home) -> Result<StoreReader, Failure> {
     home.require_initialised()?;
     let path = home.store();
-    match Reader::open_read_only(&path) {
+    match StoreReader::open_read_only(&path) {
         Ok(reader) => Ok(reader),
         Err(OpenError::NeedsRepair) => {
             let _lock = HomeLock::acquire_shared(home)?;
-            Reader::repair_and_open(&path).map_err(|error| open_failure(&path, &error))
+            StoreReader::repair_and_open(&path).map_err(|error| open_failure(&path, &error))
         }
         Err(error) => Err(open_failure(&path, &error)),
     }
@@ -69,7 +69,7 @@ pub fn needs_identity() -> Failure {
 /// # Errors
 ///
 /// `not_initialised` if the store has no identity, `store_damaged` if it cannot be read.
-pub fn read_own_identity(reader: &Reader) -> Result<Identity, Failure> {
+pub fn read_own_identity(reader: &StoreReader) -> Result<Identity, Failure> {
     let own = reader
         .own_publisher()
         .map_err(read_failure)?

@@ -82,7 +82,7 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use kreisnetz_api::{ApiResponse, Document, Moment, Publisher, Source};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_replica::derived::{Derived, MembershipView};
@@ -92,7 +92,7 @@ use kreisnetz_replica::storage::StoreView;
 /// A snapshot of the state that queries read.
 #[derive(Clone, Debug)]
 pub struct QueryView {
-    reader: Reader,
+    reader: StoreReader,
     index: IndexView,
     /// Directory containing the asset files.
     blobs: Arc<Path>,
@@ -106,7 +106,7 @@ pub struct QueryView {
 impl QueryView {
     /// Creates a view of a store that is current at `now`. `blobs` is the folder of the blob store.
     pub fn new(
-        reader: Reader,
+        reader: StoreReader,
         index: IndexView,
         blobs: Arc<Path>,
         derived: Arc<Derived>,

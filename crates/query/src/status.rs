@@ -14,7 +14,7 @@ use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::FIRST_EPOCH;
 use kreisnetz_net::handle::NetworkStatus;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::{Context, Query, QueryView, RunningNode, RuntimeStatus};
 use kreisnetz_home::Home;
@@ -211,7 +211,7 @@ const fn traffic(network: &NetworkStatus) -> TrafficStatus {
 }
 
 /// Returns the unacknowledged versions of our catalog that another machine has signed.
-pub fn foreign_heads(reader: &Reader) -> Result<ForeignHeads, Failure> {
+pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
     let foreign = reader.foreign_heads().map_err(read_failure)?;
     let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();
     let own = reader.own_publisher().map_err(read_failure)?;

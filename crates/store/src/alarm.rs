@@ -18,7 +18,7 @@ use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_
 use crate::tables::LAST_OWN;
 use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
 use crate::{DeltaStream, erasure, superseded};
-use crate::{ReadError, Reader, StorageError, entries, record};
+use crate::{ReadError, StorageError, StoreReader, entries, record};
 
 /// Maximum number of heads that the alarm lists.
 const LISTED_MAX: usize = 32;
@@ -303,7 +303,7 @@ pub(crate) fn retained(transaction: &ReadTransaction) -> Result<Vec<Leaf>, Stora
     Ok([trusted, lost_leaves(&transaction.open_table(LOST)?)?].concat())
 }
 
-impl Reader {
+impl StoreReader {
     /// Returns the unacknowledged heads that another machine signed with this node's key.
     pub fn foreign_heads(&self) -> Result<ForeignHeads, ReadError> {
         Ok(read(&self.begin()?.open_table(META)?)?.heads)

@@ -6,7 +6,7 @@ use redb::{ReadableTable, WriteTransaction};
 
 use crate::rows::verified_head;
 use crate::tables::{CONFLICTS, HEAD_HISTORY, HEADS, IDENTITIES, Id};
-use crate::{ReadError, Reader, StorageError, identities};
+use crate::{ReadError, StorageError, StoreReader, identities};
 
 /// Stores a conflict, unless it is outdated. Returns whether it was stored.
 pub(crate) fn insert(
@@ -40,7 +40,7 @@ fn read(
         .map_err(|_| StorageError::corrupt("invalid conflict"))
 }
 
-impl Reader {
+impl StoreReader {
     /// Reads and verifies the evidence that a publisher signed conflicting heads.
     pub fn conflict(&self, identity: &Identity) -> Result<Option<Conflict>, ReadError> {
         Ok(read(&self.begin()?.open_table(CONFLICTS)?, identity)?)

@@ -11,7 +11,7 @@ use crate::alarm;
 use crate::rows::decode_leaf;
 use crate::rows::{blocked_slugs, leaf_range, mask_blocked, read_leaves, stored_head};
 use crate::tables::{BLOCKED, CONFLICTS, FORMER, HEAD_HISTORY, HEADS, LAST_OWN, LEAVES, LOSERS};
-use crate::{ReadError, Reader, StorageError, Store, database, entries, erasure, superseded};
+use crate::{ReadError, StorageError, Store, StoreReader, database, entries, erasure, superseded};
 
 impl Store {
     /// Permanently blocks entries and deletes all their versions. Returns the newly blocked
@@ -83,7 +83,7 @@ impl Store {
         Ok(Some(leaves.iter().map(Leaf::slug).cloned().collect()))
     }
 
-    /// Replaces the list of [former members](Reader::former_members).
+    /// Replaces the list of [former members](StoreReader::former_members).
     ///
     /// # Errors
     ///
@@ -103,7 +103,7 @@ impl Store {
     }
 }
 
-impl Reader {
+impl StoreReader {
     /// Whether the charter blocks an entry that its publisher has not withdrawn.
     pub fn is_blocked_but_live(
         &self,

@@ -1,6 +1,6 @@
 //! The database of a node: identities and signed catalogs in redb.
 //!
-//! There is one [`Store`], which writes, and any number of [`Reader`]s. Only verified data can be
+//! There is one [`Store`], which writes, and any number of [`StoreReader`]s. Only verified data can be
 //! written: [`Store::put`] takes a [`VerifiedUpdate`](kreisnetz_catalog::VerifiedUpdate) and
 //! [`Store::put_identity`] an [`Identity`](kreisnetz_identity::Identity). Readers verify again what
 //! they read. The node's own catalog changes through [`publish()`], [`repair()`] and [`recover`], each
@@ -62,7 +62,7 @@ pub use losers::{LOSER_RETENTION_SECONDS, LOSERS_MAX};
 pub use open::OpenError;
 pub use pins::{PINNED_MAX, PinnedVersion};
 pub use publish::{Publication, PublishError, publish, recover};
-pub use reader::Reader;
+pub use reader::StoreReader;
 pub use repair::{HeadInspection, RepairOutcome, inspect_head, repair};
 pub use rewrite::{PendingRewrite, ReplacedFile};
 pub use stats::StoreStats;

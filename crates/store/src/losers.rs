@@ -6,7 +6,7 @@ use redb::{ReadableTable, WriteTransaction};
 
 use crate::rows::verified_head;
 use crate::tables::LOSERS;
-use crate::{DeltaStream, ReadError, Reader, StorageError, superseded};
+use crate::{DeltaStream, ReadError, StorageError, StoreReader, superseded};
 
 /// How long a catalog is kept after losing a fork.
 pub const LOSER_RETENTION_SECONDS: u64 = 30 * 24 * 60 * 60;
@@ -41,7 +41,7 @@ pub(crate) fn expire(
     Ok((started, removed))
 }
 
-impl Reader {
+impl StoreReader {
     /// Returns the heads of the catalogs that lost a fork.
     pub fn losers(&self) -> Result<Vec<Signed<Head>>, ReadError> {
         let mut heads = Vec::new();

@@ -12,7 +12,7 @@ use kreisnetz_identity::{Signer, Timestamp};
 
 use crate::tables::{META, META_OWN, OWN_HEADS};
 use crate::{
-    Base, ReadError, Reader, Rejection, StorageError, Store, StoredCatalog, WriteBatch, alarm,
+    Base, ReadError, Rejection, StorageError, Store, StoreReader, StoredCatalog, WriteBatch, alarm,
     record,
 };
 
@@ -150,7 +150,7 @@ pub(crate) struct OwnUpdate {
 
 impl OwnUpdate {
     pub(crate) fn sign(
-        reader: &Reader,
+        reader: &StoreReader,
         signer: &Signer,
         revision: Revision,
         stored: &StoredCatalog,
@@ -196,7 +196,7 @@ fn mark_own(batch: &mut WriteBatch<'_>, signer: &Signer) -> Result<(), StorageEr
 /// The value is kept as low as possible, because a later merge may drop live entries at or below
 /// this revision.
 fn purge_floor(
-    reader: &Reader,
+    reader: &StoreReader,
     prev: &Head,
     stored: &LeafTree,
     now: Timestamp,

@@ -27,7 +27,7 @@ use crate::{
 
 /// Read handle to the store. Each method call sees its own consistent snapshot.
 #[derive(Clone)]
-pub struct Reader {
+pub struct StoreReader {
     /// The shared database handle. It is replaced when the database file is rewritten.
     database: Arc<RwLock<DatabaseHandle>>,
     network: NetworkId,
@@ -43,7 +43,7 @@ struct Hidden {
     versions: BTreeSet<Digest>,
 }
 
-impl Reader {
+impl StoreReader {
     /// Opens a store read-only. It must not be in use by a running node.
     ///
     /// # Errors
@@ -387,10 +387,10 @@ impl Reader {
     }
 }
 
-impl fmt::Debug for Reader {
+impl fmt::Debug for StoreReader {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter
-            .debug_struct("Reader")
+            .debug_struct("StoreReader")
             .field("network", &self.network)
             .finish_non_exhaustive()
     }

@@ -13,7 +13,7 @@ use redb::{
 };
 
 use crate::tables::{self, META, META_REWRITE};
-use crate::{OpenError, ReadError, Reader, StorageError, Store, database};
+use crate::{OpenError, ReadError, StorageError, Store, StoreReader, database};
 
 /// A copy of the database file without deleted data, ready to replace the original.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ pub struct ReplacedFile {
     _database: Arc<Database>,
 }
 
-impl Reader {
+impl StoreReader {
     /// Returns whether the file must be [rewritten](Store::rewrite) to destroy deleted data.
     pub fn needs_rewrite(&self) -> Result<bool, ReadError> {
         Ok(self.begin()?.open_table(META)?.get(META_REWRITE)?.is_some())

@@ -4,7 +4,7 @@ use kreisnetz_catalog::{Leaf, parse_head};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
 use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LAST_OWN, LEAVES, LOSERS, META};
-use crate::{ReadError, Reader, StorageError, alarm, entries, superseded};
+use crate::{ReadError, StorageError, StoreReader, alarm, entries, superseded};
 
 /// Statistics about the contents of the store.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -19,7 +19,7 @@ pub struct StoreStats {
     pub entry_bytes: u64,
 }
 
-impl Reader {
+impl StoreReader {
     /// Returns statistics about the store.
     pub fn stats(&self) -> Result<StoreStats, ReadError> {
         let transaction = self.begin()?;

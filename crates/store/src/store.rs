@@ -15,7 +15,7 @@ use crate::tables::{
     PEER_MEMORY, TRUSTED,
 };
 use crate::{
-    ApplyOutcome, Base, OpenError, PinnedVersion, Reader, Rejection, StorageError, WriteBatch,
+    ApplyOutcome, Base, OpenError, PinnedVersion, Rejection, StorageError, StoreReader, WriteBatch,
     alarm, conflicts, database, identities, losers, pins, record,
 };
 
@@ -26,7 +26,7 @@ use crate::{
 #[derive(Debug)]
 pub struct Store {
     database: Arc<Database>,
-    reader: Reader,
+    reader: StoreReader,
 }
 
 /// Error storing an update.
@@ -76,7 +76,7 @@ impl Store {
     fn from_database(database: Database) -> Result<Self, OpenError> {
         require_current_layout(&database)?;
         let database = Arc::new(database);
-        let reader = Reader::from_database(database.clone())?;
+        let reader = StoreReader::from_database(database.clone())?;
         Ok(Self { database, reader })
     }
 
@@ -224,7 +224,7 @@ impl Store {
         Ok(is_cleared)
     }
 
-    /// Stops retaining [entries that a merge discarded](Reader::lost_entries). Call this after
+    /// Stops retaining [entries that a merge discarded](StoreReader::lost_entries). Call this after
     /// saving them as drafts.
     ///
     /// # Errors
@@ -266,7 +266,7 @@ impl Store {
     }
 
     /// Returns a cloneable reader. The file stays locked until the last clone is dropped.
-    pub const fn reader(&self) -> &Reader {
+    pub const fn reader(&self) -> &StoreReader {
         &self.reader
     }
 }

@@ -4,7 +4,7 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_store::{OpenError, Reader};
+use kreisnetz_store::{OpenError, StoreReader};
 use tokio_util::sync::CancellationToken;
 
 use kreisnetz_home::{EmbeddedMark, Home, HomeLock};
@@ -60,7 +60,7 @@ pub(super) fn open_after_readers<T>(
 ) -> Result<Option<T>, Failure> {
     let has_writer = || {
         matches!(
-            Reader::open_read_only(&home.store()),
+            StoreReader::open_read_only(&home.store()),
             Err(OpenError::AlreadyOpen)
         )
     };

@@ -11,7 +11,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::peer_address::Contact;
-use kreisnetz_store::{OpenError, Reader};
+use kreisnetz_store::{OpenError, StoreReader};
 
 use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
@@ -81,8 +81,8 @@ impl LocalState {
     fn read_store(&mut self, home: &Home) -> Result<(), Failure> {
         let path = home.store();
         let failed = |error| open_failure(&path, &error);
-        let opened = match Reader::open_read_only(&path) {
-            Err(OpenError::NeedsRepair) => Reader::repair_and_open(&path),
+        let opened = match StoreReader::open_read_only(&path) {
+            Err(OpenError::NeedsRepair) => StoreReader::repair_and_open(&path),
             opened => opened,
         };
         let reader = opened.map_err(failed)?;
@@ -106,7 +106,7 @@ impl LocalState {
 }
 
 fn load_catalog(
-    reader: &Reader,
+    reader: &StoreReader,
     head: Verified<Head>,
     leaves: Vec<Leaf>,
 ) -> Result<Catalog, Failure> {
@@ -122,7 +122,7 @@ fn load_catalog(
 }
 
 /// Returns the known peers. Manually dialled peers come first.
-fn load_contacts(reader: &Reader) -> Result<Vec<Contact>, Failure> {
+fn load_contacts(reader: &StoreReader) -> Result<Vec<Contact>, Failure> {
     let memory = reader.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
         memory.and_then(|bytes| serde_json::from_slice(&bytes).ok());

@@ -6,7 +6,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::{Reference, from_page_url};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::{ProductKey, scalar};
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::Selection;
 use crate::View;
@@ -170,7 +170,11 @@ fn parse_url(input: &str) -> Result<Option<String>, Failure> {
 }
 
 /// Loads the adoption or the mirror that `input` refers to, or an entry of the product that it names.
-fn referenced_entry(reader: &Reader, view: &View, input: &str) -> Result<Option<Entry>, Failure> {
+fn referenced_entry(
+    reader: &StoreReader,
+    view: &View,
+    input: &str,
+) -> Result<Option<Entry>, Failure> {
     let derived = &view.derived;
     let own = view.own();
     let by_reference = || {

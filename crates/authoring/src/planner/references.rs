@@ -7,7 +7,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_identity::{Ags, PublisherId};
 use kreisnetz_replica::derived::NamingError;
 use kreisnetz_replica::storage::referenced_versions;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::Planner;
 
@@ -18,7 +18,7 @@ impl Planner<'_> {
             .is_ok_and(|(id, _)| id == self.view.own())
     }
 
-    const fn reader(&self) -> &Reader {
+    const fn reader(&self) -> &StoreReader {
         &self.sources.store_view.reader
     }
 

@@ -14,7 +14,7 @@ use kreisnetz_entries::schema::{self};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_query::Context;
 use kreisnetz_query::source::Source;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::merge::clean_all;
 use super::store::Record;
@@ -191,7 +191,7 @@ pub(super) fn not_editable() -> Failure {
     Failure::new(ErrorCode::Usage).detail("not_editable")
 }
 
-pub(super) fn values_of(reader: &Reader, entry: &Entry) -> Values {
+pub(super) fn values_of(reader: &StoreReader, entry: &Entry) -> Values {
     let values = entry
         .kind()
         .map(|kind| crate::form_values::to_values(kind, &draft_text::fields(reader, entry)));

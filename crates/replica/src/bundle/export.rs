@@ -8,7 +8,7 @@ use kreisnetz_api::{Moment, SkippedPublisher, Source};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::{ReadError, Reader};
+use kreisnetz_store::{ReadError, StoreReader};
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 
@@ -22,7 +22,7 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Whether to export `Reader::last_own` in place of the own catalog during an alarm.
+    /// Whether to export `StoreReader::last_own` in place of the own catalog during an alarm.
     #[serde(skip)]
     pub for_backup: bool,
     pub catalogs: u64,
@@ -42,7 +42,7 @@ pub struct Export {
 
 /// Starts an export on a blocking thread. `guard` is dropped when the export ends.
 pub fn start_export(
-    reader: Reader,
+    reader: StoreReader,
     charter: Arc<Chain>,
     plan: ExportPlan,
     source: Source,
@@ -87,7 +87,7 @@ pub fn start_export(
 ///
 /// `store_damaged` if stored data fails verification, or a write error from `target`.
 pub fn write_bundle(
-    reader: &Reader,
+    reader: &StoreReader,
     charter: &Chain,
     publishers: &[PublisherId],
     for_backup: bool,

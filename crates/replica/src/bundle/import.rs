@@ -22,7 +22,7 @@ use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
-use kreisnetz_store::Reader as StoreReader;
+use kreisnetz_store::StoreReader;
 
 use crate::bundle::spool::Spool;
 use crate::bundle::{chunks, summary};

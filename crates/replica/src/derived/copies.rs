@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use serde::{Deserialize, Serialize};
 
 use super::{Derived, KnownPublisher, MembershipView};
@@ -74,7 +74,7 @@ pub fn encode(audits: &Audits) -> Vec<u8> {
 }
 
 /// Reads a publisher's stored audit results. Unreadable results count as missing.
-pub fn read(reader: &Reader, publisher: &PublisherId) -> Audits {
+pub fn read(reader: &StoreReader, publisher: &PublisherId) -> Audits {
     let bytes = reader.peer_state(&key(publisher)).ok().flatten();
     let list: Option<Vec<(Digest, Audit)>> =
         bytes.and_then(|bytes| kreisnetz_canonical::decode(&bytes, bytes.len()).ok());

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::BLOCKED_REASON;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::{MembershipView, Subject};
 use kreisnetz_home::store::read_failure;
@@ -19,7 +19,7 @@ pub fn is_deletion(reason: &str) -> bool {
 }
 
 /// Whether an entry has been erased by its publisher.
-pub fn is_erased(reader: &Reader, (publisher, slug): &Subject) -> Result<bool, Failure> {
+pub fn is_erased(reader: &StoreReader, (publisher, slug): &Subject) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased()))
 }

@@ -5,7 +5,7 @@ use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::{Adoption, Derived, Subject};
 use kreisnetz_home::store::read_failure;
@@ -29,7 +29,7 @@ pub fn in_use<'d>(
 /// Returns the tombstone of a recalled entry and the version of it that we adopted. Returns `None`
 /// if we do not use the entry or it was not withdrawn by a recall.
 pub fn recalled(
-    reader: &Reader,
+    reader: &StoreReader,
     derived: &Derived,
     own: PublisherId,
     subject: &Subject,

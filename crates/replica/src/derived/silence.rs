@@ -2,7 +2,7 @@
 //! have done that, so adopters are told.
 
 use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_store::{ReadError, Reader};
+use kreisnetz_store::{ReadError, StoreReader};
 use serde::{Deserialize, Serialize};
 
 use super::known_publisher::KnownPublisher;
@@ -31,7 +31,7 @@ impl Silence {
         format!("silence/{publisher}")
     }
 
-    pub fn read(reader: &Reader, publisher: &PublisherId) -> Result<Option<Self>, ReadError> {
+    pub fn read(reader: &StoreReader, publisher: &PublisherId) -> Result<Option<Self>, ReadError> {
         let bytes = reader.peer_state(&Self::key(publisher))?;
         Ok(bytes.and_then(|bytes| serde_json::from_slice(&bytes).ok()))
     }

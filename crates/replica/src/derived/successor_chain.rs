@@ -1,7 +1,7 @@
 //! Follows the field `successor` from one asset to the next.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::update::readable_entry;
 use super::{Derived, Subject};
@@ -14,7 +14,7 @@ const HANDOVERS_MAX: usize = 8;
 /// Returns none if the successors name each other, since no order can be told then.
 pub fn successor_chain(
     derived: &Derived,
-    reader: &Reader,
+    reader: &StoreReader,
     subject: &Subject,
 ) -> Result<Vec<Subject>, Failure> {
     let mut chain: Vec<Subject> = Vec::new();

@@ -5,7 +5,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 
 use super::{Derived, MembershipView, NamingError};
 
@@ -36,7 +36,7 @@ struct Candidate {
 
 /// Suggests existing entries for a mistyped or incomplete reference.
 pub struct Suggester<'a> {
-    pub reader: &'a Reader,
+    pub reader: &'a StoreReader,
     pub derived: &'a Derived,
     pub membership: &'a MembershipView,
 }

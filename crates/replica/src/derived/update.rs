@@ -15,7 +15,7 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use memchr::memmem::Finder;
 
 use super::known_publisher::ISSUED_MAX;
@@ -37,7 +37,7 @@ fn may_be_linked(bytes: &[u8]) -> bool {
 }
 
 /// Builds the derived state from the entire store.
-pub fn derive(reader: &Reader) -> Result<Derived, Failure> {
+pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
     let former = Arc::new(reader.former_members().map_err(read_failure)?);
     let mut derived = Derived {
         former,
@@ -71,7 +71,9 @@ type RelevantLeaves = Vec<(PublisherId, Vec<Leaf>)>;
 
 /// Scans all publishers in parallel. Speed matters, because every command waits for this scan when
 /// the node is not running.
-fn scan_in_parallel(reader: &Reader) -> Result<(Vec<KnownPublisher>, RelevantLeaves), Failure> {
+fn scan_in_parallel(
+    reader: &StoreReader,
+) -> Result<(Vec<KnownPublisher>, RelevantLeaves), Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let next = AtomicUsize::new(0);
     let work = || -> Result<Vec<KnownPublisher>, Failure> {
@@ -100,7 +102,10 @@ fn scan_in_parallel(reader: &Reader) -> Result<(Vec<KnownPublisher>, RelevantLea
     })
 }
 
-fn relevant_leaves(publishers: &[PublisherId], reader: &Reader) -> Result<RelevantLeaves, Failure> {
+fn relevant_leaves(
+    publishers: &[PublisherId],
+    reader: &StoreReader,
+) -> Result<RelevantLeaves, Failure> {
     let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_be_linked(bytes);
     let relevant = reader.find_entries(is_relevant).map_err(read_failure)?;
     let read = |publisher: &PublisherId| {
@@ -118,7 +123,7 @@ fn relevant_leaves(publishers: &[PublisherId], reader: &Reader) -> Result<Releva
 /// Reads and verifies a publisher's identity and head.
 fn read_publisher(
     publisher: &PublisherId,
-    reader: &Reader,
+    reader: &StoreReader,
 ) -> Result<Option<KnownPublisher>, Failure> {
     let Some(identity) = reader.identity(publisher).map_err(read_failure)? else {
         return Ok(None);
@@ -183,7 +188,7 @@ fn update_statements(
     subject: &Subject,
     live: Option<(&Leaf, Entry)>,
     derived: &mut Derived,
-    reader: &Reader,
+    reader: &StoreReader,
 ) -> Result<(), Failure> {
     let Some(known) = derived.publisher(&subject.0).cloned() else {
         return Ok(());
@@ -244,7 +249,7 @@ fn update_county(
     publisher: PublisherId,
     entry: Option<&Entry>,
     derived: &mut Derived,
-    reader: &Reader,
+    reader: &StoreReader,
 ) -> Result<(), Failure> {
     let county = entry.and_then(|entry| entry.county());
     let lineage = county
@@ -273,7 +278,7 @@ fn update_continues(
     known: &KnownPublisher,
     subject: &Subject,
     derived: &mut Derived,
-    reader: &Reader,
+    reader: &StoreReader,
 ) -> Result<(), Failure> {
     let entry = match derived.succession.predecessors(&subject.0).next() {
         Some(_) => readable_entry(known, subject, reader)?,
@@ -291,7 +296,7 @@ pub(crate) fn update_entry(
     leaf: Option<&Leaf>,
     received: &BTreeMap<Digest, Vec<u8>>,
     derived: &mut Derived,
-    reader: &Reader,
+    reader: &StoreReader,
 ) -> Result<(), Failure> {
     let is_needed = needs_update(subject, leaf.map(Leaf::kind), derived);
     let is_member = !derived.former.contains_key(&subject.0);
@@ -331,7 +336,7 @@ fn needs_upgrade(bytes: &[u8]) -> bool {
 pub fn readable_entry(
     known: &KnownPublisher,
     subject: &Subject,
-    reader: &Reader,
+    reader: &StoreReader,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
     let Some(leaf) = reader.leaf(&subject.0, &subject.1).map_err(read_failure)? else {
         return Ok(None);

@@ -12,7 +12,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
 use super::backlog::{Backlog, Work};
@@ -42,7 +42,7 @@ pub(crate) struct Indexer {
     pub(crate) updater: Option<IndexUpdater>,
     pub view: watch::Sender<IndexView>,
     pub(crate) backlog: Backlog,
-    pub reader: Reader,
+    pub reader: StoreReader,
     pub derived: watch::Receiver<Arc<Derived>>,
     pub membership: watch::Receiver<Arc<MembershipView>>,
     pub clock: Clock,

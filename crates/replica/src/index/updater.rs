@@ -21,7 +21,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{decode, is_absent, read_file};
 use kreisnetz_search::{DocumentId, SearchError};
 use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use std::any::Any;
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
@@ -159,7 +159,7 @@ pub fn load_synonyms(index: &Path) -> Synonyms {
 
 /// Inputs for one round of indexing.
 pub(crate) struct IndexContext<'a> {
-    pub reader: &'a Reader,
+    pub reader: &'a StoreReader,
     pub derived: &'a Derived,
     pub membership: &'a MembershipView,
     pub today: Date,
@@ -419,7 +419,7 @@ impl IndexUpdater {
 
 /// Builds an in-memory index of the entire store. An error from `check_cancelled` aborts the build.
 pub fn index_in_memory(
-    reader: &Reader,
+    reader: &StoreReader,
     derived: &Derived,
     membership: &MembershipView,
     today: Date,

@@ -11,7 +11,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{HeadInspection, Reader};
+use kreisnetz_store::{HeadInspection, StoreReader};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
 use super::command::{Command, Put, PutIdentity};
@@ -69,13 +69,13 @@ impl WriteGroup {
 #[derive(Clone, Debug)]
 pub struct StorageHandle {
     commands: mpsc::Sender<Command>,
-    reader: Reader,
+    reader: StoreReader,
     verifying: Arc<Semaphore>,
     own: PublisherId,
 }
 
 impl StorageHandle {
-    pub(crate) fn new(reader: Reader, own: PublisherId) -> (Self, mpsc::Receiver<Command>) {
+    pub(crate) fn new(reader: StoreReader, own: PublisherId) -> (Self, mpsc::Receiver<Command>) {
         let (commands, queue) = mpsc::channel(COMMANDS_MAX);
         (
             Self {

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_catalog::{CatalogError, Delta, Leaf, Since, VerifiedUpdate};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{Base, ReadError, Reader};
+use kreisnetz_store::{Base, ReadError, StoreReader};
 
 /// A verified catalog and the store state it was verified against.
 #[derive(Debug)]
@@ -16,7 +16,10 @@ pub(crate) struct VerifiedCatalog {
 }
 
 /// Verifies a delta. On failure, returns the outcome to report.
-pub(crate) fn verify(reader: &Reader, delta: Delta) -> Result<VerifiedCatalog, Box<StoreOutcome>> {
+pub(crate) fn verify(
+    reader: &StoreReader,
+    delta: Delta,
+) -> Result<VerifiedCatalog, Box<StoreOutcome>> {
     let publisher = delta.head.publisher;
     let is_full = delta.since == Since::Start;
     let unreadable = |error: ReadError| {

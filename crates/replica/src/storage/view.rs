@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use kreisnetz_store::Reader;
+use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
 use super::OpenFiles;
@@ -14,7 +14,7 @@ use crate::index::IndexView;
 /// Read access to the store and everything derived from it; cheap to clone.
 #[derive(Clone, Debug)]
 pub struct StoreView {
-    pub reader: Reader,
+    pub reader: StoreReader,
     pub blobs: Arc<Path>,
     pub index: watch::Receiver<IndexView>,
     pub derived: watch::Receiver<Arc<Derived>>,

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use kreisnetz_catalog::{Head, Since};
 use kreisnetz_identity::{Digest, cose};
-use kreisnetz_store::{ReadError, Reader, Store};
+use kreisnetz_store::{ReadError, Store, StoreReader};
 use kreisnetz_testkit::{START, entry, network, put};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
@@ -44,7 +44,7 @@ struct CatalogData {
     entries: Vec<Vec<u8>>,
 }
 
-fn read_all(reader: &Reader, county: &County) -> Result<Option<CatalogData>, ReadError> {
+fn read_all(reader: &StoreReader, county: &County) -> Result<Option<CatalogData>, ReadError> {
     let Some(stream) = reader.delta(&county.id(), Since::Start)? else {
         return Ok(None);
     };

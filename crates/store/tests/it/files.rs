@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use kreisnetz_store::{OpenError, Reader, Store};
+use kreisnetz_store::{OpenError, Store, StoreReader};
 use kreisnetz_testkit::{network, put};
 
 use crate::fixtures::{assert_consistent, uelzen};
@@ -35,16 +35,16 @@ fn closed_store_can_be_reopened_read_only() {
         .unwrap();
     assert!(
         matches!(
-            Reader::open_read_only(&home.store()),
+            StoreReader::open_read_only(&home.store()),
             Err(OpenError::AlreadyOpen)
         ),
         "writer should lock out readers"
     );
     drop(store);
-    let reader = Reader::open_read_only(&home.store()).unwrap();
+    let reader = StoreReader::open_read_only(&home.store()).unwrap();
     assert_eq!(assert_consistent(&reader, &uelzen().id()), 1);
     assert_eq!(reader.network(), network());
-    let second = Reader::open_read_only(&home.store()).unwrap();
+    let second = StoreReader::open_read_only(&home.store()).unwrap();
     assert_eq!(
         second.publishers().unwrap().len(),
         1,
@@ -66,7 +66,7 @@ fn open_and_create_check_whether_the_file_exists() {
         Err(OpenError::NotFound)
     ));
     assert!(matches!(
-        Reader::open_read_only(&home.store()),
+        StoreReader::open_read_only(&home.store()),
         Err(OpenError::NotFound)
     ));
     drop(home.create());
@@ -159,7 +159,7 @@ fn rejects_other_layout_versions() {
         drop(database);
         let errors = [
             Store::open(&home.store()).unwrap_err(),
-            Reader::open_read_only(&home.store()).unwrap_err(),
+            StoreReader::open_read_only(&home.store()).unwrap_err(),
         ];
         for error in errors {
             assert!(matches!(error, OpenError::Incompatible { found } if found == version));
@@ -229,7 +229,7 @@ fn committed_catalogs_survive_a_killed_process() {
             "child published only {received} heads"
         );
         assert!(matches!(
-            Reader::open_read_only(&home.store()),
+            StoreReader::open_read_only(&home.store()),
             Err(OpenError::NeedsRepair)
         ));
         let store = Store::open(&home.store()).unwrap();
@@ -244,7 +244,7 @@ fn committed_catalogs_survive_a_killed_process() {
         );
     }
     assert!(
-        Reader::open_read_only(&home.store()).is_ok(),
+        StoreReader::open_read_only(&home.store()).is_ok(),
         "repaired by the writer"
     );
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Change, Delta, Head, Leaf, Since, VerifiedUpdate, merkle_root};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signer, Timestamp, Verified};
-use kreisnetz_store::{DeltaStream, Publication, PublishError, Reader, Store, publish};
+use kreisnetz_store::{DeltaStream, Publication, PublishError, Store, StoreReader, publish};
 use kreisnetz_testkit::{START, key, network};
 use redb::backends::InMemoryBackend;
 
@@ -142,7 +142,7 @@ impl County {
 
 /// Asserts that a publisher's stored catalog matches its head. Returns its sequence number, or 0 if
 /// no catalog is stored.
-pub(crate) fn assert_consistent(reader: &Reader, publisher: &PublisherId) -> u64 {
+pub(crate) fn assert_consistent(reader: &StoreReader, publisher: &PublisherId) -> u64 {
     let Some(stream) = reader.delta(publisher, Since::Start).unwrap() else {
         return 0;
     };
