@@ -31,7 +31,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, Document, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document};
 use kreisnetz_authoring::Authoring;
 use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
@@ -151,7 +151,7 @@ impl Node {
 
     /// Wraps `data` in a response envelope.
     fn respond<T: Document>(&self, data: T) -> ApiResponse<T> {
-        ApiResponse::new(data, moment_of(self.now()), Source::Node)
+        ApiResponse::new(data, moment_of(self.now()), AnswerSource::Node)
     }
 
     /// Runs `read` on a blocking thread with a query context.

@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{ApiResponse, CatalogSource, RecoverData, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, CatalogSource, RecoverData};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
 use kreisnetz_entries::naming::Claim;
@@ -249,7 +249,7 @@ pub fn run(
         next: Vec::new(),
     };
 
-    let mut response = ApiResponse::new(data, moment_of(clock.now()), Source::Files);
+    let mut response = ApiResponse::new(data, moment_of(clock.now()), AnswerSource::Files);
     if has_recalls {
         response = response.warn("recover_recalls", None);
     }

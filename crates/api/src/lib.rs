@@ -74,7 +74,7 @@ pub use response::table::*;
 pub use response::task::*;
 pub use response::version::*;
 pub use response::web::*;
-pub use response::{ApiResponse, ApiResult, Document, Source, Warning};
+pub use response::{AnswerSource, ApiResponse, ApiResult, Document, Warning};
 pub use time::{Day, InvalidTime, Moment};
 pub use untrusted::UntrustedText;
 pub use uri::encode_path;

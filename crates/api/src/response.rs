@@ -60,7 +60,7 @@ pub trait Document {
 /// Source of the data in a response.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Source {
+pub enum AnswerSource {
     /// The running node.
     Node,
     /// The store, read directly because no node is running.
@@ -94,7 +94,7 @@ pub struct ApiResponse<T> {
     pub data: T,
     /// The data reflects the node's state at this time.
     pub as_of: Moment,
-    pub source: Source,
+    pub source: AnswerSource,
     pub warnings: Vec<Warning>,
 }
 
@@ -149,7 +149,7 @@ impl Warning {
 }
 
 impl<T: Document> ApiResponse<T> {
-    pub fn new(data: T, as_of: Moment, source: Source) -> Self {
+    pub fn new(data: T, as_of: Moment, source: AnswerSource) -> Self {
         Self {
             schema: T::SCHEMA.to_owned(),
             data,

@@ -1,7 +1,7 @@
 //! `acknowledge`: clears the alarm that is raised when another machine signs a head with our key.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResponse, Source};
+use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, AnswerSource, ApiResponse};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
@@ -54,7 +54,7 @@ pub fn acknowledge_stopped(
     {
         return Err(alarm_changed_error());
     }
-    Ok(ApiResponse::new(data, moment_of(now), Source::Store))
+    Ok(ApiResponse::new(data, moment_of(now), AnswerSource::Store))
 }
 
 fn plan(reader: &StoreReader, request: AcknowledgeRequest) -> Result<AcknowledgeData, Failure> {

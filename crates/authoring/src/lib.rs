@@ -44,7 +44,7 @@ use std::path::{Component, Path};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, Document, Moment, Publisher, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Change, Rank, Ranked};
 use kreisnetz_entries::LocalNode;
@@ -235,7 +235,7 @@ impl PlanSources {
     }
 
     fn respond<T: Document>(&self, data: T) -> ApiResponse<T> {
-        ApiResponse::new(data, self.now(), Source::Node)
+        ApiResponse::new(data, self.now(), AnswerSource::Node)
     }
 
     fn now(&self) -> Moment {

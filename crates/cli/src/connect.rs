@@ -5,7 +5,9 @@ use std::pin::pin;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResult, ExportRequest, Source, SyncData, SyncProgressRequest, SyncRequest};
+use kreisnetz_api::{
+    AnswerSource, ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest,
+};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, HomeLock};
 use kreisnetz_node::daemon::Contact;
@@ -143,10 +145,10 @@ pub(super) enum Backend {
 }
 
 impl Backend {
-    pub(super) const fn source(&self) -> Source {
+    pub(super) const fn source(&self) -> AnswerSource {
         match self {
-            Self::Node(..) => Source::Node,
-            Self::Store(_) => Source::Store,
+            Self::Node(..) => AnswerSource::Node,
+            Self::Store(_) => AnswerSource::Store,
         }
     }
 

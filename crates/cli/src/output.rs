@@ -7,7 +7,7 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{
-    ApiResponse, Document, Moment, Problem, ProblemLevel, Source, Warning, terminal,
+    AnswerSource, ApiResponse, Document, Moment, Problem, ProblemLevel, Warning, terminal,
 };
 use kreisnetz_entries::text::slugify;
 use kreisnetz_home::Instance;
@@ -191,9 +191,14 @@ impl<'a> Output<'a> {
         let _ = self.stderr.write_all(text.as_bytes());
     }
 
-    pub(super) fn print_warnings(&mut self, source: Source, as_of: Moment, warnings: &[Warning]) {
+    pub(super) fn print_warnings(
+        &mut self,
+        source: AnswerSource,
+        as_of: Moment,
+        warnings: &[Warning],
+    ) {
         let is_fresh = self.is_reader && self.now.unix() - as_of.unix() < OLD_AFTER_SECONDS;
-        if source == Source::Store && !is_fresh {
+        if source == AnswerSource::Store && !is_fresh {
             let key = if self.is_reader {
                 "note-old"
             } else {

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
-use kreisnetz_api::{ApiResponse, DerivedData, Source, Warning};
+use kreisnetz_api::{AnswerSource, ApiResponse, DerivedData, Warning};
 use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
 use kreisnetz_present::sheet::{self, Sheet};
 
@@ -23,7 +23,7 @@ pub(crate) fn require_xlsx(file: &Path) -> Result<(), Failure> {
 pub(crate) fn write_table(
     session: &mut Session<'_>,
     file: PathBuf,
-    source: Source,
+    source: AnswerSource,
     sheet: &Sheet,
 ) -> Result<u8, Failure> {
     require_xlsx(&file)?;
@@ -37,7 +37,7 @@ pub(crate) fn write(
     file: Option<PathBuf>,
     bytes: Vec<u8>,
     format: &str,
-    (source, warning): (Source, Option<Warning>),
+    (source, warning): (AnswerSource, Option<Warning>),
 ) -> Result<u8, Failure> {
     let file = file.filter(|path| path != Path::new(DASH));
     let dry_run = session.global.dry_run;

@@ -9,7 +9,7 @@ use std::path::Path;
 use insta::assert_snapshot;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{ApiResponse, CompareData, InboxData, Moment, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, CompareData, InboxData, Moment};
 use serde::Serialize;
 use serde_json::{from_value, json};
 use tempfile::TempDir;
@@ -66,11 +66,17 @@ fn respond(uri: &str) -> String {
             assert_eq!(query.matches("ref=").count(), 2);
             let data: CompareData =
                 from_value(json!({"items": [], "rows": [], "equal": 0})).unwrap();
-            (200, document(&ApiResponse::new(data, now(), Source::Node)))
+            (
+                200,
+                document(&ApiResponse::new(data, now(), AnswerSource::Node)),
+            )
         }
         "/v1/inbox" => {
             let data: InboxData = from_value(json!({"items": [], "unread": 0, "read": 3})).unwrap();
-            (200, document(&ApiResponse::new(data, now(), Source::Node)))
+            (
+                200,
+                document(&ApiResponse::new(data, now(), AnswerSource::Node)),
+            )
         }
         "/v1/status" => (503, document(&Failure::new(ErrorCode::NotReady))),
         _ => {

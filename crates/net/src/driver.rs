@@ -49,7 +49,7 @@ use super::limits::{LARGE_RESPONSES_TO_GUESTS_MAX, SERVED_FILE_STREAMS_MAX};
 use super::memory::NetworkMemory;
 use super::peer_address::Contact;
 use super::slots::Slots;
-use super::storing::{FileSource, Source, StoreJob};
+use super::storing::{FileSource, StoreJob, StoreSource};
 use super::streams::{OpenId, SyncStream};
 use super::swarm::{DialRefused, NetworkSettings, StartError, build, dial_rules};
 use arrivals::Arrivals;
@@ -94,7 +94,7 @@ pub struct DriverSettings {
     pub entropy: Box<dyn FnMut() -> u64 + Send>,
     pub store: mpsc::Sender<StoreJob>,
     /// The source of the catalogs served to peers.
-    pub source: Arc<dyn Source>,
+    pub source: Arc<dyn StoreSource>,
     /// The source of the files served to peers.
     pub files: Arc<dyn FileSource>,
 }
@@ -139,7 +139,7 @@ pub struct Driver {
     /// number.
     to_store: VecDeque<StoreJob>,
     storing: FuturesUnordered<BoxFuture<'static, Input<PeerId>>>,
-    source: Arc<dyn Source>,
+    source: Arc<dyn StoreSource>,
     files: Arc<dyn FileSource>,
     /// Callers waiting for a file stream to open.
     opening_files: BTreeMap<OpenId, files::Waiting>,

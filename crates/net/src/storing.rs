@@ -57,7 +57,7 @@ pub struct Examined {
 }
 
 /// Answers peers' requests with catalog data from the store.
-pub trait Source: Send + Sync {
+pub trait StoreSource: Send + Sync {
     /// Sends the data described by [`StoreRead`], then finishes the sink.
     ///
     /// Missing data is answered with

@@ -35,6 +35,7 @@ mod mirrors;
 mod notices;
 mod overview;
 mod own_entries;
+pub mod page_source;
 mod paper;
 mod peers;
 mod pictures;
@@ -52,7 +53,6 @@ mod search;
 mod show;
 mod similar;
 mod site_record;
-pub mod source;
 mod status;
 mod stopped;
 mod stopped_node;
@@ -80,7 +80,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_api::{ApiResponse, Document, Moment, Publisher, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
@@ -100,7 +100,7 @@ pub struct QueryView {
     membership: Arc<MembershipView>,
     now: Timestamp,
     as_of: Moment,
-    source: Source,
+    source: AnswerSource,
 }
 
 impl QueryView {
@@ -121,7 +121,7 @@ impl QueryView {
             membership,
             now,
             as_of: moment_of(now),
-            source: Source::Node,
+            source: AnswerSource::Node,
         }
     }
 

@@ -27,7 +27,7 @@ use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
 use kreisnetz_replica::files::{AssetFiles, NamedAsset};
 
-use super::source::{PublicSource, Source};
+use super::page_source::{PageSource, PublicSource};
 use super::{Gallery, QueryView};
 
 /// The warnings that are safe to show on the public page. Other warnings could reveal details about
@@ -215,7 +215,7 @@ impl PublicView {
     }
 }
 
-impl Source for PublicView {
+impl PageSource for PublicView {
     fn overview(&self, _: &OverviewRequest) -> ApiResult<OverviewData> {
         let view = &self.view;
         let heads = view.searched().filter_map(|(_, known)| known.head.as_ref());

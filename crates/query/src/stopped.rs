@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::UNIX_EPOCH;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Moment, Source};
+use kreisnetz_api::{AnswerSource, Moment};
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Timestamp;
@@ -98,7 +98,7 @@ pub fn open_stopped(
         membership,
         now,
         as_of,
-        source: Source::Store,
+        source: AnswerSource::Store,
     })
 }
 

@@ -34,7 +34,7 @@ use crate::exchange::{Request, Response, Settings};
 use crate::links::{Link, mailto};
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{Action, Desk, Rejection, Submission};
-use kreisnetz_query::source::Source;
+use kreisnetz_query::page_source::PageSource;
 
 /// Answers a request for `/edit` or a path below it. `form` is the body of a POST. May block.
 ///
@@ -42,7 +42,7 @@ use kreisnetz_query::source::Source;
 ///
 /// Fails only if no page can be rendered, for example because the store is damaged.
 pub fn edit(
-    source: &dyn Source,
+    source: &dyn PageSource,
     desk: &dyn Desk,
     settings: &Settings,
     request: &Request,
@@ -66,7 +66,7 @@ pub fn edit(
 
 /// Renders the page for a request that the node has rejected.
 pub fn reject(
-    source: &dyn Source,
+    source: &dyn PageSource,
     settings: &Settings,
     request: &Request,
     why: Rejection,

@@ -1,7 +1,7 @@
 //! Web pages for a county's staff and for the public. They need no account, scripts or requests to
 //! other hosts.
 //!
-//! [`respond`] renders a request using a [`Source`](kreisnetz_query::source::Source), which offers the same queries as the command
+//! [`respond`] renders a request using a [`PageSource`](kreisnetz_query::page_source::PageSource), which offers the same queries as the command
 //! line. This crate does no I/O; the node serves the result.
 //!
 //! Start reading at `routes.rs`. Each module in `pages` renders the template of the same name in

@@ -2,8 +2,8 @@
 
 use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_query::source::PublicSource;
-use kreisnetz_query::source::Source;
+use kreisnetz_query::page_source::PageSource;
+use kreisnetz_query::page_source::PublicSource;
 use percent_encoding::percent_decode_str;
 
 use crate::assets::NOTICES;
@@ -22,7 +22,7 @@ use crate::ui::Ui;
 /// Fails only if the error page cannot be rendered either, for example because the store is
 /// damaged.
 pub fn respond(
-    source: &dyn Source,
+    source: &dyn PageSource,
     settings: &Settings,
     request: &Request,
 ) -> Result<Response, Failure> {
@@ -100,7 +100,7 @@ fn split_path(path: &str) -> (Vec<&str>, &str) {
 /// Renders the page at or below `/entries/{county}/{slug}/files`. The caller must fetch the file
 /// list first, because that may require contacting peers.
 pub fn respond_with_files(
-    source: &dyn Source,
+    source: &dyn PageSource,
     settings: &Settings,
     request: &Request,
     list: Result<FetchData, Failure>,
@@ -110,7 +110,7 @@ pub fn respond_with_files(
 
 /// Renders the page at `/entries/{county}/{slug}/read/{path}`.
 pub fn respond_with_text(
-    source: &dyn Source,
+    source: &dyn PageSource,
     settings: &Settings,
     request: &Request,
     file: &crate::exchange::TextFile,

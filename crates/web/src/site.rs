@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::OverviewRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_query::source::PublicSource;
+use kreisnetz_query::page_source::PublicSource;
 
 use crate::assets;
 use crate::exchange::{Request, Settings};

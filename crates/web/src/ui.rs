@@ -22,7 +22,7 @@ use crate::assets;
 use crate::exchange::{PublicSettings, Request, Settings};
 use crate::links::{Link, encode_segments};
 use crate::table::Cell;
-use kreisnetz_query::source::Source;
+use kreisnetz_query::page_source::PageSource;
 
 /// Maximum number of query parameters. The limit is needed because they are copied into the page's
 /// links.
@@ -33,7 +33,7 @@ const DAY_SECONDS: i64 = 86_400;
 
 /// Rendering context for one request.
 pub(crate) struct Ui<'a> {
-    pub(crate) source: &'a dyn Source,
+    pub(crate) source: &'a dyn PageSource,
     pub(crate) settings: &'a Settings,
     pub(crate) language: Language,
     pub(crate) overview: OverviewData,
@@ -50,7 +50,7 @@ pub(crate) struct Ui<'a> {
 
 impl<'a> Ui<'a> {
     pub(crate) fn new(
-        source: &'a dyn Source,
+        source: &'a dyn PageSource,
         settings: &'a Settings,
         request: &Request,
     ) -> Result<Self, Failure> {

@@ -12,7 +12,7 @@ use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Since};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_net::exchange::FrameSink;
 use kreisnetz_net::frames::FrameError;
-use kreisnetz_net::storing::{Examined, Source, StoreJob};
+use kreisnetz_net::storing::{Examined, StoreJob, StoreSource};
 use kreisnetz_protocol::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX};
 use kreisnetz_protocol::{DeltaFrames, ResponseFrames, SmallDelta, StoreOutcome, StoreRead};
 use kreisnetz_store::{DeltaStream as StoredDelta, ReadError};
@@ -311,7 +311,7 @@ fn send_all(frames: &mpsc::Sender<Vec<u8>>, all: Vec<Vec<u8>>) {
     }
 }
 
-impl Source for CatalogServer {
+impl StoreSource for CatalogServer {
     fn serve(
         &self,
         request: StoreRead,

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, BundleIntegrity, ExportRequest, ImportData, ImportRequest, Moment,
-    Source,
+    AnswerSource, ApiResponse, ApiResult, BundleIntegrity, ExportRequest, ImportData,
+    ImportRequest, Moment,
 };
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_home::system::clock::moment_of;
@@ -106,7 +106,7 @@ async fn store_batch(
 /// Wraps the result in a response, with a warning if the bundle was truncated or altered.
 fn import_response(data: ImportData, as_of: Moment) -> ApiResponse<ImportData> {
     let end = data.end;
-    let response = ApiResponse::new(data, as_of, Source::Node);
+    let response = ApiResponse::new(data, as_of, AnswerSource::Node);
     match end {
         BundleIntegrity::Whole => response,
         BundleIntegrity::CutOff => response.warn("bundle_cut_off", None),

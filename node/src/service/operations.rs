@@ -3,8 +3,8 @@
 use kreisnetz_api::endpoint::{Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AliveRequest, ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest, Moment,
-    OpenApiRequest, PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest, Source,
+    AliveRequest, AnswerSource, ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest,
+    Moment, OpenApiRequest, PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest,
     VersionData, VersionRequest, openapi,
 };
 use kreisnetz_net::peer_address::Contact;
@@ -18,7 +18,7 @@ impl Handler for VersionRequest {
         Ok(ApiResponse::new(
             VersionData::current(),
             Moment::now(),
-            Source::Node,
+            AnswerSource::Node,
         ))
     }
 }

@@ -13,7 +13,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_query::Context;
-use kreisnetz_query::source::Source;
+use kreisnetz_query::page_source::PageSource;
 use kreisnetz_store::StoreReader;
 
 use super::merge::clean_all;

@@ -12,8 +12,8 @@ use hyper::body::{Bytes, Frame, Incoming};
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
-    ImportData, ImportRequest, Moment, SiteRequest, Source,
+    AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
+    FileRequest, ImportData, ImportRequest, Moment, SiteRequest,
 };
 use kreisnetz_node::http::control::PLAN_HEADER;
 use kreisnetz_replica::bundle::Export;
@@ -50,7 +50,7 @@ impl Client {
         Ok(Export {
             plan: plan.unwrap_or_default(),
             chunks: self.receive(response.into_body(), truncated),
-            source: Source::Node,
+            source: AnswerSource::Node,
             as_of: Moment::now(),
         })
     }

@@ -8,7 +8,7 @@ use kreisnetz_admin::backup::{self, Restore, belongs_to, file_name};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size, utc_day};
 use kreisnetz_api::{
-    ApiResponse, BackupData, BackupListData, ExportRequest, PublisherRequest, Source,
+    AnswerSource, ApiResponse, BackupData, BackupListData, ExportRequest, PublisherRequest,
     StatusRequest, terminal,
 };
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
@@ -156,7 +156,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
     if status.keys.foreign_heads.count > 0 {
-        let response = ApiResponse::new(data, session.output.now, Source::Node);
+        let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
         let response = response.warn("backup_during_alarm", None);
         return session.print(&response, render_created).map(|()| 0);
     }
@@ -205,7 +205,11 @@ fn prune(
 
 fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
     let items = backup::list(&folder(session, dir)?)?;
-    let response = ApiResponse::new(BackupListData { items }, session.output.now, Source::Node);
+    let response = ApiResponse::new(
+        BackupListData { items },
+        session.output.now,
+        AnswerSource::Node,
+    );
     session.print(&response, render_list)?;
     Ok(0)
 }
@@ -244,7 +248,7 @@ fn print(
     data: BackupData,
     text: fn(&ApiResponse<BackupData>, &Screen) -> String,
 ) -> Result<u8, Failure> {
-    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     session.print(&response, text).map(|()| 0)
 }
 

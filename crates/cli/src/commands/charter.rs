@@ -6,9 +6,9 @@ use kreisnetz_admin::{charter, founding};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterOperation,
-    CharterParty, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest, Source,
-    terminal,
+    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData,
+    CharterOperation, CharterParty, CharterPredecessor, CharterProposal, CharterRelation,
+    CharterRequest, terminal,
 };
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new};
@@ -139,8 +139,11 @@ async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData>
                 ErrorCode::NotInitialised | ErrorCode::NetworkMismatch
             ) =>
         {
-            let response =
-                ApiResponse::new(charter::describe(chain), session.output.now, Source::Files);
+            let response = ApiResponse::new(
+                charter::describe(chain),
+                session.output.now,
+                AnswerSource::Files,
+            );
             Ok(response.warn("charter_no_node", None))
         }
         response => response,

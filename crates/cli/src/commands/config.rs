@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, ConfigData, ConfigKey, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey};
 use kreisnetz_home::config::{LoadedConfig, find};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
@@ -145,7 +145,7 @@ fn show(session: &mut Session<'_>, origin: bool) -> Result<(), Failure> {
     let response = ApiResponse::new(
         session.loaded.describe(None),
         session.output.now,
-        Source::Node,
+        AnswerSource::Node,
     );
     session.print(&response, |response, screen| {
         render(response, screen, origin)
@@ -154,7 +154,7 @@ fn show(session: &mut Session<'_>, origin: bool) -> Result<(), Failure> {
 
 fn print_data(session: &mut Session<'_>, data: ConfigData, text: String) -> Result<(), Failure> {
     // Settings are never stale, so report the node as their source even if it is not running.
-    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     session.print(&response, |_, _| text)
 }
 

@@ -6,7 +6,7 @@ use kreisnetz_admin::connect::{Network, NewHome, Origin, base_url, is_invitation
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, Source, SyncData,
+    AnswerSource, ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, SyncData,
     SyncProgressRequest,
 };
 use kreisnetz_api::{ApplyCharter, CharterOperation};
@@ -140,7 +140,7 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let flawed = imported.filter(|report| {
         !report.data.refused.is_empty() || report.data.end != BundleIntegrity::Whole
     });
-    let mut response = ApiResponse::new(data, session.output.now, Source::Node);
+    let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     response.warnings = warnings;
     if let (Some(_), Input::Page(url)) = (site, input) {
         response = response.warn("from_site", Some(url.to_owned()));

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    ApiResponse, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest, Source,
+    AnswerSource, ApiResponse, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest,
     StatusRequest,
 };
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
@@ -100,7 +100,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
         version: env!("CARGO_PKG_VERSION").to_owned(),
         checks,
     };
-    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     if let Some(path) = &args.report {
         let text = report(session.loaded, &response.data, language);
         write_new(path, SECRET_MODE, text.as_bytes())?;

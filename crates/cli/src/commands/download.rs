@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{ApiResponse, FetchData, FetchRequest, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest};
 use kreisnetz_home::Home;
 
 use crate::asset_files::{export, fetch, recall_warnings};
@@ -54,7 +54,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     }
     fetched.to = Some(to.display().to_string());
 
-    let mut response = ApiResponse::new(fetched, session.output.now, Source::Node);
+    let mut response = ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
     response.warnings = recall_warnings(session, &node, &response.data.reference).await;
     let is_reader = Home::new(session.home()).is_reader();
     session.print(&response, |_, screen| {

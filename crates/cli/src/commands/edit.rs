@@ -8,7 +8,7 @@ use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, DraftRequest, DraftText, ShowRequest, Source, choice};
+use kreisnetz_api::{AnswerSource, ApiResponse, DraftRequest, DraftText, ShowRequest, choice};
 use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
@@ -62,7 +62,7 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
                 Some(path.to_owned()),
                 inventory::template()?,
                 "xlsx",
-                (Source::Files, None),
+                (AnswerSource::Files, None),
             );
         }
         "yml" | "yaml" => {
@@ -73,7 +73,7 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     };
 
     if !uses_editor(session) {
-        let response = ApiResponse::new(draft, session.output.now, Source::Files);
+        let response = ApiResponse::new(draft, session.output.now, AnswerSource::Files);
         return print(session, &response, &response.data.text);
     }
 

@@ -9,7 +9,7 @@ use kreisnetz_api::Admission;
 use kreisnetz_api::PublisherRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{ApiResponse, Application, InitData, Source, terminal};
+use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Sources, load};
@@ -120,7 +120,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
             .note(&session.screen.language.say("init-unchanged"));
     }
 
-    let mut response = ApiResponse::new(result.data, moment_of(clock.now()), Source::Node);
+    let mut response = ApiResponse::new(result.data, moment_of(clock.now()), AnswerSource::Node);
     if let Some(founder) = &request.found {
         for ip in &founder.private_ips {
             response = response.warn("founder_private", Some(ip.to_string()));

@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    AdmissionCondition, ApiResponse, PendingData, PendingItem, PendingRequest, PendingStatus,
-    SetTrustRequest, Source, UnmetCondition,
+    AdmissionCondition, AnswerSource, ApiResponse, PendingData, PendingItem, PendingRequest,
+    PendingStatus, SetTrustRequest, UnmetCondition,
 };
 use kreisnetz_present::wording::labels;
 
@@ -50,7 +50,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PendingArgs) -> Result<
         .call(&PendingRequest { all: args.all })
         .await?;
     session.print(&response, render)?;
-    if response.source == Source::Store && session.output.format == OutputFormat::Text {
+    if response.source == AnswerSource::Store && session.output.format == OutputFormat::Text {
         let note = session.screen.language.say("pending-stopped");
         session.output.note(&note);
     }

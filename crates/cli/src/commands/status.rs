@@ -10,7 +10,8 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{ago, args, utc_day};
 use kreisnetz_api::{
-    ApiResponse, Check, ForeignHeads, Level, NodeState, Source, StatusData, StatusRequest, terminal,
+    AnswerSource, ApiResponse, Check, ForeignHeads, Level, NodeState, StatusData, StatusRequest,
+    terminal,
 };
 use kreisnetz_home::Instance;
 use kreisnetz_home::config::{LoadedConfig, Sources, load, load_without_files};
@@ -304,7 +305,7 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
         ));
     }
 
-    let is_stopped = response.source == Source::Store;
+    let is_stopped = response.source == AnswerSource::Store;
     let key = match data.replica.reconciled_at {
         // Only commands record their syncs, so a missing time does not mean that there was none.
         _ if is_stopped => "status-replica-reader",
@@ -384,11 +385,11 @@ fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
 fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
     let data = &response.data;
     let language = screen.language;
-    if response.source == Source::Store && data.state != NodeState::NotReady {
+    if response.source == AnswerSource::Store && data.state != NodeState::NotReady {
         let text = language.say("status-peers-serverless");
         return Fact::new(screen, "status-network", text).with_hint("kreisnetz sync");
     }
-    if response.source == Source::Store {
+    if response.source == AnswerSource::Store {
         return Fact::new(
             screen,
             "status-network",

@@ -13,8 +13,8 @@ mod writing;
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Admission, AdoptionCounts, ApiResponse, CompareRow, Document, Entry, FactValue, Freshness,
-    Moment, Publisher, PublisherKind, Source, UntrustedText, VocabularyTerm,
+    Admission, AdoptionCounts, AnswerSource, ApiResponse, CompareRow, Document, Entry, FactValue,
+    Freshness, Moment, Publisher, PublisherKind, UntrustedText, VocabularyTerm,
 };
 use kreisnetz_api::{Figure, Price};
 use kreisnetz_entries::vocabulary::Vocabulary;
@@ -39,7 +39,7 @@ fn screen(language: Language) -> Screen {
 }
 
 fn wrap_response<T: Document>(data: T) -> ApiResponse<T> {
-    ApiResponse::new(data, moment("2026-11-23T13:00:00Z"), Source::Node)
+    ApiResponse::new(data, moment("2026-11-23T13:00:00Z"), AnswerSource::Node)
 }
 
 fn county(slug: &str, name: &str, ags: &str) -> Publisher {

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, Source, VersionData};
+use kreisnetz_api::{AnswerSource, ApiResponse, VersionData};
 
 use crate::invocation::Invocation;
 use crate::render::screen::Screen;
@@ -15,7 +15,11 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, _: VersionArgs) -> Result
     // Unlike `drop_root`, this never changes the home's ownership.
     invocation.home().become_owner(&[])?;
     invocation.with_session(|session| {
-        let response = ApiResponse::new(VersionData::current(), session.output.now, Source::Node);
+        let response = ApiResponse::new(
+            VersionData::current(),
+            session.output.now,
+            AnswerSource::Node,
+        );
         session.print(&response, render).map(|()| 0)
     })
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, EditRequest, Source, StatusRequest, WebData};
+use kreisnetz_api::{AnswerSource, ApiResponse, EditRequest, StatusRequest, WebData};
 use kreisnetz_home::config::Web;
 use kreisnetz_home::{EmbeddedMark, Home, SECRET_MODE, replace};
 use kreisnetz_node::daemon::Embedded;
@@ -185,7 +185,7 @@ fn loopback_address(configured: &str) -> SocketAddr {
 
 /// Prints the address, and opens it if requested.
 fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(), Failure> {
-    let response = ApiResponse::new(data, session.output.now, Source::Node);
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     let WebData { url, socket } = &response.data;
     let language = session.output.language;
     session.print(&response, |_, _| {

@@ -28,7 +28,7 @@ use crate::frames::FrameError;
 use crate::handle::{NetworkEvent, NetworkHandle};
 use crate::memory::NetworkMemory;
 use crate::peer_address::Contact;
-use crate::storing::{Examined, NoFiles, Source, StoreJob};
+use crate::storing::{Examined, NoFiles, StoreJob, StoreSource};
 
 /// The counties of the test network, all of them founders.
 const FOUNDERS: [&str; 4] = ["Uelzen", "Coesfeld", "Heidekreis", "Rostock"];
@@ -90,7 +90,7 @@ impl MemoryStore {
 #[derive(Clone, Default)]
 struct SharedStore(Arc<Mutex<MemoryStore>>);
 
-impl Source for SharedStore {
+impl StoreSource for SharedStore {
     fn serve(
         &self,
         reading: StoreRead,

@@ -3,8 +3,8 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    Admission, AdoptersRequest, AdoptionsRequest, Freshness, SearchRequest, ShowRequest, Source,
-    UntrustedText,
+    Admission, AdoptersRequest, AdoptionsRequest, AnswerSource, Freshness, SearchRequest,
+    ShowRequest, UntrustedText,
 };
 use kreisnetz_catalog::{Leaf, merkle_root, parse_head};
 use serde_json::json;
@@ -170,7 +170,7 @@ fn show_command_returns_entry_with_signature_metadata() {
     let data = &response.data;
     assert_eq!(
         (response.source, response.warnings.len()),
-        (Source::Node, 0)
+        (AnswerSource::Node, 0)
     );
     assert_eq!(data.entry.reference, "uelzen/kuubu");
     assert_eq!(

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::{Level, NodeState, PeersRequest, SearchRequest, Source, StatusRequest};
+use kreisnetz_api::{AnswerSource, Level, NodeState, PeersRequest, SearchRequest, StatusRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dialler::Unreached;
@@ -232,7 +232,7 @@ fn queries_use_the_store_when_node_is_stopped() {
     let answer = search(&catalogs, "Ehrenamt");
     assert_eq!(
         (references(&answer), answer.source),
-        (vec!["uelzen/kuubu"], Source::Store)
+        (vec!["uelzen/kuubu"], AnswerSource::Store)
     );
     assert_eq!(
         answer.as_of,

@@ -8,7 +8,7 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_query::source::Source;
+use kreisnetz_query::page_source::PageSource;
 
 use kreisnetz_query::PublicViews;
 use kreisnetz_testworld::entries::{

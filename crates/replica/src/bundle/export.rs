@@ -4,7 +4,7 @@ use std::io::Write;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Moment, SkippedPublisher, Source};
+use kreisnetz_api::{AnswerSource, Moment, SkippedPublisher};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
 use kreisnetz_identity::PublisherId;
@@ -35,7 +35,7 @@ pub struct Export {
     pub plan: ExportPlan,
     /// The bytes of the bundle.
     pub chunks: mpsc::Receiver<Chunk>,
-    pub source: Source,
+    pub source: AnswerSource,
     /// The export reflects the node's state at this time.
     pub as_of: Moment,
 }
@@ -45,7 +45,7 @@ pub fn start_export(
     reader: StoreReader,
     charter: Arc<Chain>,
     plan: ExportPlan,
-    source: Source,
+    source: AnswerSource,
     as_of: Moment,
     guard: impl Send + 'static,
 ) -> Export {

@@ -10,7 +10,7 @@ use kreisnetz_api::{Entry, Moment, SearchHit, SearchRequest};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{labels, solution};
-use kreisnetz_query::source::PublicSource;
+use kreisnetz_query::page_source::PublicSource;
 
 use super::{search, task};
 use crate::exchange::Response;

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::SearchRequest;
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_query::source::Source;
+use kreisnetz_query::page_source::PageSource;
 use kreisnetz_web::{PublicSettings, Request, Settings};
 
 use super::attack::{Attack, MARKUP};

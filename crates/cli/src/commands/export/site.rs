@@ -9,7 +9,7 @@ use std::path::{Component, Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
-use kreisnetz_api::{ApiResponse, SITE_RECORD, SiteData, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, SITE_RECORD, SiteData};
 use kreisnetz_home::{Home, PLAIN_MODE, io_failure, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
 
@@ -38,7 +38,7 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     replace(&home.site_record(), PLAIN_MODE, &record)?;
     node.stop()?;
 
-    let mut response = ApiResponse::new(data, session.output.now, Source::Node);
+    let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     let web = &session.config().web;
     if web.legal_notice.is_empty() || web.privacy_statement.is_empty() {
         response = response.warn("site_legal", None);

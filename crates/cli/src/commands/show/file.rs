@@ -7,7 +7,7 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{ApiResponse, FetchData, FetchRequest, FileRequest, Source};
+use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequest};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
@@ -79,7 +79,7 @@ pub(super) async fn run(
                 .map_err(Failure::internal)??;
             session
                 .output
-                .print_warnings(Source::Node, session.output.now, &recall);
+                .print_warnings(AnswerSource::Node, session.output.now, &recall);
             return session.output.bytes(spooled).map(|()| 0);
         }
         let to = target.to_owned();
@@ -91,7 +91,7 @@ pub(super) async fn run(
 
     fetched.to = Some(target.display().to_string());
     let mut response: ApiResponse<FetchData> =
-        ApiResponse::new(fetched, session.output.now, Source::Node);
+        ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
     response.warnings = recall;
     session.print(&response, render)?;
     Ok(0)

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{ApiResponse, ApiResult, Level, NodeState, Source, StatusData, terminal};
+use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, Level, NodeState, StatusData, terminal};
 use kreisnetz_home::Instance;
 use serde_json::{Value, json};
 
@@ -70,7 +70,7 @@ impl Report {
         };
         let data = &response.data;
         let state = match (response.source, data.state) {
-            (Source::Store, _) => "status-all-stopped",
+            (AnswerSource::Store, _) => "status-all-stopped",
             (_, NodeState::Ready) => "status-state-ready",
             (_, NodeState::Degraded) => "status-state-degraded",
             (_, NodeState::NotReady) => "status-state-not-ready",

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{ApiResponse, Check, Level, NodeState, Source, StatusData, terminal};
+use kreisnetz_api::{AnswerSource, ApiResponse, Check, Level, NodeState, StatusData, terminal};
 use kreisnetz_home::Instance;
 use kreisnetz_present::wording::heads;
 
@@ -150,7 +150,7 @@ pub(super) fn require_node(data: &mut StatusData, language: Language) {
 /// Maps the node's state to an exit code.
 pub(super) fn exit_code(response: &ApiResponse<StatusData>) -> u8 {
     let slug = match (response.source, response.data.state) {
-        (Source::Store, _) if response.data.is_stopped() => ErrorCode::NodeNotRunning,
+        (AnswerSource::Store, _) if response.data.is_stopped() => ErrorCode::NodeNotRunning,
         (_, NodeState::Ready) => return 0,
         (_, NodeState::Degraded) => ErrorCode::Degraded,
         (_, NodeState::NotReady) => ErrorCode::NotReady,

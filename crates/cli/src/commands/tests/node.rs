@@ -1,8 +1,8 @@
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, Check, ForeignHead, ForeignHeads, KeysStatus, Level, Members, NodeState, Source,
-    StatusData,
+    AnswerSource, ApiResponse, Check, ForeignHead, ForeignHeads, KeysStatus, Level, Members,
+    NodeState, StatusData,
 };
 use serde_json::json;
 
@@ -60,7 +60,7 @@ fn accessible_mode_replaces_symbols_with_words() {
 #[test]
 fn stopped_node_shows_no_peers() {
     let mut stopped = degraded();
-    stopped.source = Source::Store;
+    stopped.source = AnswerSource::Store;
     stopped.data.state = NodeState::NotReady;
     stopped.data.uptime_s = None;
     let text = status::render(&stopped, &screen(Language::English));

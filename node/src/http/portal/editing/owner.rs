@@ -15,7 +15,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Redirect};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResponse, ApiResult, EditRequest, Source, WebData};
+use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, EditRequest, WebData};
 use kreisnetz_authoring::desk::{OWNER, Rejection, User};
 use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::system::entropy::token;
@@ -126,7 +126,11 @@ impl Handler for EditRequest {
             );
         });
 
-        Ok(ApiResponse::new(data, moment_of(node.now()), Source::Node))
+        Ok(ApiResponse::new(
+            data,
+            moment_of(node.now()),
+            AnswerSource::Node,
+        ))
     }
 }
 

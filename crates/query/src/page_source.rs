@@ -15,7 +15,7 @@ use super::{Context, Gallery, Query, QueryView};
 
 /// The data source for rendering one page. It reads from a single snapshot and returns the same
 /// errors as the control API.
-pub trait Source {
+pub trait PageSource {
     /// Returns the members and the news, which every page needs.
     fn overview(&self, request: &OverviewRequest) -> ApiResult<OverviewData>;
     /// Equivalent to `kreisnetz search`.
@@ -55,7 +55,7 @@ pub trait Source {
 }
 
 /// The data source for the public page. It returns no private data.
-pub trait PublicSource: Source {
+pub trait PublicSource: PageSource {
     /// Returns the references of a member's listed entries.
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
     /// Equivalent to `kreisnetz invite`.
@@ -82,7 +82,7 @@ impl Context<'_> {
     }
 }
 
-impl Source for Context<'_> {
+impl PageSource for Context<'_> {
     fn overview(&self, request: &OverviewRequest) -> ApiResult<OverviewData> {
         request.run(self)
     }
