@@ -78,7 +78,7 @@ endpoints! {
         /// Returns the encoded entry that has the given digest.
         EntryBytesRequest => Cbor, Route::get("/v1/bytes/{digest}");
         /// Exports catalogs as RDF.
-        CatalogueRequest => Rdf, Route::get("/v1/export/dcat").long();
+        DcatRequest => Rdf, Route::get("/v1/export/dcat").long();
     }
     Operation {
         /// Returns the version of the program.
@@ -440,7 +440,7 @@ pub struct ExportRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct CatalogueRequest {
+pub struct DcatRequest {
     /// RDF format: `ttl` (the default) or `rdfxml`.
     #[schemars(transform = one_of(["ttl", "rdfxml"]))]
     pub format: Option<String>,

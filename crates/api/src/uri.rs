@@ -176,7 +176,7 @@ pub(crate) fn invalid_body(error: serde_json::Error) -> Failure {
 mod tests {
     use super::*;
     use crate::endpoint::{Body, Endpoint, Visit};
-    use crate::{CatalogueRequest, FileRequest, ReadRequest, SearchRequest, ShowRequest};
+    use crate::{DcatRequest, FileRequest, ReadRequest, SearchRequest, ShowRequest};
 
     fn search(query: &str) -> Result<SearchRequest, Failure> {
         SearchRequest::from_uri(&[], query)
@@ -261,7 +261,7 @@ mod tests {
 
     #[test]
     fn value_is_parsed_according_to_field_type() {
-        let request = CatalogueRequest::from_uri(&[], "after=rufbus").unwrap();
+        let request = DcatRequest::from_uri(&[], "after=rufbus").unwrap();
         assert_eq!(request.after.as_deref(), Some("rufbus"));
     }
 

@@ -85,7 +85,7 @@ fn shared(node: Node, fetches: Arc<Fetches>) -> Arc<Shared> {
 
 fn routes(shared: Arc<Shared>) -> Router {
     Router::new()
-        .route("/dcat/{document}", get(rdf::catalogue))
+        .route("/dcat/{document}", get(rdf::dcat))
         .route("/dcat/entry/{document}", get(rdf::entry))
         .route("/dcat/entry/{slug}/files/{*path}", get(rdf::file))
         .route("/entries/{county}/{slug}/files", get(files::list))

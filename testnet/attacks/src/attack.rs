@@ -166,7 +166,7 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "half-requests",
-        description: "1,100 requests to the listener for other catalogues that never end",
+        description: "1,100 requests to the listener for other catalogs that never end",
         run: half_requests::run,
     },
     Attack {

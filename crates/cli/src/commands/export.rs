@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use kreisnetz_api::endpoint::{Rdf, Yaml};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{CatalogueRequest, ExportRequest, PubliccodeRequest, Warning};
+use kreisnetz_api::{DcatRequest, ExportRequest, PubliccodeRequest, Warning};
 
 use crate::connect::open;
 use crate::output_file;
@@ -87,7 +87,7 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
         .transpose()?;
     let format = args.format.clone().unwrap_or_else(|| "ttl".to_owned());
     let is_own = args.publisher.is_empty() && !args.all;
-    let request = CatalogueRequest {
+    let request = DcatRequest {
         format: args.format,
         publisher: if is_own {
             vec![SELF_ALIAS.to_owned()]
@@ -96,7 +96,7 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
         },
         kind: args.kind,
         programme,
-        ..CatalogueRequest::default()
+        ..DcatRequest::default()
     };
 
     let backend = open(session).await?;

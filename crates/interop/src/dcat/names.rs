@@ -81,21 +81,21 @@ pub fn entry(publisher: &PublisherId, export_url: Option<&str>, slug: &str) -> S
     }
 }
 
-pub(super) fn entry_in(catalogue: &Catalog<'_>, slug: &str) -> String {
-    entry(&catalogue.id, catalogue.export_url, slug)
+pub(super) fn entry_in(catalog: &Catalog<'_>, slug: &str) -> String {
+    entry(&catalog.id, catalog.export_url, slug)
 }
 
-/// Returns the IRI of the catalogue itself.
-pub(super) fn catalog(catalogue: &Catalog<'_>) -> String {
-    match catalogue.export_url {
+/// Returns the IRI of the catalog itself.
+pub(super) fn catalog(catalog: &Catalog<'_>) -> String {
+    match catalog.export_url {
         Some(base) => format!("{}/dcat/catalog", base.trim_end_matches('/')),
-        None => format!("urn:x-kreisnetz:{}", catalogue.id),
+        None => format!("urn:x-kreisnetz:{}", catalog.id),
     }
 }
 
 /// Returns the IRI of the publisher.
-pub(super) fn agent(catalogue: &Catalog<'_>) -> String {
-    format!("{}#publisher", catalog(catalogue))
+pub(super) fn agent(catalog: &Catalog<'_>) -> String {
+    format!("{}#publisher", self::catalog(catalog))
 }
 
 pub(super) fn file(asset: &str, path: &str) -> String {

@@ -1,4 +1,4 @@
-//! Splits a long catalogue into pages (Hydra Core Vocabulary, `hydra:PartialCollectionView`).
+//! Splits a long catalog into pages (Hydra Core Vocabulary, `hydra:PartialCollectionView`).
 
 use super::graph::Graph;
 use super::names::{hydra, xsd};

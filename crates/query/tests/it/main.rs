@@ -3,11 +3,11 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods)]
 
 mod adopter_counts;
-mod catalogue;
 mod charter;
 #[allow(unreachable_pub)]
 mod contacts;
 mod costs;
+mod dcat_export;
 mod decision_support;
 mod inbox;
 mod joining;

@@ -6,7 +6,7 @@ use std::process::Command;
 
 use calamine::{Data, Reader, Xlsx};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CatalogueRequest, PubliccodeRequest};
+use kreisnetz_api::{DcatRequest, PubliccodeRequest};
 use kreisnetz_present::paper::{Block, Paper, Section};
 use kreisnetz_present::sheet::{self, Cell, Sheet};
 
@@ -138,7 +138,7 @@ fn recalled_solution_is_marked_in_every_export_format() {
         let publiccode = view.publiccode(&PubliccodeRequest {
             reference: "uelzen/bus".to_owned(),
         });
-        let dcat = view.catalogue(&CatalogueRequest::default()).unwrap();
+        let dcat = view.dcat(&DcatRequest::default()).unwrap();
         [
             xlsx_text(&get("/entries.xlsx")),
             xlsx_text(&get("/compare.xlsx?ref=uelzen/bus&ref=uelzen/rad")),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
-use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::DcatRequest;
 use kreisnetz_api::endpoint::Rdf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
@@ -21,7 +21,7 @@ const OWN: &str = "self";
 
 /// Serves the county's catalog as RDF. The format is taken from the file
 /// extension, or from the `Accept` header if there is no extension.
-pub(super) async fn catalogue(
+pub(super) async fn dcat(
     State(shared): SharedState,
     Path(document): Path<String>,
     uri: Uri,
@@ -36,7 +36,7 @@ pub(super) async fn catalogue(
         let after = Some(parse_cursor(uri.query())?);
         shared
             .node
-            .query(CatalogueRequest {
+            .query(DcatRequest {
                 after,
                 ..own_catalog_request(format)
             })
@@ -74,7 +74,7 @@ pub(super) async fn entry(
         return reply::error(&not_found(&document));
     };
 
-    let request = CatalogueRequest {
+    let request = DcatRequest {
         slug: Some(slug.to_string()),
         ..own_catalog_request(format)
     };
@@ -104,11 +104,11 @@ pub(super) async fn file(
     }
 }
 
-fn own_catalog_request(format: Format) -> CatalogueRequest {
-    CatalogueRequest {
+fn own_catalog_request(format: Format) -> DcatRequest {
+    DcatRequest {
         format: Some(format.name().to_owned()),
         publisher: vec![OWN.to_owned()],
-        ..CatalogueRequest::default()
+        ..DcatRequest::default()
     }
 }
 

@@ -1,6 +1,6 @@
-//! Exports entries as RDF for other catalogues.
+//! Exports entries as RDF for other catalogs.
 
-use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::DcatRequest;
 use kreisnetz_api::choice;
 use kreisnetz_api::endpoint::Rdf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -40,9 +40,9 @@ fn parse_format(text: Option<&str>) -> Result<Format, Failure> {
     found.ok_or_else(|| invalid_value("--format", text, &Format::ALL.map(Format::name).join(", ")))
 }
 
-impl Query for CatalogueRequest {
+impl Query for DcatRequest {
     fn run(&self, context: &Context<'_>) -> Result<Rdf, Failure> {
-        context.catalogs.catalogue(self)
+        context.catalogs.dcat(self)
     }
 }
 
@@ -54,7 +54,7 @@ impl QueryView {
     ///
     /// `usage` for an unknown format or kind, `not_found`, `ambiguous`, `not_admitted`,
     /// `too_large`, `store_damaged`.
-    pub fn catalogue(&self, request: &CatalogueRequest) -> Result<Rdf, Failure> {
+    pub fn dcat(&self, request: &DcatRequest) -> Result<Rdf, Failure> {
         let format = parse_format(request.format.as_deref())?;
         let kinds = request
             .kind
@@ -85,27 +85,27 @@ impl QueryView {
                     .to_owned()
             })
             .collect();
-        let mut catalogues: Vec<Catalog<'_>> = selections
+        let mut catalogs: Vec<Catalog<'_>> = selections
             .iter()
             .zip(&names)
-            .map(|(selection, name)| selection.catalogue(name))
+            .map(|(selection, name)| selection.to_catalog(name))
             .collect();
         if let Some(slug) = &request.slug
-            && !catalogues.iter().any(Catalog::has_datasets)
+            && !catalogs.iter().any(Catalog::has_datasets)
         {
             return Err(Failure::new(ErrorCode::NotFound).with("ref", slug));
         }
 
-        let left_out = dcat::count_omitted_files(&catalogues);
-        let written = match (&request.after, &mut catalogues[..]) {
-            (Some(after), [catalogue]) => {
-                let mut page = Page::after(after, catalogue.clone());
+        let left_out = dcat::count_omitted_files(&catalogs);
+        let written = match (&request.after, &mut catalogs[..]) {
+            (Some(after), [catalog]) => {
+                let mut page = Page::after(after, catalog.clone());
                 self.attach_manifests(&mut page.catalog)?;
                 page.write(format)
             }
             (_, all) => {
                 all.iter_mut()
-                    .try_for_each(|catalogue| self.attach_manifests(catalogue))?;
+                    .try_for_each(|catalog| self.attach_manifests(catalog))?;
                 dcat::export(all, format)
             }
         };
@@ -118,10 +118,10 @@ impl QueryView {
 
     /// Attaches the manifests of our own entries. Another publisher could make us load thousands of
     /// large ones.
-    fn attach_manifests(&self, catalogue: &mut Catalog<'_>) -> Result<(), Failure> {
-        for item in &mut catalogue.entries {
-            if catalogue.id == self.membership.own
-                && let Some(files) = AssetFiles::from_entry(catalogue.id, item.entry)
+    fn attach_manifests(&self, catalog: &mut Catalog<'_>) -> Result<(), Failure> {
+        for item in &mut catalog.entries {
+            if catalog.id == self.membership.own
+                && let Some(files) = AssetFiles::from_entry(catalog.id, item.entry)
             {
                 item.manifest = kreisnetz_blobs::read_manifest(&self.blobs, &files.id())
                     .map_err(|error| write_failure(&error))?;
@@ -228,7 +228,7 @@ impl QueryView {
 }
 
 impl Selection<'_> {
-    fn catalogue<'c>(&'c self, name: &'c str) -> Catalog<'c> {
+    fn to_catalog<'c>(&'c self, name: &'c str) -> Catalog<'c> {
         Catalog {
             id: self.known.identity.publisher(),
             class: self.known.identity.class(),

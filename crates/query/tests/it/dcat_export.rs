@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kreisnetz_api::CatalogueRequest;
+use kreisnetz_api::DcatRequest;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::county::{self, County, CountyType};
@@ -73,14 +73,14 @@ pub(super) fn node() -> Change {
     put("node", &node)
 }
 
-fn export(world: &World, request: CatalogueRequest) -> String {
-    String::from_utf8(world.view(3).catalogue(&request).unwrap().bytes).unwrap()
+fn export(world: &World, request: DcatRequest) -> String {
+    String::from_utf8(world.view(3).dcat(&request).unwrap().bytes).unwrap()
 }
 
 #[test]
 fn exported_identifiers_are_derived_from_the_publisher() {
     let world = world();
-    let turtle = export(&world, CatalogueRequest::default());
+    let turtle = export(&world, DcatRequest::default());
     let id = world.id(UELZEN);
     assert!(
         turtle.contains(&format!("dct:identifier \"kreisnetz:{id}/kuubu\"")),
@@ -103,11 +103,11 @@ fn exported_identifiers_are_derived_from_the_publisher() {
 #[test]
 fn export_omits_files_without_a_url() {
     let world = world();
-    let request = CatalogueRequest {
+    let request = DcatRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
-        ..CatalogueRequest::default()
+        ..DcatRequest::default()
     };
-    let rdf = world.view(3).catalogue(&request).unwrap();
+    let rdf = world.view(3).dcat(&request).unwrap();
     let turtle = String::from_utf8(rdf.bytes).unwrap();
     assert!(
         turtle.contains("rufbus")
@@ -116,7 +116,7 @@ fn export_omits_files_without_a_url() {
         "{turtle}"
     );
     assert_eq!(rdf.left_out, 1);
-    assert!(export(&world, CatalogueRequest::default()).contains(
+    assert!(export(&world, DcatRequest::default()).contains(
         "dcat:accessURL <https://daten.lk-uelzen.example/kreisnetz/dcat/entry/haushalt>"
     ));
 }
@@ -135,9 +135,9 @@ fn page_warns_when_entries_are_omitted() {
 #[test]
 fn export_applies_requested_filters() {
     let world = world();
-    let request = CatalogueRequest {
+    let request = DcatRequest {
         publisher: vec!["luechow-dannenberg".to_owned()],
-        ..CatalogueRequest::default()
+        ..DcatRequest::default()
     };
     let turtle = export(&world, request);
     assert!(
@@ -146,25 +146,24 @@ fn export_applies_requested_filters() {
     );
     let turtle = export(
         &world,
-        CatalogueRequest {
+        DcatRequest {
             kind: vec!["report".to_owned()],
-            ..CatalogueRequest::default()
+            ..DcatRequest::default()
         },
     );
     assert!(!turtle.contains("a dcat:Dataset"), "{turtle}");
-    let funded = CatalogueRequest {
+    let funded = DcatRequest {
         programme: Some("uelzen/slr".to_owned()),
-        ..CatalogueRequest::default()
+        ..DcatRequest::default()
     };
     assert_eq!(
         export(&world, funded).trim(),
         prefixes().trim(),
         "no entry refers to this programme"
     );
-    let error_code =
-        |request: CatalogueRequest| world.view(3).catalogue(&request).unwrap_err().code();
+    let error_code = |request: DcatRequest| world.view(3).dcat(&request).unwrap_err().code();
     assert_eq!(
-        error_code(CatalogueRequest {
+        error_code(DcatRequest {
             publisher: vec!["uelzen".to_owned()],
             slug: Some("umfrage".to_owned()),
             ..Default::default()
@@ -173,21 +172,21 @@ fn export_applies_requested_filters() {
         "not a dataset"
     );
     assert_eq!(
-        error_code(CatalogueRequest {
+        error_code(DcatRequest {
             format: Some("n3".to_owned()),
             ..Default::default()
         }),
         ErrorCode::Usage
     );
     assert_eq!(
-        error_code(CatalogueRequest {
+        error_code(DcatRequest {
             kind: vec!["karte".to_owned()],
             ..Default::default()
         }),
         ErrorCode::Usage
     );
     assert_eq!(
-        error_code(CatalogueRequest {
+        error_code(DcatRequest {
             publisher: vec!["nirgendwo".to_owned()],
             ..Default::default()
         }),
@@ -204,9 +203,9 @@ fn prefixes() -> String {
 fn export_is_deterministic_in_every_format() {
     let world = world();
     for (format, has) in [("ttl", "dcat:Dataset"), ("rdfxml", "<rdf:RDF")] {
-        let request = CatalogueRequest {
+        let request = DcatRequest {
             format: Some(format.to_owned()),
-            ..CatalogueRequest::default()
+            ..DcatRequest::default()
         };
         let text = export(&world, request.clone());
         assert!(
@@ -265,9 +264,9 @@ fn validate(profile: &str, files: &[(String, String)]) -> (bool, String) {
 fn every_format_passes_shacl_validation() {
     let world = world();
     let files = [("ttl", "ttl"), ("rdfxml", "rdf")].map(|(format, extension)| {
-        let request = CatalogueRequest {
+        let request = DcatRequest {
             format: Some(format.to_owned()),
-            ..CatalogueRequest::default()
+            ..DcatRequest::default()
         };
         (format!("catalog.{extension}"), export(&world, request))
     });
@@ -301,7 +300,7 @@ fn paginated_export_passes_shacl_validation() {
 }
 
 #[test]
-fn paginates_long_catalogues() {
+fn paginates_long_catalogs() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     let many = || {
         (0..250).map(|number| {
@@ -360,12 +359,12 @@ fn paginates_long_catalogues() {
 }
 
 fn page(catalogs: &QueryView, publisher: &str, after: &str) -> String {
-    let request = CatalogueRequest {
+    let request = DcatRequest {
         publisher: vec![publisher.to_owned()],
         after: Some(after.to_owned()),
-        ..CatalogueRequest::default()
+        ..DcatRequest::default()
     };
-    String::from_utf8(catalogs.catalogue(&request).unwrap().bytes).unwrap()
+    String::from_utf8(catalogs.dcat(&request).unwrap().bytes).unwrap()
 }
 
 /// Default number of counties in the export test. To test with all counties, run:
@@ -417,7 +416,7 @@ fn exports_of_all_counties_pass_shacl_validation() {
     for (ags, county) in &counties {
         world.publish(ags, county_entries(county));
     }
-    let text = export(&world, CatalogueRequest::default());
+    let text = export(&world, DcatRequest::default());
     assert_eq!(text.matches("a dcat:Dataset").count(), counties.len());
     let files = [("catalog.ttl".to_owned(), text)];
     for shape in ["de3", "eubase"] {
@@ -432,7 +431,7 @@ fn exports_of_all_counties_pass_shacl_validation() {
 #[test]
 #[ignore = "needs Python and test data"]
 fn missing_title_fails_shacl_validation() {
-    let text = export(&world(), CatalogueRequest::default());
+    let text = export(&world(), DcatRequest::default());
     let broken: String = text
         .lines()
         .filter(|line| !line.trim_start().starts_with("dct:title"))
