@@ -8,7 +8,7 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_identity::{Identity, PublisherId, RecoveryKey, SecretKey};
 
 use crate::recover::root_keys;
-use crate::sheet::Sheet;
+use crate::recovery_sheet::RecoverySheet;
 use kreisnetz_query::charter::report::NameResolver;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
@@ -58,10 +58,10 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
 /// sheets.
 pub fn sign(
     chain: &mut Chain,
-    sheets: &[Sheet],
+    sheets: &[RecoverySheet],
     mut prompt: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
 ) -> Result<(), Failure> {
-    let owns = |identity: &Identity, sheet: &Sheet| {
+    let owns = |identity: &Identity, sheet: &RecoverySheet| {
         identity
             .root_keys()
             .contains(&sheet.key.root_key().public())

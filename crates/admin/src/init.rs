@@ -28,7 +28,7 @@ use kreisnetz_identity::{
     FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
 };
 
-use crate::sheet::NewSheet;
+use crate::recovery_sheet::NewSheet;
 use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{

@@ -13,4 +13,4 @@ pub mod connect;
 pub mod founding;
 pub mod init;
 pub mod recover;
-pub mod sheet;
+pub mod recovery_sheet;

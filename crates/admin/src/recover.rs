@@ -29,7 +29,7 @@ use kreisnetz_identity::{
     Digest, Identity, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
 };
 
-use crate::sheet::Sheet;
+use crate::recovery_sheet::RecoverySheet;
 use install::Installation;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::system::clock::{Clock, moment_of};
@@ -42,7 +42,7 @@ use selection::Selection;
 #[derive(Debug, Default)]
 pub struct RecoverRequest {
     /// Recovery sheets read from files. The operator is prompted for any missing keys.
-    pub sheets: Vec<Sheet>,
+    pub sheets: Vec<RecoverySheet>,
     /// Backup or bundle to restore the catalog from.
     pub from: Option<PathBuf>,
     /// Path of a charter file that overrides the stored charter.
@@ -299,7 +299,7 @@ pub fn run(
 /// Returns the identity from the sheets, the home or the backup, in that order.
 fn known_identity(
     home: &Home,
-    sheets: &[Sheet],
+    sheets: &[RecoverySheet],
     local_state: &LocalState,
     file: Option<&SourceFile>,
 ) -> Result<Option<Identity>, Failure> {
@@ -328,7 +328,7 @@ fn known_identity(
 
 /// Searches a bundle or the network for the identity that a recovery key belongs to.
 fn find_identity(
-    sheet: &Sheet,
+    sheet: &RecoverySheet,
     file: Option<&SourceFile>,
     peers: &Peers,
     charter: &Chain,
@@ -349,7 +349,7 @@ fn find_identity(
 /// Fails if a key belongs to another identity.
 pub(crate) fn root_keys<'a>(
     identity: &Identity,
-    sheets: impl IntoIterator<Item = &'a Sheet>,
+    sheets: impl IntoIterator<Item = &'a RecoverySheet>,
     mut prompt: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
 ) -> Result<BTreeMap<PublicKey, SecretKey>, Failure> {
     let root_of = |key: &RecoveryKey| {

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use kreisnetz_admin::init::SheetPresenter;
-use kreisnetz_admin::sheet::{NewSheet, key_failure};
+use kreisnetz_admin::recovery_sheet::{NewSheet, key_failure};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_identity::RecoveryKey;

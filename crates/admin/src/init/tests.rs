@@ -9,7 +9,7 @@ use kreisnetz_api::i18n::Language;
 use tempfile::TempDir;
 
 use super::*;
-use crate::sheet::Sheet;
+use crate::recovery_sheet::RecoverySheet;
 
 fn request(folder: &Path) -> InitRequest {
     InitRequest {
@@ -299,7 +299,7 @@ fn root_secrets_are_not_stored_in_data_directory() {
     let mut roots = Vec::new();
     for name in ["sheet-1.txt", "sheet-2.txt", "sheet-3.txt"] {
         let text = fs::read_to_string(folder.path().join(name)).unwrap();
-        let key = Sheet::parse(name, &text).unwrap().key;
+        let key = RecoverySheet::parse(name, &text).unwrap().key;
         let root = key.root_key();
         let secrets = [
             key.to_text().as_bytes().to_vec(),

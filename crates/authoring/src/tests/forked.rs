@@ -136,8 +136,11 @@ async fn fork_acknowledgement_rejects_outdated_count() {
 /// Recovers `node` with new keys. Returns the restarted node.
 async fn recover(node: TestNode, sheet: &std::path::Path) -> TestNode {
     let (home, folder) = (node.home(), node.stop().await);
-    let sheet =
-        kreisnetz_admin::sheet::Sheet::parse("sheet", &fs::read_to_string(sheet).unwrap()).unwrap();
+    let sheet = kreisnetz_admin::recovery_sheet::RecoverySheet::parse(
+        "sheet",
+        &fs::read_to_string(sheet).unwrap(),
+    )
+    .unwrap();
     let (identity, root) = (Arc::new(own_identity(&home).unwrap()), sheet.key.root_key());
     let epoch = clock().now().as_seconds();
     let signer = signer(&identity, &root, key(9), epoch);

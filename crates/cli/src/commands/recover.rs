@@ -7,7 +7,7 @@ use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_admin::recover::{self, Operator, RecoverRequest};
-use kreisnetz_admin::sheet::{SHEET_BYTES_MAX, Sheet};
+use kreisnetz_admin::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
@@ -92,16 +92,16 @@ pub(super) fn drop_root_with_sheets(
     home.become_owner_with(words)
 }
 
-pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<Sheet, Failure> {
+pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<RecoverySheet, Failure> {
     let bytes = Zeroizing::new(session.read(path, SHEET_BYTES_MAX)?);
     let (_, sheet) = parse_sheet(path, &bytes)?;
     Ok(sheet)
 }
 
-fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, Sheet), Failure> {
+fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, RecoverySheet), Failure> {
     let text = decode(bytes).map_err(|error| io_failure(path, &std::io::Error::other(error)))?;
     let text = Zeroizing::new(text);
-    let sheet = Sheet::parse(&path.display().to_string(), &text)?;
+    let sheet = RecoverySheet::parse(&path.display().to_string(), &text)?;
     Ok((text, sheet))
 }
 

@@ -137,13 +137,13 @@ impl NewSheet<'_> {
 
 /// A parsed recovery sheet, or a manually entered recovery key.
 #[derive(Debug)]
-pub struct Sheet {
+pub struct RecoverySheet {
     pub key: RecoveryKey,
     pub identity: Option<Identity>,
     pub charter: Option<Chain>,
 }
 
-impl From<RecoveryKey> for Sheet {
+impl From<RecoveryKey> for RecoverySheet {
     fn from(key: RecoveryKey) -> Self {
         Self {
             key,
@@ -153,7 +153,7 @@ impl From<RecoveryKey> for Sheet {
     }
 }
 
-impl Sheet {
+impl RecoverySheet {
     /// Parses a recovery sheet (text or HTML) or a bare key. `file` is only used in error messages.
     pub fn parse(file: &str, text: &str) -> Result<Self, Failure> {
         let invalid = |detail: &str| {
@@ -253,7 +253,7 @@ mod tests {
                     let text = sheet.for_file(Path::new(file));
                     assert!(text.contains(&sheet.identity.publisher().check_digits().to_string()));
                     assert_eq!(text.contains("A <b> & C"), file == "sheet.txt", "{}", *text);
-                    let parsed = Sheet::parse(file, &text.replace('\n', "\r\n")).unwrap();
+                    let parsed = RecoverySheet::parse(file, &text.replace('\n', "\r\n")).unwrap();
                     assert_eq!(parsed.key.to_text(), sheet.key.to_text());
                     assert_eq!(parsed.identity.as_ref(), Some(sheet.identity));
                     assert_eq!(parsed.charter.unwrap().encode(), sheet.charter.encode());
@@ -262,7 +262,7 @@ mod tests {
                 assert!(screen.lines().count() < 22, "{}", *screen);
                 for text in [screen, sheet.key.to_text()] {
                     assert_eq!(
-                        Sheet::parse("-", &text).unwrap().key.to_text(),
+                        RecoverySheet::parse("-", &text).unwrap().key.to_text(),
                         sheet.key.to_text()
                     );
                 }
@@ -277,7 +277,9 @@ mod tests {
             let mut typo = key.to_string();
             typo.replace_range(24..25, if &key[24..25] == "A" { "B" } else { "A" });
             let text = sheet.for_file(Path::new("sheet.txt")).replace(&*key, &typo);
-            let message = Sheet::parse("sheet.txt", &text).unwrap_err().to_string();
+            let message = RecoverySheet::parse("sheet.txt", &text)
+                .unwrap_err()
+                .to_string();
             assert!(
                 message.contains("group 5") && !message.contains(&key[..5]),
                 "{message}"
