@@ -37,7 +37,6 @@ use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_home::{DiskSpace, Home};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
@@ -45,6 +44,7 @@ use kreisnetz_query::{Context, HomeView, Query, QueryView};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
+use kreisnetz_system::clock::{Clock, moment_of};
 use tokio::sync::{Semaphore, watch};
 
 use crate::assets::Assets;

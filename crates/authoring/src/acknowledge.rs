@@ -6,9 +6,9 @@ use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
 use super::{Announce, Authoring, blocking};
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_home::{Home, HomeLock, store};
 use kreisnetz_query::foreign_heads;
+use kreisnetz_system::clock::moment_of;
 
 impl<N: Announce> Authoring<N> {
     /// Clears the alarm raised when another machine signs with our key. Returns the

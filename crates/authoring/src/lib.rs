@@ -59,10 +59,10 @@ use kreisnetz_query::QueryView;
 use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
-use kreisnetz_home::system::clock::{Clock, moment_of};
 use kreisnetz_replica::derived::{Derived, MembershipView, RECALL, Suggester};
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
+use kreisnetz_system::clock::{Clock, moment_of};
 
 /// Maximum number of planning attempts if the catalog changes concurrently.
 const PLAN_ATTEMPTS_MAX: usize = 4;

@@ -25,8 +25,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
-use kreisnetz_home::system::entropy::token;
 use kreisnetz_query::Context;
+use kreisnetz_system::entropy::token;
 use tokio::runtime::Handle;
 
 use self::order::Prepared;

@@ -161,7 +161,7 @@ impl TestNode {
             slug,
             fs::read_to_string(self.folder.path().join(&path)).unwrap(),
         );
-        let staging = kreisnetz_home::system::entropy::token().unwrap();
+        let staging = kreisnetz_system::entropy::token().unwrap();
         let problems = Draft::parse(&path, &draft.text).map_or(Vec::new(), |parsed| {
             crate::files::stage(
                 &self.home(),

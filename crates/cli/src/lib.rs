@@ -45,8 +45,8 @@ use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_home::system::clock::{Clock, moment_of};
-use kreisnetz_home::system::hardening::protect_memory;
+use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::hardening::protect_memory;
 use rustix::termios::tcgetwinsize;
 
 use commands::GRAMMAR;
@@ -56,7 +56,7 @@ use output::Output;
 pub fn main() -> ExitCode {
     // Best effort: a sandbox may forbid this.
     let _ = protect_memory();
-    kreisnetz_home::system::panics::install_hook();
+    kreisnetz_system::panics::install_hook();
     let sources = kreisnetz_home::config::Sources::from_process(None);
     // Tests can override the clock. An invalid override is reported by the commands that sign.
     let clock = Clock::from_variables(&sources.variables).unwrap_or(Clock::System);

@@ -24,7 +24,6 @@ mod scratch;
 pub mod searches;
 mod signer;
 pub mod store;
-pub mod system;
 mod text;
 mod write;
 

@@ -6,8 +6,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Identity;
 use kreisnetz_store::{FORMAT, OpenError, ReadError, StorageError, Store, StoreReader};
 
-use crate::system::panics::catch_silently;
 use crate::{Home, HomeLock};
+use kreisnetz_system::panics::catch_silently;
 
 /// Opens the store for writing. The caller must hold the home lock.
 pub fn open(home: &Home) -> Result<Store, Failure> {

@@ -7,8 +7,8 @@ use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_identity::Class;
+use kreisnetz_system::clock::moment_of;
 
 use super::costs;
 use super::item::best_text;

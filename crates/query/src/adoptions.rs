@@ -14,8 +14,8 @@ use super::item::best_text;
 use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, Subject};
+use kreisnetz_system::clock::moment_of;
 
 /// State reported for an entry that its publisher recalled.
 const RECALLED: &str = "recalled";

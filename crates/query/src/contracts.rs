@@ -3,8 +3,8 @@
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ContractNotice, InboxItem, InboxKind};
-use kreisnetz_home::system::clock::midnight;
 use kreisnetz_replica::derived::{Adoption, Subject};
+use kreisnetz_system::clock::midnight;
 
 use super::costs::price;
 use crate::QueryView;

@@ -9,9 +9,9 @@ use kreisnetz_api::i18n::args;
 use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_entries::schema::{self, Schema};
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::in_use;
+use kreisnetz_system::clock::moment_of;
 
 /// Grace period before warning that an asset has too few copies. It gives other nodes time to fetch
 /// a new asset.

@@ -9,7 +9,6 @@ use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
 use kreisnetz_api::{Check, KeysStatus};
 use kreisnetz_home::config::Size;
-use kreisnetz_home::system::clock::{ClockComparison, moment_of};
 use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_identity::{Class, PublisherId};
@@ -17,6 +16,7 @@ use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
+use kreisnetz_system::clock::{ClockComparison, moment_of};
 
 use super::status::Disk;
 use super::stopped::modified_time;

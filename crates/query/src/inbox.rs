@@ -23,8 +23,8 @@ use super::item::{best_text, title};
 use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::{midnight, moment_of};
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
+use kreisnetz_system::clock::{midnight, moment_of};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";

@@ -14,8 +14,8 @@ use kreisnetz_identity::Timestamp;
 use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
+use kreisnetz_system::clock::{day_of, moment_of};
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";

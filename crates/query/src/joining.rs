@@ -10,9 +10,9 @@ use kreisnetz_api::{AskedMember, InboxItem, InboxKind, PendingItem, PendingStatu
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_home::system::clock::midnight;
 use kreisnetz_identity::{Class, Digest, Identity, PublisherId};
 use kreisnetz_net::peer_address::Contact;
+use kreisnetz_system::clock::midnight;
 
 use super::{HomeView, QueryView};
 

@@ -84,10 +84,10 @@ use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
-use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
+use kreisnetz_system::clock::{day_of, moment_of};
 
 /// A snapshot of the state that queries read.
 #[derive(Clone, Debug)]

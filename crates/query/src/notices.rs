@@ -16,10 +16,10 @@ use kreisnetz_replica::derived::Silence;
 use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::{day_of, midnight, moment_of};
 use kreisnetz_replica::derived::{
     Adoption, AdoptionClass, KnownPublisher, Subject, in_use, successor_chain,
 };
+use kreisnetz_system::clock::{day_of, midnight, moment_of};
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;

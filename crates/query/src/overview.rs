@@ -8,7 +8,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_system::clock::moment_of;
 
 use super::{Context, Query, QueryView, RunningNode};
 

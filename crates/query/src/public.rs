@@ -20,12 +20,12 @@ use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::admission::{Policy, Register};
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
 use kreisnetz_replica::files::{AssetFiles, NamedAsset};
+use kreisnetz_system::clock::moment_of;
 
 use super::page_source::{PageSource, PublicSource};
 use super::{Gallery, QueryView};

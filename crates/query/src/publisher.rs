@@ -11,8 +11,8 @@ use kreisnetz_store::HISTORY_HEADS_MAX;
 
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_system::clock::moment_of;
 
 impl QueryView {
     /// Describes a publisher. Also works for non-members.

@@ -20,8 +20,8 @@ use super::QueryView;
 use super::item::title;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, RECALL, Recall, Subject, in_use};
+use kreisnetz_system::clock::moment_of;
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;

@@ -9,8 +9,8 @@ use super::QueryView;
 use super::item::title;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, in_use};
+use kreisnetz_system::clock::moment_of;
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
 const WORDING: [&str; 9] = [

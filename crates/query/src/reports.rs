@@ -2,8 +2,8 @@
 
 use kreisnetz_api::ReportInfo;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::Subject;
+use kreisnetz_system::clock::moment_of;
 
 use super::item::{best_text, title};
 use super::{QueryView, fair_share};

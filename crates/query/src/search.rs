@@ -17,9 +17,9 @@ use kreisnetz_search::{Hit, PublisherKey, Query, original_spelling};
 
 use super::filters::{SIMILAR, invalid_value, parse_sort};
 use super::{Context, QueryView};
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
 use kreisnetz_replica::index::{IndexState, hidden};
+use kreisnetz_system::clock::moment_of;
 
 const DEFAULT_LIMIT: u64 = 20;
 

@@ -14,7 +14,7 @@ use super::item::best_text;
 use super::resolve::ResolvedEntry;
 use super::similar::relative_size;
 use crate::{Context, Query};
-use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_system::clock::moment_of;
 
 impl QueryView {
     /// Returns an entry with all details. An invalid entry gets one warning per violated rule.

@@ -23,8 +23,8 @@ use kreisnetz_home::config::Size;
 use kreisnetz_home::proposals;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL};
+use kreisnetz_system::clock::moment_of;
 
 /// Inputs to `status` other than the stored catalogs.
 #[derive(Clone, Copy, Debug)]

@@ -14,11 +14,11 @@ use kreisnetz_search::{Index, Searcher};
 use crate::QueryView;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
-use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_home::{Home, HomeLock, charter_file};
 use kreisnetz_replica::derived::{Derived, NOBODY, PrivateVersions, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms, watermark};
 use kreisnetz_replica::storage::compute_membership;
+use kreisnetz_system::clock::{day_of, moment_of};
 
 /// Opens the store of a stopped node for reading, repairing it after a crash.
 ///

@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::derived::{MembershipView, in_use};
 use crate::storage::{StoreView, throttle};
-use kreisnetz_home::system::clock::Clock;
+use kreisnetz_system::clock::Clock;
 
 /// Slug of the entry in which a publisher lists its nodes.
 pub const NODE_SLUG: &str = "node";

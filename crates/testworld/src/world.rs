@@ -18,11 +18,11 @@ use kreisnetz_testkit::{charter, identity, prefixed_key, sign_head, withdraw};
 use tempfile::TempDir;
 
 use kreisnetz_home::Home;
-use kreisnetz_home::system::clock::{day_of, moment_of};
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory};
 use kreisnetz_replica::storage::compute_membership;
+use kreisnetz_system::clock::{day_of, moment_of};
 
 /// Noon on `CREATED`.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);

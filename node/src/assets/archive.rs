@@ -79,7 +79,7 @@ impl Archive {
     }
 
     fn today(&self) -> Option<DateTime> {
-        let day = kreisnetz_home::system::clock::day_of(self.assets.clock.now());
+        let day = kreisnetz_system::clock::day_of(self.assets.clock.now());
         let month = day.month().unsigned_abs();
         let date = day.day().unsigned_abs();
         DateTime::from_date_and_time(day.year().unsigned_abs(), month, date, 0, 0, 0).ok()

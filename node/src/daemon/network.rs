@@ -7,8 +7,6 @@ use std::time::Duration;
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::Config;
-use kreisnetz_home::system::clock::Clock;
-use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_home::{Home, read_key};
 use kreisnetz_identity::{Delegation, KeyRole, Signed};
 use kreisnetz_net::addresses::AddressSource;
@@ -24,6 +22,8 @@ use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};
 use kreisnetz_protocol::{Config as EngineConfig, Knowledge};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::MembershipView;
+use kreisnetz_system::clock::Clock;
+use kreisnetz_system::entropy::Entropy;
 use rand_core::Rng;
 use tokio::sync::mpsc;
 

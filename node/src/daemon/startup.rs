@@ -7,7 +7,6 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_home::{Home, charter_file, policy};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::{self, Driver};
@@ -19,6 +18,7 @@ use kreisnetz_net::swarm::dial_rules;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::outbound;
 use kreisnetz_replica::storage::{self, Storage, StoreView};
+use kreisnetz_system::clock::Clock;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 

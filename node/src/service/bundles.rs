@@ -8,11 +8,11 @@ use kreisnetz_api::{
     ImportRequest, Moment,
 };
 use kreisnetz_home::charter_file::Update;
-use kreisnetz_home::system::clock::moment_of;
 use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 use kreisnetz_replica::bundle::{Export, Importer};
 use kreisnetz_replica::storage::{ImportOutcome, ImportPart, StorageHandle};
+use kreisnetz_system::clock::moment_of;
 use tokio::runtime::Handle;
 
 use super::{Node, stopping};

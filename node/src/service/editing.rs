@@ -8,7 +8,7 @@ use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
 use kreisnetz_authoring::{lost_entries, undo};
 use kreisnetz_entries::Slug;
-use kreisnetz_home::system::clock::moment_of;
+use kreisnetz_system::clock::moment_of;
 use kreisnetz_web::{Outcome, Request, Response};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, SemaphorePermit};

@@ -9,8 +9,8 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, ensure};
 use clap::{Args, Subcommand};
 use kreisnetz_home::Home;
-use kreisnetz_home::system::clock::Clock;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_system::clock::Clock;
 
 use crate::blobs::iroh_blobs;
 use crate::catalogs::Sizes;

@@ -6,10 +6,10 @@ use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init_with};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;
-use kreisnetz_home::system::clock::Clock;
-use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp};
 use kreisnetz_store::Store;
+use kreisnetz_system::clock::Clock;
+use kreisnetz_system::entropy::Entropy;
 
 use crate::catalogs::{Sizes, filling};
 use crate::publisher::Publisher;

@@ -147,8 +147,8 @@ impl County {
         target
     }
 
-    fn sheet(&self, name: &str) -> Sheet {
-        Sheet::parse(
+    fn sheet(&self, name: &str) -> RecoverySheet {
+        RecoverySheet::parse(
             name,
             &fs::read_to_string(self.folder.path().join(name)).unwrap(),
         )

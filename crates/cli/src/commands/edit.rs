@@ -13,10 +13,10 @@ use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::template::Template;
-use kreisnetz_home::system::entropy::token;
 use kreisnetz_home::{SECRET_MODE, write_new};
 use kreisnetz_present::sheet::inventory;
 use kreisnetz_present::wording::task::answer_title;
+use kreisnetz_system::entropy::token;
 
 use super::publish::input::{self, Input};
 use super::publish::{finish, sign};

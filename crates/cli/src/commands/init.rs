@@ -13,9 +13,9 @@ use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Sources, load};
-use kreisnetz_home::system::clock::moment_of;
-use kreisnetz_home::system::entropy::Entropy;
 use kreisnetz_present::wording::labels;
+use kreisnetz_system::clock::moment_of;
+use kreisnetz_system::entropy::Entropy;
 
 use crate::connect::open_store;
 use crate::invocation::Invocation;

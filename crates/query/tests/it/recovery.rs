@@ -7,7 +7,7 @@ use kreisnetz_api::{
 use kreisnetz_identity::Timestamp;
 
 use super::status::running;
-use kreisnetz_home::system::clock::midnight;
+use kreisnetz_system::clock::midnight;
 use kreisnetz_testworld::entries::{adoption, asset, kuubu};
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{

@@ -11,12 +11,12 @@ use kreisnetz_net::handle::NetworkStatus;
 use libp2p::PeerId;
 
 use kreisnetz_home::config::Config;
-use kreisnetz_home::system::clock::day_of;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::{ChangedSettings, RuntimeStatus, open_stopped};
 use kreisnetz_query::{QueryView, StoppedNode};
 use kreisnetz_replica::index::{IndexView, index_in_memory};
+use kreisnetz_system::clock::day_of;
 use kreisnetz_testworld::entries::put;
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};

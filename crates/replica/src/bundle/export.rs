@@ -14,7 +14,7 @@ use tokio::sync::mpsc;
 
 use crate::bundle::chunks::{self, Chunk, ChunkWriter};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::panics::catch_silently;
+use kreisnetz_system::panics::catch_silently;
 
 /// The catalogs to export as a bundle.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]

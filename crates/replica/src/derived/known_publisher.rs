@@ -16,7 +16,7 @@ use kreisnetz_entries::text;
 use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified, Voice};
 
 use super::{ArrivalTimes, Postdated};
-use kreisnetz_home::system::clock::day_of;
+use kreisnetz_system::clock::day_of;
 
 /// Maximum number of signing times kept per publisher.
 pub(super) const ISSUED_MAX: usize = 64;

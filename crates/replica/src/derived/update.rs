@@ -22,7 +22,7 @@ use super::known_publisher::ISSUED_MAX;
 use super::succession::Lineage;
 use super::{Adoption, Derived, KnownPublisher, Postdated, Recall, Referrer, Subject};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::system::panics::catch_silently;
+use kreisnetz_system::panics::catch_silently;
 
 /// Maximum number of threads that read the store at startup.
 const THREADS_MAX: usize = 4;

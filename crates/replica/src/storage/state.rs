@@ -21,7 +21,7 @@ use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use kreisnetz_home::disk_space::DiskSpace;
 use kreisnetz_home::store;
-use kreisnetz_home::system::clock::Clock;
+use kreisnetz_system::clock::Clock;
 
 /// Everything that the storage thread owns. There is one per process.
 #[derive(Debug)]

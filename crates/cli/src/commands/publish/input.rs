@@ -13,8 +13,8 @@ use kreisnetz_authoring::{draft_text, files, mirror, publiccode, table};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft, is_excluded};
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
-use kreisnetz_home::system::entropy::token;
 use kreisnetz_home::{Home, SECRET_MODE, Scratch, decode, io_failure, read_file, replace};
+use kreisnetz_system::entropy::token;
 
 use crate::client::Client;
 use crate::session::Session;

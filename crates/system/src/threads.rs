@@ -26,10 +26,6 @@ fn thread_cpu_time(thread: &Path) -> Option<u64> {
     read(thread, "schedstat")?.split(' ').next()?.parse().ok()
 }
 
-#[expect(
-    clippy::disallowed_methods,
-    reason = "the kernel writes one short line"
-)]
 fn read(thread: &Path, file: &str) -> Option<String> {
     std::fs::read_to_string(thread.join(file)).ok()
 }
