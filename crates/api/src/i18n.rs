@@ -54,12 +54,33 @@ impl Language {
     }
 
     /// Formats the message `key`, falling back to the key itself.
+    ///
+    /// # Panics
+    ///
+    /// In a debug build, if an argument is missing.
     pub fn text(self, key: &str, args: &Args) -> String {
-        bundles::format(self, key, args).map_or_else(|| key.to_owned(), |formatted| formatted.text)
+        self.try_text(key, args).unwrap_or_else(|| key.to_owned())
     }
 
-    /// Formats the message `key`. Returns `None` if the message or an argument is missing.
+    /// Formats the message `key`. Returns `None` if there is no such message.
+    ///
+    /// # Panics
+    ///
+    /// In a debug build, if an argument is missing. A release build shows its name instead.
     pub fn try_text(self, key: &str, args: &Args) -> Option<String> {
+        let formatted = bundles::format(self, key, args)?;
+        debug_assert!(
+            formatted.complete,
+            "{key} lacks an argument: {}",
+            formatted.text
+        );
+        Some(formatted.text)
+    }
+
+    /// Formats the message `key` if it exists and `args` has all its arguments.
+    ///
+    /// This is only for variants that are chosen by the arguments at hand.
+    pub(crate) fn text_if_complete(self, key: &str, args: &Args) -> Option<String> {
         bundles::format(self, key, args)
             .filter(|formatted| formatted.complete)
             .map(|formatted| formatted.text)

@@ -143,7 +143,7 @@ impl Warning {
             format!("warning-{}", self.slug),
         ];
         keys.iter()
-            .find_map(|key| language.try_text(key, &args))
+            .find_map(|key| language.text_if_complete(key, &args))
             .unwrap_or_else(|| terminal::line(&self.message))
     }
 }

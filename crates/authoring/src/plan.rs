@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, TableData, Warning,
 };
-use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision, RevisionError};
+use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema::Origin;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
-use kreisnetz_home::store::read_failure;
+use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::{PlanSources, View};
@@ -126,15 +126,9 @@ impl Plan {
         let head = view.derived.head(&view.own());
         let floor = head.map_or(0, |head| head.purge_floor);
 
-        // Enforce the limits on entry count and size early. They are checked again when signing.
+        // Refuse an entry that is too large before the preview. Signing also checks the total size.
         let revision = Revision::next(head, &LeafTree::new(&leaves), set.catalog_changes(), floor);
-        let revision = revision.map_err(|error| match error {
-            RevisionError::NotFound(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
-            RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
-            error => Failure::new(ErrorCode::TooLarge)
-                .detail("catalog")
-                .with("why", error),
-        })?;
+        let revision = revision.map_err(revision_failure)?;
 
         let lapsing = lapsing(&view, &set.changes);
         Ok(Self {

@@ -3,6 +3,8 @@
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::RevisionError;
+use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::Identity;
 use kreisnetz_store::{FORMAT, OpenError, ReadError, StorageError, Store, StoreReader};
 
@@ -134,5 +136,49 @@ pub fn read_failure(error: ReadError) -> Failure {
     match error {
         ReadError::Corrupt(reason) => Failure::new(ErrorCode::StoreDamaged).with("reason", reason),
         ReadError::Storage(fault) => storage_failure(&fault),
+    }
+}
+
+/// Converts the refusal of a change to our own catalog into an API error.
+pub fn revision_failure(error: RevisionError) -> Failure {
+    match error {
+        RevisionError::EntryTooLarge { slug, actual } => Failure::new(ErrorCode::TooLarge)
+            .detail("entry")
+            .with("slug", slug)
+            .with("actual", actual)
+            .with("limit", ENTRY_BYTES_MAX),
+        RevisionError::CatalogTooLarge(limits) => Failure::new(ErrorCode::TooLarge)
+            .detail("catalog")
+            .with("limit", limits.entries)
+            .with("kib", limits.bytes / 1024),
+        RevisionError::NotFound(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
+        RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
+        RevisionError::Catalog(error) => {
+            Failure::internal(format!("failed to sign the new head: {error}"))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_api::i18n::Language;
+    use kreisnetz_catalog::CatalogLimits;
+
+    use super::*;
+
+    #[test]
+    fn full_catalog_is_explained_in_german() {
+        let limits = CatalogLimits {
+            entries: 250,
+            bytes: 512 * 1024,
+            file_bytes: 0,
+        };
+        let failure = revision_failure(RevisionError::CatalogTooLarge(limits));
+
+        let message = failure.message(Language::German);
+        assert!(
+            message.contains("mehr als 250 Einträge oder 512 KiB"),
+            "{message}"
+        );
     }
 }

@@ -107,7 +107,7 @@ impl<'a> Ui<'a> {
     pub(crate) fn text(&self, key: &str, args: &Args) -> String {
         debug_assert!(
             self.language.try_text(key, args).is_some(),
-            "missing message or argument for {key}"
+            "there is no message {key}"
         );
         self.language.text(key, args)
     }

@@ -155,7 +155,6 @@ error-too_large-file = { $file } hat mehr als { $limit } Bytes
 error-too_large-limit = Das sind mehr als { $limit } Bytes
 error-too_large-response = Die Antwort des Knotens ist größer als { $mib } MiB
 error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf
-error-too_large-why = Der Katalog würde zu groß: { $why }
 error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $kib } KiB. Ziehen Sie Einträge zurück, die Sie nicht mehr brauchen
 
 error-not_initialised = kreisnetz ist hier noch nicht eingerichtet

@@ -138,7 +138,6 @@ error-too_large-file = { $file } has more than { $limit } bytes
 error-too_large-limit = it is larger than { $limit } bytes
 error-too_large-response = the node's response is larger than { $mib } MiB
 error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have
-error-too_large-why = the catalog would be over its limit: { $why }
 error-too_large-catalog = the catalog would have more than { $limit } entries or { $kib } KiB; withdraw entries that are no longer needed
 
 error-not_initialised = kreisnetz is not set up here yet

@@ -9,12 +9,7 @@ pub(super) fn message(failure: &Failure, language: Language) -> String {
     {
         return original.clone();
     }
-    let arguments = arguments(failure);
-    let base_key = format!("error-{}", failure.code);
-    variants(failure, DETAIL)
-        .map(|variant| format!("{base_key}-{variant}"))
-        .find_map(|key| language.try_text(&key, &arguments))
-        .unwrap_or_else(|| language.text(&base_key, &arguments))
+    most_specific(failure, language, "error", &[DETAIL])
 }
 
 pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
@@ -27,12 +22,7 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
         return vec![language.text("failure-suggestions", &suggestions)];
     }
 
-    let arguments = arguments(failure);
-    let base_key = format!("hint-{}", failure.code);
-    let hints = variants(failure, HINT)
-        .map(|variant| format!("{base_key}-{variant}"))
-        .find_map(|key| language.try_text(&key, &arguments))
-        .unwrap_or_else(|| language.text(&base_key, &arguments));
+    let hints = most_specific(failure, language, "hint", &[HINT, DETAIL]);
     example(failure, language)
         .into_iter()
         .chain(hints.lines().map(str::to_owned))
@@ -50,12 +40,33 @@ fn example(failure: &Failure, language: Language) -> Option<String> {
     Some(language.text("failure-example", &args!["line" => line]))
 }
 
-/// Returns the names of the message variants to try, most specific first.
-fn variants<'a>(failure: &'a Failure, selected: &str) -> impl Iterator<Item = &'a str> {
-    let selected = failure.context.get(selected).map(String::as_str);
-    let detail = failure.context.get(DETAIL).map(String::as_str);
-    let names = failure.context.keys().map(String::as_str);
-    selected.into_iter().chain(detail).chain(names)
+/// Formats the most specific message `<family>-<code>[-<variant>]`.
+///
+/// A variant that the context names under one of `selectors` comes first, and must get all its
+/// arguments. Next is a variant that is named after a value in the context, if it can be completed.
+fn most_specific(
+    failure: &Failure,
+    language: Language,
+    family: &str,
+    selectors: &[&str],
+) -> String {
+    let arguments = arguments(failure);
+    let base_key = format!("{family}-{}", failure.code);
+    let key_of = |variant: &String| format!("{base_key}-{variant}");
+
+    let selected = selectors
+        .iter()
+        .filter_map(|selector| failure.context.get(*selector))
+        .find_map(|variant| language.try_text(&key_of(variant), &arguments));
+    if let Some(text) = selected {
+        return text;
+    }
+
+    failure
+        .context
+        .keys()
+        .find_map(|name| language.text_if_complete(&key_of(name), &arguments))
+        .unwrap_or_else(|| language.text(&base_key, &arguments))
 }
 
 fn arguments(failure: &Failure) -> Args {

@@ -100,6 +100,7 @@ fn sources() -> String {
         "../present/src",
         "../query/src",
         "../replica/src",
+        "../system/src",
         "../../node/src",
         "../web/src",
         "../web/templates",
@@ -234,18 +235,20 @@ fn message_variant_is_selected_by_context() {
         failure.message(Language::English),
         "there is no entry uelzen/kuubu"
     );
-    let failure = Failure::new(ErrorCode::NotFound)
-        .detail("version")
-        .with("ref", "uelzen/kuubu");
-    assert_eq!(
-        failure.message(Language::English),
-        "there is no entry uelzen/kuubu",
-        "a variant with a missing argument falls back to the next one"
-    );
     assert_eq!(
         Failure::new(ErrorCode::NotFound).message(Language::German),
         "Unter diesem Namen wurde nichts gefunden"
     );
+}
+
+#[test]
+#[cfg(debug_assertions)]
+#[should_panic(expected = "error-not_found-version lacks an argument")]
+fn missing_argument_is_a_programming_error() {
+    let failure = Failure::new(ErrorCode::NotFound)
+        .detail("version")
+        .with("ref", "uelzen/heidehelfer");
+    failure.message(Language::English);
 }
 
 #[test]

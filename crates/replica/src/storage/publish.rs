@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Change, Head, Position, Rank, Ranked, RevisionError};
+use kreisnetz_catalog::{Change, Head, Position, Rank, Ranked};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::SmallDelta;
 use kreisnetz_store::{Publication, PublishError, publish};
@@ -48,25 +48,7 @@ pub(super) fn failure(error: PublishError) -> Failure {
         PublishError::DelegationChanged { epoch } => {
             Failure::new(ErrorCode::Moved).with("epoch", epoch)
         }
-        PublishError::Revision(RevisionError::SeqExhausted) => {
-            Failure::new(ErrorCode::SeqExhausted)
-        }
-        PublishError::Revision(RevisionError::EntryTooLarge { slug, actual }) => {
-            let failure = Failure::new(ErrorCode::TooLarge)
-                .detail("entry")
-                .with("slug", slug)
-                .with("actual", actual);
-            failure.with("limit", kreisnetz_entries::ENTRY_BYTES_MAX)
-        }
-        PublishError::Revision(RevisionError::NotFound(slug)) => {
-            Failure::new(ErrorCode::NotFound).with("ref", slug)
-        }
-        PublishError::Revision(RevisionError::CatalogTooLarge(limits)) => {
-            Failure::new(ErrorCode::TooLarge)
-                .detail("catalog")
-                .with("limit", limits.entries)
-                .with("kib", limits.bytes / 1024)
-        }
+        PublishError::Revision(error) => store::revision_failure(error),
         PublishError::Read(error) => store::read_failure(error),
         error => Failure::internal(format!("failed to sign the new head: {error}")),
     }
