@@ -3,9 +3,8 @@
 //! `status`, `/health/ready`, the metrics and the exit codes are all derived from the [`CheckId`]
 //! table, so they cannot disagree.
 //!
-//! To add a check, add a row to the table, add the messages `check-<id>` and `check-<id>-hint` to
-//! `locales/*/health.ftl` and `help-check-<id>` to `failures.ftl`, and call [`Checks::report`]
-//! where the problem is detected.
+//! To add a check, add a row to the table, add the messages `check-<id>`, `check-<id>-hint` and
+//! `help-check-<id>`, and call [`Checks::report`] where the problem is detected.
 
 use std::collections::BTreeMap;
 
@@ -272,6 +271,17 @@ pub fn overall_state(checks: &[Check]) -> NodeState {
 mod tests {
     use super::*;
 
+    /// Returns a value for each variable that the message of some check uses.
+    fn every_argument() -> Args {
+        let mut args = Args::default();
+        let messages = include_str!("../locales/en/check.ftl");
+        for rest in messages.split('$').skip(1) {
+            let name = rest.split([' ', ',', ')', '}']).next().unwrap();
+            args.set(name, "1");
+        }
+        args
+    }
+
     #[test]
     fn every_health_check_is_translated() {
         for (language, id) in Language::ALL
@@ -279,7 +289,7 @@ mod tests {
             .flat_map(|language| CheckId::ALL.iter().map(move |id| (language, *id)))
         {
             let mut checks = Checks::new(language);
-            checks.report(id, &Args::default());
+            checks.report(id, &every_argument());
             let row = checks.finish(false).remove(0);
             let texts = [Some(row.message), row.hint].map(Option::unwrap_or_default);
             assert!(
@@ -310,7 +320,7 @@ mod tests {
         let checks = |ids: &[CheckId], is_running| {
             let mut checks = Checks::new(Language::English);
             ids.iter()
-                .for_each(|id| checks.report(*id, &Args::default()));
+                .for_each(|id| checks.report(*id, &every_argument()));
             checks.finish(is_running)
         };
         assert_eq!(overall_state(&checks(&[], true)), NodeState::Ready);

@@ -1,129 +1,39 @@
-# Texte von `kreisnetz hilfe`. Ein Test prüft, dass der Text jedes Befehls alle seine Optionen nennt.
+### Texts of `kreisnetz help`. Tests parse the examples, and check that each flag is listed.
 
-help-top =
-    Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
-
-    Umsehen; dafür brauchen Sie kein Konto
-      verbinden EINLADUNG     die Kataloge aller Kreise abrufen
-      abgleichen              die Kataloge aktualisieren
-      liste                   nach Thema, Kreis, Datum oder Nutzung stöbern
-      suche WORT…             alle Einträge durchsuchen
-      zeige EINTRAG           Eintrag (uelzen/heidehelfer) oder Kreis (uelzen)
-      vergleiche EINTRAG…     Einträge gegenüberstellen
-      herunterladen EINTRAG   die Dateien eines Eintrags speichern
-      seite                   all das im Browser nutzen
-
-    Mitmachen
-      einrichten              mit Ihrem Kreis beitreten
-      nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
-      veröffentlichen DATEI   ein Dokument oder Ihre Softwareliste teilen
-      neu ART                 einen eigenen Eintrag schreiben
-
-    Optionen und Beispiele: kreisnetz hilfe BEFEHL
-    Alle Befehle, auch auf Englisch: kreisnetz hilfe alle
-
-help-global =
-    Optionen aller Befehle
-      --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
-      --json               ein Dokument auf stdout, auch bei Fehlern
-      --lang de|en         Sprache der Texte
-      -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
-      -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
-      -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
-      --no-input           nichts fragen
-      --timeout 30s        Frist je Anfrage; 0: keine; sonst bis zum Stillstand
-      --color auto|always|never
-
-help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
-
-help-command-init =
-    kreisnetz init: legt Identität, Schlüssel und config.toml an
-
-    Zuvor: kreisnetz verbinden. Fragt fehlende Angaben ab, nennt mögliche Bürgen
-    und entwirft die E-Mail an sie. Ein zweiter Aufruf behält die Identität bei.
-
-      --county X           Name, Kurzname oder AGS des Kreises; AGS der Gemeinde
-      --name NAME          Name der Gemeinde
-      --partner NAME       ein Verband, ein Unternehmen: kein Kreis, kein AGS
-      --contact MAIL       Funktionspostfach, nie das einer Person
-      --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
-                           mit der Endung .html zum Drucken. Nicht im Datenordner
-      --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
-      --network DATEI      die Satzung, anstelle von kreisnetz verbinden
-      --new-identity       obwohl der Kreis Mitglied ist: das Blatt ist verloren
-      --found              ein neues Netz gründen, statt einem beizutreten
-      --address HOST       mit --found: HOST, HOST:PORT oder https://HOST/kreisnetz
-      --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
-
-help-command-run =
-    kreisnetz run: startet den Knoten im Vordergrund
-
-    Das Protokoll geht nach stderr. SIGTERM und SIGINT beenden ihn geordnet, Code 0.
-
-      -v, --verbose        Protokollstufe debug; -vv: trace, auch für Bibliotheken
-
-help-command-status =
-    kreisnetz status: zeigt, ob der Knoten betriebsbereit ist
-
-    Codes: 0 bereit, 3 eingeschränkt, 1 nicht bereit, 12 startet oder hält an,
-    11 läuft nicht (dann wird der gespeicherte Stand angezeigt).
-
-      --all                eine Zeile je Knoten dieses Rechners und der Code des
-                           schlechtesten; Einzelheiten: --home @NAME
-      --wait               warten, bis der Knoten bereit ist
-      --format nagios      eine Zeile und die Codes 0 bis 3 eines Nagios-Plugins
-      --format checkmk     eine Zeile eines lokalen Checks für Checkmk, immer mit
-                           Code 0: Der Agent verwirft die Ausgabe eines Checks,
-                           der mit einem anderen endet
-
-help-command-doctor =
-    kreisnetz doctor [ADRESSE|DATEI…]: sucht die Ursache von Verbindungsproblemen
-
-    Prüft Proxy, Namensauflösung, TCP und HTTPS, das Zertifikat, große
-    Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
-    Ergebnis können Sie an Ihr Rechenzentrum weiterleiten. Es genügt, wenn eine
-    Verbindungsart funktioniert. Ist mail.relay gesetzt, wird eine Testnachricht
-    gesendet, außer mit ADRESSE, DATEI oder --pre.
-
-    ADRESSE ist https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480, DATEI eine
-    Satzung; sonst werden die Adressen geprüft, die der Knoten kennt.
-
-      --pre                nur die Verbindungen prüfen, auch schon vor `init`
-      --report [DATEI]     schreibt einen Bericht für den Support:
-                           Version, Prüfungen, Einstellungen, Protokoll; ohne
-                           Schlüssel, Kennwörter und interne Adressen
-
-    Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
-
-help-command-publish =
-    kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
-
-    PFAD: ein Dokument (.pdf, .docx, .odt, .md, .pptx, .odp), eine TOML-Datei, ein
-    Ordner davon, eine Softwareliste (.xlsx, .ods, .csv) oder eine publiccode.yml.
-
-      --title, --type, --task, --licence   die Angaben zu einem Dokument
-      --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
-                           Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
-                           (C17=TEXT), Blatt=NAME, Kopfzeile=3, Kodierung=cp850
-      --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
-      --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
-      --wait N             warten, bis N andere Knoten den Stand haben
-      --confirm            bestätigen, dass Ihre Einträge noch zutreffen
-      --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
-                           Identität übernehmen; PFAD wählt dann Einträge aus
-
-    Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
-
-help-command-withdraw =
-    kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
-
-    Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
-    Rückruf, rechtlich oder Personenbezug ändern.
-
-      --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
-                           oder Zusammenlegung
-      --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
-      --source QUELLE      alle aus dieser Quelle gespiegelten Einträge
+help-check = { $check }: eine Prüfung von `kreisnetz status`
+help-check-address_stale = Der Knoten veröffentlicht die Adressen aus network.external, doch Mitglieder haben dort nichts oder einen anderen Knoten erreicht. Die Einstellung kann aus einer Sicherung oder vom bisherigen Rechner stammen. Der Knoten fragt alle zwei Minuten erneut. Mit einem Hostnamen statt einer IP-Adresse genügt bei einem Umzug eine Änderung im DNS.
+help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Vorschläge und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
+help-check-charter_rival = Zwei Fassungen der Satzung lösen dieselbe Fassung ab, und beide haben eine Mehrheit. Jeder Knoten behält die zuerst erhaltene. Ein Treuhänder entwirft mit kreisnetz satzung vorschlagen -o DATEI eine Fassung, die beide ablöst. Gesperrte Einträge beider Fassungen bleiben gesperrt. Eine Sperre, die nur die andere Fassung enthält, hebt --unblock auf; das ist nur unbedenklich, wenn kein Knoten jene Fassung übernommen hat. Die neue Fassung wird von den Treuhändern beider Fassungen unterzeichnet. Wirken die der anderen nicht mit, übernehmen Sie sie mit --without-majority.
+help-check-clock_off = Der Knoten arbeitet weiter, aber seine Veröffentlichungen tragen ein falsches Datum und der Kreis kann bei anderen als inaktiv gelten.
+help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als `assets.total` erlaubt. Er behält diejenigen, für die er an erster Stelle zuständig ist. Ihre eigenen und die nachgenutzten Dateien sind nicht betroffen.
+help-check-disk_low = Der Betrieb ist noch nicht eingeschränkt. Wird der Platz noch knapper, nimmt der Knoten erst keine Dateien und dann keine fremden Kataloge mehr an. Die Warnschwelle steht in health.disk_free_min.
+help-check-disk_scarce = Der restliche Speicherplatz ist für Ihren Kreis reserviert: Sie können weiter veröffentlichen und zurückziehen. Kataloge und Dateien anderer werden geladen, sobald wieder Platz ist.
+help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet und zählen als eines. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
+help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Dabei ändert sich nur ein Datum in Ihrem Eintrag `county`; Nachnutzer sehen keine neue Version.
+help-check-entry_blocked = Die Mehrheit der Treuhänder hat diese Einträge gesperrt; alle Knoten haben sie gelöscht. Die Sperre ist endgültig. Erfragen Sie den Grund bei einem Treuhänder und ziehen Sie die Einträge zurück. Ein berichtigter Eintrag benötigt einen anderen Namen.
+help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
+help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Das gelang nur bei wenigen: Die übrigen sind ausgeschaltet, von hier nicht erreichbar oder haben keinen Platz. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
+help-check-files_lost = Ein laufender Knoten arbeitet mit Dateien weiter, die inzwischen gelöscht oder ausgetauscht wurden; sein nächster Start fände sie nicht mehr. Legen Sie sie zurück und starten Sie den Knoten neu.
+help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar.
+help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `kreisnetz status` nennt die Änderungen. Nach einem Diebstahl hilft `kreisnetz recover`, andernfalls `kreisnetz acknowledge`.
+help-check-index_rebuilding = Der Suchindex entsteht aus den gespeicherten Katalogen und wird neu aufgebaut, wenn er beschädigt ist oder sich seine Form geändert hat. Verloren geht dabei nichts.
+help-check-lag = Alle paar Minuten gleicht der Knoten seine Kataloge mit anderen ab. Gelingt das einen Tag lang nicht, kann ihm fehlen, was andere veröffentlicht haben.
+help-check-mail = Der Knoten konnte eine E-Mail nicht zustellen. Sie bleibt in mail.json im Datenordner, auch über einen Neustart hinweg, und der Knoten versucht es weiter; nach `sudo systemctl reload kreisnetz` sofort. `kreisnetz doctor` sendet eine Testnachricht. Das sendmail von Postfix und Exim arbeitet in der Sandbox des Dienstes nicht: Setzen Sie dafür mail.relay auf localhost:25 und mail.tls auf false. Um wartende Nachrichten zu verwerfen, halten Sie den Knoten an und löschen mail.json.
+help-check-memory_short = Der Knoten belegt mehr als 256 MiB, die Hälfte dessen, was dem Dienst zusteht. Mitglieder können sich weiterhin verbinden. Die Sperre eines Herausgebers gibt den Speicher seines Katalogs wieder frei. Die Gemeinden sind bei ihrem Kreis mitgezählt.
+help-check-no_peers = Der Knoten hat keine Verbindung zum Knoten eines anderen Mitglieds; Gäste zählen nicht. Sie können in den gespeicherten Katalogen suchen; Ihre Veröffentlichungen werden später übertragen. Abhilfe: kreisnetz hilfe reachability
+help-check-part_failed = Einen ausgefallenen Teil startet der Knoten binnen einer Minute selbst neu. Nur wenn die Meldung bleibt, ist etwas zu tun; das Protokoll nennt den Grund.
+help-check-pictures = Für die Webseiten legt der Knoten Kopien der Logos und Bildschirmfotos im Ordner blobs/pictures ab. Das Schreiben oder Löschen ist dort fehlgeschlagen. Fehlerhafte oder nicht erreichbare Bilder anderer Mitglieder lösen diese Meldung nicht aus.
+help-check-proposal_damaged = Jeder Vorschlag aus dem Browser ist eine Datei im Ordner proposals. Eine davon ist beschädigt oder für den Knoten nicht lesbar. Die übrigen Vorschläge sind nicht betroffen.
+help-check-reload_needed = Ein laufender Knoten liest geänderte Einstellungen erst nach `systemctl reload` (SIGHUP).
+help-check-restart_needed = Manche Einstellungen gelten erst nach einem Neustart. Alle übrigen sind in config/node.toml mit (reload) gekennzeichnet.
+help-check-settings_refused = Der laufende Knoten bleibt bei den bisherigen Einstellungen. Korrigieren Sie die Datei vor dem nächsten Start, der sonst scheitert.
+help-check-silent = Der Knoten signiert seinen Katalog jede Woche als Lebenszeichen. Das gelingt nicht, solange er ausgeschaltet ist oder niemanden erreicht.
+help-check-site_outdated = Eine exportierte Website ändert sich nicht von selbst. Exportieren Sie sie erneut, und achten Sie darauf, dass beim Hochladen auch Dateien gelöscht werden, wie mit `rsync --delete`. Haben Sie die Website abgeschaltet, löschen Sie site.txt im Datenordner.
+help-check-stopped = Der Knoten läuft nicht. Sie können in den gespeicherten Katalogen suchen; Daten werden erst nach dem Start wieder ausgetauscht. Wenn Sie künftig ohne Server arbeiten, löschen Sie im Datenordner die Datei run/service.
+help-check-store_full = Ein Knoten fasst 120.000 Einträge oder 256 MiB. Darüber hinaus nimmt er keine neuen Herausgeber auf und keinen Katalog, der auf einmal um mehr als 64 KiB wächst. Rückrufe und Bürgschaften kommen weiterhin an. Die Gemeinden sind bei ihrem Kreis mitgezählt.
+help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
+help-check-undelivered = Ein anderer Knoten hat einen neueren Katalog dieser Herausgeber angekündigt. Mehrere Versuche, ihn abzurufen und zu speichern, sind fehlgeschlagen. Der bisherige Stand bleibt in Gebrauch. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran.
+help-check-upgrade_needed = Mitglieder verwenden ein Format, das diese Version nicht kennt. Betroffene Einträge fehlen in der Suche; betroffene Kataloge und die Satzung bleiben auf dem letzten lesbaren Stand. Nach dem Aktualisieren holt der Knoten alles von selbst nach. Gibt es keine neuere Version, ist die Software eines Mitglieds fehlerhaft.
 
 help-command-acknowledge =
     kreisnetz acknowledge: bestätigt Stände, die dieser Rechner nicht signiert hat
@@ -132,47 +42,6 @@ help-command-acknowledge =
     dieser Rechner zurückgesetzt oder kopiert wurde. Andernfalls ist der
     Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover` aus.
     Beim Zusammenführen verdrängte Einträge liegen als Dateien in conflicts/.
-
-help-command-search =
-    kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
-
-      -o liste.xlsx        für Excel und LibreOffice
-      --kind ART           Lösung, Dienst … oder asset, service
-      --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
-      --land LAND          Niedersachsen, NI oder 03
-      --licence LIZENZ     SPDX-Kennung, oder copyleft, permissive, open-data …
-      --publisher KREIS    nur von diesem Kreis
-      --adopted-by KREIS   von diesem Kreis nachgenutzt
-      --min-adopters N     von mindestens N Kreisen genutzt, bestätigt
-      --where FACETTE=WERT auch mehrmals: task, state, type, operating_model, privacy,
-                           funding, lang, year, audience … (alle: --json)
-      --has files,cost,evaluation
-      --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
-      --all                auch Einträge, deren Frist abgelaufen ist
-      --sort relevance|fresh|adopters|similar   similar: in ähnlichen Kreisen
-      --limit 20           Höchstzahl der Treffer; --offset N überspringt N
-
-    Mehrere Werte trennen Sie mit Kommas. Eine Suche ohne Treffer endet mit Code 0.
-
-    Eigene Synonyme stehen in synonyms.txt im Datenordner, eine Gruppe je Zeile:
-    Rufbus, Bürgerbus. Sie gelten ab dem nächsten Start des Knotens.
-
-help-command-show =
-    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer[@2.1.0]
-
-    Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
-    sind und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
-    Seite sein. Nennen Sie nur einen Kreis (Kurzname, AGS, Name, Kennung oder
-    self), sehen Sie seine Identität und was er anbietet und nutzt.
-
-      --all                alles, auch Stufe, Version, Verlauf und Kosten je
-                           Kreis; nach dem Zurückziehen nur die Nutzer
-      -o nutzer.xlsx       die Liste seiner Nutzer für Excel und LibreOffice
-      --files              seine Dateien mit SHA-256
-      --versions           seine Versionen; bei einem Kreis die Katalogstände
-      --diff               was sich seit der nachgenutzten Version geändert hat
-      --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
-
 help-command-adopt =
     kreisnetz nachnutzen EINTRAG: meldet die Nutzung durch Ihren Kreis
 
@@ -206,112 +75,12 @@ help-command-adopt =
       --publish-version[=nein]  die sonst private Version veröffentlichen
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
-
-help-command-download =
-    kreisnetz herunterladen EINTRAG: speichert die geprüften Dateien
-
-    Dabei wird nichts veröffentlicht, und Sie brauchen keine Identität. Die Datei
-    SHA256SUMS kommt hinzu; andere Dateien werden nie überschrieben. Nach einem
-    Abbruch setzt ein erneuter Aufruf das Laden fort.
-
-      -o, --to ORDNER      Zielordner; ohne Angabe ein Unterordner mit dem Namen
-                           des Eintrags
-
-help-examples-download =
-    kreisnetz herunterladen uelzen/heidehelfer
-    kreisnetz herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
-
-help-command-compare =
-    kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
-
-    Vergleichen lassen sich Kreise oder Lösungen und Dienste. Die jährlichen Kosten
-    gelten für Ihren Kreis, soweit der Eintrag sie nennt.
-
-      --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
-      --only-diff          nur Zeilen, die sich unterscheiden
-      -o vergleich.xlsx    für Excel und LibreOffice
-
-help-command-inbox =
-    kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
-
-    Zu Ihren Nachnutzungen: Rückrufe, neue Versionen, Ende der Wartung und fällige
-    Bestätigungen. Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
-    Ein Rückruf bleibt stehen, solange er Ihre Nachnutzung betrifft.
-
-      inbox read ID        diese als gelesen markieren
-      inbox clear          alle als gelesen markieren
-
 help-command-adoptions =
     kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
       -o liste.xlsx        für Excel und LibreOffice
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
-
-help-command-peers =
-    kreisnetz peers: Verbindungen zu anderen Knoten
-
-help-command-config =
-    kreisnetz config: Einstellungen; config/node.toml erklärt jede
-
-      config show          alle; --origin: jeweils mit Datei und Zeile
-      config get NAME      ein Wert
-      config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
-      config check         alle Einstellungen prüfen
-
-help-command-version =
-    kreisnetz version: Version von Programm und Formaten
-
-help-command-completions =
-    kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
-
-    Ergänzt Befehle, Optionen, Einträge, Kreise, Handlungsfelder und Arten. Das Paket
-    richtet sie ein. Sonst tragen Sie in die Einstellungen Ihrer Shell ein:
-
-      bash, zsh            source <(kreisnetz completions SHELL)
-      fish                 kreisnetz completions fish | source
-
-help-command-help =
-    kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
-
-      --all                alle Befehle und Themen auflisten
-
-help-command-man =
-    kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
-
-      --to ORDNER          speichert sie dort, mit einer Seite für jeden Befehl
-
-help-command-vouch =
-    kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
-
-    Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
-    fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
-    Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
-    frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
-    Höchstens: 24 Kreise und Partner (als Treuhänder 400), dazu 60 eigene Gemeinden.
-
-      --withdraw           die Bürgschaft für KREIS zurücknehmen
-
-help-command-pending =
-    kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
-
-    Zeigt Herausgeber, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
-    melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
-    kreisnetz hilfe admission.
-
-      --all                  auch ausgeblendete Anfragen
-      pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
-
-help-command-trust =
-    kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
-
-      --allow              auf diesem Knoten ohne Bürgschaften zulassen
-      --block              auf diesem Knoten sperren
-      --forget             die lokale Regel aufheben
-
-    Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
-    Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
-
 help-command-backup =
     kreisnetz backup: sichert Katalog, Identität, Einstellungen und Vorschläge in
     einer tar-Datei. Schlüssel werden nicht gesichert.
@@ -325,38 +94,6 @@ help-command-backup =
 
     restore zeigt die Einstellungen und Regeln der Sicherung und fragt nach.
     Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.
-
-help-command-export =
-    kreisnetz export: gibt Kataloge als Website oder als Datei aus
-
-      export site ORDNER   die öffentliche Seite samt signierten Katalogen, für
-                           jeden Webserver; ersetzt einen früheren Export
-
-      export bundle        alle signierten Kataloge in einer Datei, für einen
-                           Kreis ohne Netz und für das Archiv
-      --publisher KREIS    nur von diesem Kreis; mehrfach möglich
-      -o DATEI             Zieldatei; überschreiben mit --yes
-
-      export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
-      --all                alle Kreise; --publisher KREIS wählt einen aus
-      --format ttl|rdfxml
-      --kind ART           nur diese Arten
-      --programme REF      nur von diesem Programm gefördert
-
-      export publiccode REF   eine Software als publiccode.yml
-
-help-command-import =
-    kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels
-
-    Jeder Katalog wird geprüft wie beim Abgleich im Netz; ungültige werden
-    gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
-    einem Abbruch einfach wiederholen. DATEI kann auch eine https-Adresse sein.
-
-      --dry-run            alles prüfen, nichts speichern
-
-    Codes: 0 alles übernommen oder vorhanden, 3 teilweise abgelehnt, 20 alles
-    abgelehnt, 7 kein Bündel.
-
 help-command-charter =
     kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
 
@@ -377,7 +114,180 @@ help-command-charter =
 
     Mehr als die Hälfte der Treuhänder unterzeichnet. Ein Kreis kann ein Netz allein
     gründen und ist dann einziger Treuhänder. Anleitung: docs/de/handbuch.md
+help-command-compare =
+    kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
 
+    Vergleichen lassen sich Kreise oder Lösungen und Dienste. Die jährlichen Kosten
+    gelten für Ihren Kreis, soweit der Eintrag sie nennt.
+
+      --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
+      --only-diff          nur Zeilen, die sich unterscheiden
+      -o vergleich.xlsx    für Excel und LibreOffice
+help-command-completions =
+    kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
+
+    Ergänzt Befehle, Optionen, Einträge, Kreise, Handlungsfelder und Arten. Das Paket
+    richtet sie ein. Sonst tragen Sie in die Einstellungen Ihrer Shell ein:
+
+      bash, zsh            source <(kreisnetz completions SHELL)
+      fish                 kreisnetz completions fish | source
+help-command-config =
+    kreisnetz config: Einstellungen; config/node.toml erklärt jede
+
+      config show          alle; --origin: jeweils mit Datei und Zeile
+      config get NAME      ein Wert
+      config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
+      config check         alle Einstellungen prüfen
+help-command-connect =
+    kreisnetz verbinden EINLADUNG: ruft alle Kataloge zum Suchen und Lesen ab
+
+    Prüft und speichert die Satzung und alle Kataloge. Sie brauchen dafür weder
+    Identität noch Schlüssel oder Server. HTTPS_PROXY wird beachtet. Statt einer
+    Einladung können Sie die Adresse der öffentlichen Seite eines Mitglieds,
+    auch einer exportierten, oder eine Bündeldatei angeben. --dry-run prüft nur
+    die Satzung.
+
+    Sind Sie schon verbunden, ergänzt eine neue Einladung die Adressen.
+    „abgleichen“ aktualisiert die Daten; zum Veröffentlichen dient „init“.
+help-command-doctor =
+    kreisnetz doctor [ADRESSE|DATEI…]: sucht die Ursache von Verbindungsproblemen
+
+    Prüft Proxy, Namensauflösung, TCP und HTTPS, das Zertifikat, große
+    Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
+    Ergebnis können Sie an Ihr Rechenzentrum weiterleiten. Es genügt, wenn eine
+    Verbindungsart funktioniert. Ist mail.relay gesetzt, wird eine Testnachricht
+    gesendet, außer mit ADRESSE, DATEI oder --pre.
+
+    ADRESSE ist https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480, DATEI eine
+    Satzung; sonst werden die Adressen geprüft, die der Knoten kennt.
+
+      --pre                nur die Verbindungen prüfen, auch schon vor `init`
+      --report [DATEI]     schreibt einen Bericht für den Support:
+                           Version, Prüfungen, Einstellungen, Protokoll; ohne
+                           Schlüssel, Kennwörter und interne Adressen
+
+    Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
+help-command-download =
+    kreisnetz herunterladen EINTRAG: speichert die geprüften Dateien
+
+    Dabei wird nichts veröffentlicht, und Sie brauchen keine Identität. Die Datei
+    SHA256SUMS kommt hinzu; andere Dateien werden nie überschrieben. Nach einem
+    Abbruch setzt ein erneuter Aufruf das Laden fort.
+
+      -o, --to ORDNER      Zielordner; ohne Angabe ein Unterordner mit dem Namen
+                           des Eintrags
+help-command-edit =
+    kreisnetz bearbeiten NAME: ändert einen eigenen Eintrag im Editor
+
+    Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
+    bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
+    erscheint nur der Text. Neue Version: `version` und `release_notes` ändern.
+help-command-export =
+    kreisnetz export: gibt Kataloge als Website oder als Datei aus
+
+      export site ORDNER   die öffentliche Seite samt signierten Katalogen, für
+                           jeden Webserver; ersetzt einen früheren Export
+
+      export bundle        alle signierten Kataloge in einer Datei, für einen
+                           Kreis ohne Netz und für das Archiv
+      --publisher KREIS    nur von diesem Kreis; mehrfach möglich
+      -o DATEI             Zieldatei; überschreiben mit --yes
+
+      export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
+      --all                alle Kreise; --publisher KREIS wählt einen aus
+      --format ttl|rdfxml
+      --kind ART           nur diese Arten
+      --programme REF      nur von diesem Programm gefördert
+
+      export publiccode REF   eine Software als publiccode.yml
+help-command-help =
+    kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
+
+      --all                alle Befehle und Themen auflisten
+help-command-import =
+    kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels
+
+    Jeder Katalog wird geprüft wie beim Abgleich im Netz; ungültige werden
+    gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
+    einem Abbruch einfach wiederholen. DATEI kann auch eine https-Adresse sein.
+
+      --dry-run            alles prüfen, nichts speichern
+
+    Codes: 0 alles übernommen oder vorhanden, 3 teilweise abgelehnt, 20 alles
+    abgelehnt, 7 kein Bündel.
+help-command-inbox =
+    kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
+
+    Zu Ihren Nachnutzungen: Rückrufe, neue Versionen, Ende der Wartung und fällige
+    Bestätigungen. Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
+    Ein Rückruf bleibt stehen, solange er Ihre Nachnutzung betrifft.
+
+      inbox read ID        diese als gelesen markieren
+      inbox clear          alle als gelesen markieren
+help-command-init =
+    kreisnetz init: legt Identität, Schlüssel und config.toml an
+
+    Zuvor: kreisnetz verbinden. Fragt fehlende Angaben ab, nennt mögliche Bürgen
+    und entwirft die E-Mail an sie. Ein zweiter Aufruf behält die Identität bei.
+
+      --county X           Name, Kurzname oder AGS des Kreises; AGS der Gemeinde
+      --name NAME          Name der Gemeinde
+      --partner NAME       ein Verband, ein Unternehmen: kein Kreis, kein AGS
+      --contact MAIL       Funktionspostfach, nie das einer Person
+      --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
+                           mit der Endung .html zum Drucken. Nicht im Datenordner
+      --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
+      --network DATEI      die Satzung, anstelle von kreisnetz verbinden
+      --new-identity       obwohl der Kreis Mitglied ist: das Blatt ist verloren
+      --found              ein neues Netz gründen, statt einem beizutreten
+      --address HOST       mit --found: HOST, HOST:PORT oder https://HOST/kreisnetz
+      --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
+help-command-invite =
+    kreisnetz einladen: erstellt eine Einladung zum Lesen der Kataloge
+
+    Die Zeile enthält die Adressen einiger Mitglieder und die Prüfsumme der
+    Satzung. Sie ist nicht vertraulich, begründet keine Mitgliedschaft und gilt,
+    solange eine der Adressen erreichbar ist. Der Empfänger gibt sie beim Befehl
+    „verbinden“ an.
+help-command-leave =
+    kreisnetz austreten: verlässt das Netz; Einträge und Bürgschaften bleiben
+
+    Signiert den Katalog mit einem neuen Schlüssel, wartet, bis er samt Dateien bei
+    anderen vorliegt, und vernichtet die Schlüssel. Halten Sie den Knoten vorher an.
+
+      --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
+                           wird der Schlüssel abgefragt
+help-command-list =
+    kreisnetz liste [WAS]: in den Katalogen stöbern; ohne WAS eine Übersicht
+
+      themen               die Handlungsfelder mit der Zahl ihrer Einträge
+      kreise               alle Mitglieder
+      nachbarn [KREIS]     die Mitglieder in der Nähe Ihres Kreises oder von KREIS
+      aufgaben             die Aufgaben, zu denen etwas eingetragen ist
+      andere [KREIS]       was ähnliche Kreise haben, Ihrer aber nicht
+      neueste              zuletzt angelegte oder geänderte Einträge
+      meistgenutzt         Einträge, die die meisten Kreise nutzen
+      alle                 alle Einträge
+      FELD, ART            die Einträge dazu, etwa Verkehr oder Dienste
+      KREIS                was er anbietet und nutzt
+
+    Mit den Optionen der Suche grenzen Sie eine Liste ein:
+      --kind --topic --land --licence --publisher --adopted-by --min-adopters
+      --has --where --since --all --sort --limit --offset -o DATEI
+help-command-man =
+    kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
+
+      --to ORDNER          speichert sie dort, mit einer Seite für jeden Befehl
+help-command-new =
+    kreisnetz neu ART: legt einen Eintrag im Editor an und veröffentlicht ihn
+
+    ART ist Lösung, Dienst, Nutzung, Bericht, Frage, Hilfsangebot, Förderprogramm
+    oder eine publiccode.yml als Ausgangspunkt. DATEI.xlsx legt stattdessen eine
+    Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage.
+
+      --title WORTE        der Titel
+      --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe
+      --answer REF         statt ART: beantwortet die Frage eines anderen Kreises
 help-command-paper =
     kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
 
@@ -392,7 +302,47 @@ help-command-paper =
                            für die Akte, auch ohne Treffer
       --kind ART, --topic FELD, --land LAND
                            grenzen diese Suche ein
+help-command-peers =
+    kreisnetz peers: Verbindungen zu anderen Knoten
+help-command-pending =
+    kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
 
+    Zeigt Herausgeber, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
+    melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
+    kreisnetz hilfe admission.
+
+      --all                  auch ausgeblendete Anfragen
+      pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
+help-command-publish =
+    kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
+
+    PFAD: ein Dokument (.pdf, .docx, .odt, .md, .pptx, .odp), eine TOML-Datei, ein
+    Ordner davon, eine Softwareliste (.xlsx, .ods, .csv) oder eine publiccode.yml.
+
+      --title, --type, --task, --licence   die Angaben zu einem Dokument
+      --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
+                           Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
+                           (C17=TEXT), Blatt=NAME, Kopfzeile=3, Kodierung=cp850
+      --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
+      --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
+      --wait N             warten, bis N andere Knoten den Stand haben
+      --confirm            bestätigen, dass Ihre Einträge noch zutreffen
+      --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
+                           Identität übernehmen; PFAD wählt dann Einträge aus
+
+    Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
+help-command-recall =
+    kreisnetz rückruf NAME: warnt vor Versionen eines eigenen Eintrags
+
+    Alle nachnutzenden Kreise erhalten den Rückruf. Der Eintrag bleibt bestehen,
+    sodass Sie eine berichtigte Version veröffentlichen können. Nennen Sie die
+    betroffenen Versionen: Sonst gilt jeder Nutzer öffentlich als betroffen.
+
+      --reason TEXT        was nicht stimmt und was zu tun ist
+      --versions LISTE     etwa 2.1.0, 2.1 (alle 2.1.x), 2.0-2.1.3 oder "<2.2";
+                           ohne Angabe alle, auch künftige
+      --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
+                           --versions nur die, die diese Versionen nennen
 help-command-recover =
     kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
 
@@ -407,16 +357,95 @@ help-command-recover =
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
       --stolen             Schlüssel entwendet: fremde Dateien zurückrufen
+help-command-run =
+    kreisnetz run: startet den Knoten im Vordergrund
 
-help-command-leave =
-    kreisnetz austreten: verlässt das Netz; Einträge und Bürgschaften bleiben
+    Das Protokoll geht nach stderr. SIGTERM und SIGINT beenden ihn geordnet, Code 0.
 
-    Signiert den Katalog mit einem neuen Schlüssel, wartet, bis er samt Dateien bei
-    anderen vorliegt, und vernichtet die Schlüssel. Halten Sie den Knoten vorher an.
+      -v, --verbose        Protokollstufe debug; -vv: trace, auch für Bibliotheken
+help-command-search =
+    kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
 
-      --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
-                           wird der Schlüssel abgefragt
+      -o liste.xlsx        für Excel und LibreOffice
+      --kind ART           Lösung, Dienst … oder asset, service
+      --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
+      --land LAND          Niedersachsen, NI oder 03
+      --licence LIZENZ     SPDX-Kennung, oder copyleft, permissive, open-data …
+      --publisher KREIS    nur von diesem Kreis
+      --adopted-by KREIS   von diesem Kreis nachgenutzt
+      --min-adopters N     von mindestens N Kreisen genutzt, bestätigt
+      --where FACETTE=WERT auch mehrmals: task, state, type, operating_model, privacy,
+                           funding, lang, year, audience … (alle: --json)
+      --has files,cost,evaluation
+      --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
+      --all                auch Einträge, deren Frist abgelaufen ist
+      --sort relevance|fresh|adopters|similar   similar: in ähnlichen Kreisen
+      --limit 20           Höchstzahl der Treffer; --offset N überspringt N
 
+    Mehrere Werte trennen Sie mit Kommas. Eine Suche ohne Treffer endet mit Code 0.
+
+    Eigene Synonyme stehen in synonyms.txt im Datenordner, eine Gruppe je Zeile:
+    Rufbus, Bürgerbus. Sie gelten ab dem nächsten Start des Knotens.
+help-command-show =
+    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer[@2.1.0]
+
+    Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
+    sind und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
+    Seite sein. Nennen Sie nur einen Kreis (Kurzname, AGS, Name, Kennung oder
+    self), sehen Sie seine Identität und was er anbietet und nutzt.
+
+      --all                alles, auch Stufe, Version, Verlauf und Kosten je
+                           Kreis; nach dem Zurückziehen nur die Nutzer
+      -o nutzer.xlsx       die Liste seiner Nutzer für Excel und LibreOffice
+      --files              seine Dateien mit SHA-256
+      --versions           seine Versionen; bei einem Kreis die Katalogstände
+      --diff               was sich seit der nachgenutzten Version geändert hat
+      --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
+help-command-status =
+    kreisnetz status: zeigt, ob der Knoten betriebsbereit ist
+
+    Codes: 0 bereit, 3 eingeschränkt, 1 nicht bereit, 12 startet oder hält an,
+    11 läuft nicht (dann wird der gespeicherte Stand angezeigt).
+
+      --all                eine Zeile je Knoten dieses Rechners und der Code des
+                           schlechtesten; Einzelheiten: --home @NAME
+      --wait               warten, bis der Knoten bereit ist
+      --format nagios      eine Zeile und die Codes 0 bis 3 eines Nagios-Plugins
+      --format checkmk     eine Zeile eines lokalen Checks für Checkmk, immer mit
+                           Code 0: Der Agent verwirft die Ausgabe eines Checks,
+                           der mit einem anderen endet
+help-command-sync =
+    kreisnetz abgleichen: ruft die Änderungen aus dem Netz ab
+
+    Verbindet sich mit Mitgliedern und holt neuere Kataloge. Ein laufender
+    Knoten erledigt das von selbst. Ist keine bekannte Adresse mehr erreichbar,
+    geben Sie beim Befehl „verbinden“ eine neue Einladung an.
+help-command-trust =
+    kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
+
+      --allow              auf diesem Knoten ohne Bürgschaften zulassen
+      --block              auf diesem Knoten sperren
+      --forget             die lokale Regel aufheben
+
+    Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
+    Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
+help-command-undo =
+    kreisnetz rückgängig: macht die letzte Veröffentlichung rückgängig
+
+    Neue Einträge werden als Irrtum zurückgezogen, geänderte und zurückgezogene
+    wiederhergestellt. Andere Kreise können die Angaben bereits gelesen haben.
+help-command-version =
+    kreisnetz version: Version von Programm und Formaten
+help-command-vouch =
+    kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
+
+    Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
+    fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
+    Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
+    frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
+    Höchstens: 24 Kreise und Partner (als Treuhänder 400), dazu 60 eigene Gemeinden.
+
+      --withdraw           die Bürgschaft für KREIS zurücknehmen
 help-command-web =
     kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
 
@@ -426,37 +455,212 @@ help-command-web =
     Läuft kein Knoten, zeigt der Befehl die Seite auf diesem Rechner bis Strg+C.
     Im Knoten einschalten: kreisnetz config set web.enabled true, dann den Knoten
     neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
+help-command-withdraw =
+    kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
 
-help-topic-environment =
-    Umgebung
+    Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
+    Rückruf, rechtlich oder Personenbezug ändern.
 
-    KREISNETZ_HOME                 Datenordner
-    KREISNETZ_<SECTION>__<KEY>     eine Einstellung, etwa KREISNETZ_LOG__LEVEL
-    LC_ALL LC_MESSAGES LANG        Sprache, wenn nicht --lang oder ui.lang
-    NO_COLOR TERM COLUMNS LINES    Farbe und Größe des Fensters
-    PAGER                          für lange Ausgaben; Vorgabe less -FRX, leer: keiner
-    VISUAL EDITOR                  der Editor für „bearbeiten“
-    ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
-    HTTPS_PROXY                    Proxy, wenn proxy.url auf env steht
-    STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt
-    RUNTIME_DIRECTORY              wo die Gruppe des Knotens den Socket zum
-                                   Lesen findet; systemd setzt es
+      --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
+                           oder Zusammenlegung
+      --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
+      --source QUELLE      alle aus dieser Quelle gespiegelten Einträge
 
-    In aufsteigendem Vorrang: Voreinstellung, /etc/kreisnetz, config.toml im
-    Datenordner, Umgebung. Mit eigenem Datenordner entfällt /etc.
-help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.
+help-examples = Beispiele
+help-examples-acknowledge =
+    kreisnetz bestätigen --dry-run
+help-examples-adopt =
+    kreisnetz nachnutzen uelzen/heidehelfer
+    kreisnetz nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200
+    kreisnetz nachnutzen --title TEVIS --vendor Kommunix --task terminvergabe
+help-examples-adoptions =
+    kreisnetz nachnutzungen --newer
+help-examples-backup =
+    kreisnetz sicherung anlegen /var/backups/kreisnetz
+    kreisnetz sicherung prüfen
+help-examples-charter =
+    kreisnetz satzung zeigen
+    kreisnetz satzung unterzeichnen charter.cbor
+help-examples-compare =
+    kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
+    kreisnetz vergleiche 1 3 -o vergleich.xlsx
+help-examples-completions =
+    kreisnetz completions bash
+help-examples-config =
+    kreisnetz einstellungen zeigen --origin
+    kreisnetz einstellungen setzen ui.lang de
+help-examples-connect =
+    kreisnetz verbinden https://katalog.landkreis-uelzen.de
+    kreisnetz verbinden kreise.bundle
+help-examples-doctor =
+    kreisnetz diagnose
+    kreisnetz diagnose --pre https://kreisnetz.kreis.example
+help-examples-download =
+    kreisnetz herunterladen uelzen/heidehelfer
+    kreisnetz herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
+help-examples-edit =
+    kreisnetz bearbeiten county
+    kreisnetz bearbeiten rufbus
+help-examples-export =
+    kreisnetz exportieren site website
+    kreisnetz exportieren bundle -o kataloge.bundle
+    kreisnetz exportieren dcat -o katalog.ttl
+help-examples-help =
+    kreisnetz hilfe suche
+    kreisnetz hilfe alle
+help-examples-import =
+    kreisnetz importieren kataloge.bundle --dry-run
+help-examples-inbox =
+    kreisnetz posteingang
+    kreisnetz posteingang clear
+help-examples-init =
+    kreisnetz einrichten
+    kreisnetz einrichten --county Uelzen --contact digital@kreis.example
+    kreisnetz einrichten --found --address kreisnetz.kreis.example
+help-examples-invite =
+    kreisnetz einladen
+help-examples-leave =
+    kreisnetz austreten --sheet blatt.txt --dry-run
+help-examples-list =
+    kreisnetz liste themen
+    kreisnetz liste neueste --topic Verkehr
+    kreisnetz liste andere uelzen
+help-examples-man =
+    kreisnetz man --to man1
+help-examples-new =
+    kreisnetz neu Dienst
+    kreisnetz neu software.xlsx
+help-examples-paper =
+    kreisnetz vorlage 1 3 -o vorlage.docx
+    kreisnetz vorlage --search Abfallkalender -o vermerk.docx
+help-examples-peers =
+    kreisnetz verbindungen
+help-examples-pending =
+    kreisnetz aufnahme
+    kreisnetz aufnahme ignore coesfeld
+help-examples-publish =
+    kreisnetz veröffentlichen konzept.pdf
+    kreisnetz veröffentlichen software.xlsx --dry-run
+help-examples-recall =
+    kreisnetz rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
+    kreisnetz rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
+help-examples-recover =
+    kreisnetz wiederherstellen --sheet blatt.txt --dry-run
+help-examples-run =
+    kreisnetz starten
+    kreisnetz starten --verbose
+help-examples-search =
+    kreisnetz suche Helfer für Vereine
+    kreisnetz suche Buchung --kind Lösung --land NI
+help-examples-show =
+    kreisnetz zeige uelzen/heidehelfer
+    kreisnetz zeige uelzen
+    kreisnetz zeige https://kreis.example/entries/uelzen/heidehelfer
+help-examples-status =
+    kreisnetz status
+    kreisnetz status --wait --timeout 60s
+help-examples-sync =
+    kreisnetz abgleichen
+help-examples-trust =
+    kreisnetz vertrauen coesfeld
+    kreisnetz vertrauen coesfeld --block
+help-examples-undo =
+    kreisnetz rückgängig --dry-run
+help-examples-version =
+    kreisnetz version --json
+help-examples-vouch =
+    kreisnetz bürgen
+    kreisnetz bürgen coesfeld
+help-examples-web =
+    kreisnetz seite --open
+help-examples-withdraw =
+    kreisnetz zurückziehen rufbus --reason Irrtum
 
-help-topic-exit-codes =
-    Code 0 bedeutet Erfolg, auch wenn es nichts zu tun oder keinen Treffer gab. Die
-    Bedeutung eines Codes ändert sich nie. Unbekannte Codes gelten als Fehler.
+help-global =
+    Optionen aller Befehle
+      --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
+      --json               ein Dokument auf stdout, auch bei Fehlern
+      --lang de|en         Sprache der Texte
+      -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
+      -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
+      -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
+      --no-input           nichts fragen
+      --timeout 30s        Frist je Anfrage; 0: keine; sonst bis zum Stillstand
+      --color auto|always|never
+help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 
-help-topic-formats =
-    Formate
+help-slug = { $slug } (Code { $exit }): { $message }
+help-slug-address_in_use = Ein anderes Programm belegt die Adresse oder den Port. Nichts wurde geändert.
+help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `kreisnetz init` nichts, mit anderen bricht es ab.
+help-slug-ambiguous = In 22 Fällen heißen ein Landkreis und eine Stadt gleich. Ihre Kurznamen enden auf -land und -stadt; der AGS ist immer eindeutig.
+help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `kreisnetz charter` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber auch nur auf diesem Knoten sperren; `kreisnetz trust KREIS --forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `kreisnetz download EINTRAG`. Ein gesperrter Eintrag wird dauerhaft gelöscht. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `kreisnetz adopt EINTRAG --stage ended` löschen.
+help-slug-config_invalid = Einstellungen werden geprüft, bevor etwas startet. Dauern und Größen haben eine Einheit, Grenzen lassen sich nur senken, und was diese Version nicht unterstützt, lässt sich nicht einschalten.
+help-slug-config_unknown_key = Unbekannte Einstellungen werden abgelehnt, damit Tippfehler auffallen. Die Meldung schlägt den ähnlichsten Namen vor.
+help-slug-declined = Die Rückfrage wurde verneint.
+help-slug-degraded = Sie können suchen, anzeigen und veröffentlichen. Mindestens eine Prüfung meldet eine Warnung; Ursache und Abhilfe zeigt `kreisnetz status`.
+help-slug-disk_full = Es wurden keine unvollständigen Daten gespeichert. Die Datenbank bleibt lesbar.
+help-slug-draft_invalid = Jeder Fehler ist mit Datei, Zeile und Feld aufgeführt. Korrigieren Sie die Angaben und wiederholen Sie den Befehl.
+help-slug-encoding_invalid = Für signierte Daten ist genau eine Codierung zulässig. Jede andere wird abgelehnt, auch bei gleichem Inhalt.
+help-slug-exists = Nichts wird überschrieben. Verschieben oder bearbeiten Sie die vorhandene Datei.
+help-slug-expectation_failed = Der Katalog oder eine Datei hat sich zwischen Vorschau und Signatur geändert. Es wurde nichts signiert; sehen Sie die Vorschau noch einmal an.
+help-slug-files_incomplete = Eine Nachnutzung wird erst signiert, wenn alle Dateien geladen und geprüft sind. Bereits Geladenes bleibt erhalten; der nächste Aufruf setzt dort fort.
+help-slug-hash_mismatch = Ein Knoten oder der Datenträger lieferte andere Daten als die signierten. Sie wurden verworfen.
+help-slug-home_in_use = Je Datenordner darf nur ein Knoten laufen; zwei würden dieselbe Nr. zweimal signieren. Die Sperre endet mit dem Prozess, auch nach einem Absturz.
+help-slug-import_invalid = Eine Eingabe ist nicht lesbar. Bei `recover` ist der Wiederherstellungsschlüssel vertippt, oder das Blatt oder die Datei ist beschädigt; die Meldung nennt die Stelle. Beim Import ist die Datei kein lesbares YAML oder keine publiccode.yml; kleinere Fehler sind dort nur Warnungen.
+help-slug-internal = Im Programm ist ein unerwarteter Fehler aufgetreten. Unvollständige Daten wurden nicht signiert. Näheres steht im Protokoll des Knotens.
+help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `kreisnetz status` zeigt den Stand des Katalogs.
+help-slug-key_missing = Der Signier- oder Transportschlüssel liegt nicht, wo der Knoten ihn sucht. Suchen und Anzeigen bleiben möglich.
+help-slug-missing_input = Mit --no-input oder ohne Terminal wird nichts gefragt. Jede Frage hat eine Option, die sie beantwortet.
+help-slug-moved = Jemand hat auf einem anderen Rechner `kreisnetz recover` mit dem Wiederherstellungsblatt dieses Kreises ausgeführt. Damit ist der Signierschlüssel dieses Rechners widerrufen. Suchen und Anzeigen bleiben möglich.
+help-slug-network_mismatch = Ein Netz wird an der Kennung in seiner Satzung erkannt. Eine Identität gehört dauerhaft zu einem Netz.
+help-slug-no_holder = Dateien liegen beim Herausgeber, bei Nachnutzern und bei einigen automatisch bestimmten Mitgliedern. Davon ist jetzt keiner verbunden.
+help-slug-node_busy = Die Warteschlange ist voll. Ihre Anfrage wurde nicht bearbeitet.
+help-slug-node_not_running = Für diesen Befehl muss der Knoten laufen. Suchen, Anzeigen und Veröffentlichen sind auch ohne ihn möglich.
+help-slug-node_starting = Der Knoten nimmt noch keine Anfragen an. `kreisnetz status --wait` kehrt zurück, sobald er bereit ist.
+help-slug-not_admitted = Nur die Kataloge von Mitgliedern werden durchsucht und weitergegeben: die von Herausgebern, die in der Satzung stehen oder für die genug Mitglieder bürgen.
+help-slug-not_found = Kreis, Eintrag oder Thema kennt dieser Knoten nicht. Er kennt die Kataloge aufgenommener Kreise, die er abgeglichen hat.
+help-slug-not_initialised = Der Datenordner ist für diesen Befehl nicht eingerichtet. Zum Suchen und Lesen genügt `kreisnetz verbinden EINLADUNG`. Zum Veröffentlichen brauchen Sie eine Identität; `kreisnetz init` legt sie in etwa einer Minute an.
+help-slug-not_ready = Der Knoten läuft, aber eine Prüfung ist fehlgeschlagen, etwa wegen einer beschädigten Datenbank oder eines vollen Datenträgers. Näheres zeigt `kreisnetz status`.
+help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die Antwort blieb aus. Er kann trotzdem ausgeführt worden sein. Die Meldung nennt den Befehl, mit dem Sie das prüfen.
+help-slug-partial = Ein Teil des Auftrags ließ sich nicht ausführen. Erledigtes bleibt erhalten und wird nicht wiederholt.
+help-slug-permission_denied = Der Zugriff richtet sich nach den Dateirechten des Sockets, der Schlüsseldatei oder des Ordners. Schlüsseldateien, die andere lesen können, werden abgelehnt.
+help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
+help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Wer den Eintrag nutzt, sieht den Rückruf zuerst.
+help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `kreisnetz recover` widerruft diesen Schlüssel und beginnt eine neue Epoche.
+help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
+help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.
+help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `kreisnetz backup restore --replace DATEI` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
+help-slug-store_incompatible = Das Programm liest nur ein Format der Datenbank und wandelt andere nicht um. Installieren Sie die bisherige Version, oder legen Sie die Datenbank mit `kreisnetz recover` neu an.
+help-slug-terminated = Der Prozess erhielt SIGTERM und endete geordnet.
+help-slug-timeout = Der Knoten hat nicht rechtzeitig geantwortet, bearbeitet den Auftrag aber möglicherweise noch. Ohne `--timeout` wartet ein Befehl, bis der Knoten 30 Sekunden lang nicht vorangekommen ist. Den Stand zeigt `kreisnetz status`. Bei `recover` war kein anderer Knoten erreichbar, und nichts wurde geändert. Einem neuen Rechner fehlen oft die Einstellungen für den Proxy oder für private Adressen: `kreisnetz hilfe recovery`.
+help-slug-too_large = Ein Eintrag hat höchstens 32 KiB, eine Datei oder eine Anfrage eine feste Größe. Die Meldung nennt die größten Felder.
+help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz hilfe`.
+help-slug-unknown_field = Die Anfrage enthält einen Parameter, den es an dieser Stelle nicht gibt. Die Meldung zählt die vorhandenen auf.
+help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. Es wurde nichts geändert.
+help-slug-vouch_limit = Zum Schutz vor Missbrauch bürgt ein Kreis für höchstens 24 Kreise und Partner (als Treuhänder für 400) sowie für 60 eigene Gemeinden.
+help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `kreisnetz adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
 
-    --json liefert ein Dokument: schema, data, as_of, source (node oder store),
-    warnings; auch ein Fehler ist ein Dokument. Fehlendes ist null. Zeiten sind
-    RFC 3339 in UTC, Geld in Cent, Größen in Bytes. Dateien sind TOML, Einträge
-    deterministisches CBOR.
+help-top =
+    Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
+
+    Umsehen; dafür brauchen Sie kein Konto
+      verbinden EINLADUNG     die Kataloge aller Kreise abrufen
+      abgleichen              die Kataloge aktualisieren
+      liste                   nach Thema, Kreis, Datum oder Nutzung stöbern
+      suche WORT…             alle Einträge durchsuchen
+      zeige EINTRAG           Eintrag (uelzen/heidehelfer) oder Kreis (uelzen)
+      vergleiche EINTRAG…     Einträge gegenüberstellen
+      herunterladen EINTRAG   die Dateien eines Eintrags speichern
+      seite                   all das im Browser nutzen
+
+    Mitmachen
+      einrichten              mit Ihrem Kreis beitreten
+      nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
+      veröffentlichen DATEI   ein Dokument oder Ihre Softwareliste teilen
+      neu ART                 einen eigenen Eintrag schreiben
+
+    Optionen und Beispiele: kreisnetz hilfe BEFEHL
+    Alle Befehle, auch auf Englisch: kreisnetz hilfe alle
 
 help-topic-accessibility =
     Barrierefreiheit
@@ -464,7 +668,6 @@ help-topic-accessibility =
     ACCESSIBLE=1 oder ui.accessible = true: je Zeile Name und Wert statt Tabellen,
     Wörter statt Zeichen, keine Balken, keine Farbe. Farbe ist nie das einzige
     Zeichen. In einer Pipe trennen Tabulatoren die Spalten.
-
 help-topic-admission =
     Aufnahme
 
@@ -484,7 +687,69 @@ help-topic-admission =
     Wer zu wenige Bürgen behält, scheidet aus; sein Katalog wird ausgeblendet.
     Mit neuen Bürgschaften erscheint er wieder. Zwei Mitglieder mit demselben
     AGS gelten als umstritten: kreisnetz hilfe disputed.
+help-topic-all =
+    Alle Befehle, mit deutschem und englischem Namen
 
+    Finden
+      verbinden, connect             die Kataloge erstmals abrufen
+      abgleichen, sync               die Kataloge aktualisieren
+      liste, list                    in den Katalogen stöbern
+      suche, search                  alle Einträge durchsuchen
+      zeige, show                    einen Eintrag oder einen Kreis anzeigen
+      vergleiche, compare            Einträge gegenüberstellen
+      vorlage, paper                 eine Beschlussvorlage für den Kreistag
+      herunterladen, download        die Dateien eines Eintrags speichern
+      seite, web                     die Seiten für den Browser
+    Nachnutzen
+      nachnutzen, adopt              die Nachnutzung durch Ihren Kreis melden
+      nachnutzungen, adoptions       Ihre Nachnutzungen
+      posteingang, inbox             Neues für Ihren Kreis
+    Veröffentlichen
+      einrichten, init               mit Ihrem Kreis beitreten
+      veröffentlichen, publish       Dateien oder eine Tabelle veröffentlichen
+      neu, new · bearbeiten, edit    einen Eintrag anlegen · ändern
+      zurückziehen, withdraw         Einträge zurückziehen
+      rückgängig, undo               die letzte Veröffentlichung zurücknehmen
+      rückruf, recall                vor Versionen eines Eintrags warnen
+    Mitglieder
+      einladen, invite               eine Einladung erstellen
+      aufnahme, pending              wer auf Aufnahme wartet
+      bürgen, vouch                  für einen Kreis bürgen
+      vertrauen, trust               Prüfziffern und lokale Regeln
+      satzung, charter               Treuhänder und Sperren des Netzes
+    Für die IT
+      run · status · doctor · peers · config · backup · recover · leave
+      acknowledge · export · import · version · completions · man · help
+
+    Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
+    tasks, exit-codes, formats, accessibility, admission, reachability, recovery
+help-topic-environment =
+    Umgebung
+
+    KREISNETZ_HOME                 Datenordner
+    KREISNETZ_<SECTION>__<KEY>     eine Einstellung, etwa KREISNETZ_LOG__LEVEL
+    LC_ALL LC_MESSAGES LANG        Sprache, wenn nicht --lang oder ui.lang
+    NO_COLOR TERM COLUMNS LINES    Farbe und Größe des Fensters
+    PAGER                          für lange Ausgaben; Vorgabe less -FRX, leer: keiner
+    VISUAL EDITOR                  der Editor für „bearbeiten“
+    ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
+    HTTPS_PROXY                    Proxy, wenn proxy.url auf env steht
+    STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt
+    RUNTIME_DIRECTORY              wo die Gruppe des Knotens den Socket zum
+                                   Lesen findet; systemd setzt es
+
+    In aufsteigendem Vorrang: Voreinstellung, /etc/kreisnetz, config.toml im
+    Datenordner, Umgebung. Mit eigenem Datenordner entfällt /etc.
+help-topic-exit-codes =
+    Code 0 bedeutet Erfolg, auch wenn es nichts zu tun oder keinen Treffer gab. Die
+    Bedeutung eines Codes ändert sich nie. Unbekannte Codes gelten als Fehler.
+help-topic-formats =
+    Formate
+
+    --json liefert ein Dokument: schema, data, as_of, source (node oder store),
+    warnings; auch ein Fehler ist ein Dokument. Fehlendes ist null. Zeiten sind
+    RFC 3339 in UTC, Geld in Cent, Größen in Bytes. Dateien sind TOML, Einträge
+    deterministisches CBOR.
 help-topic-reachability =
     Erreichbarkeit
 
@@ -511,7 +776,6 @@ help-topic-reachability =
 
     Kreise, aus deren Netz nur HTTPS hinausführt, erreichen Ihren Knoten über Ihren
     Webserver: network.https_listen, beschrieben in docs/de/handbuch.md.
-
 help-topic-recovery =
     Wiederherstellung
 
@@ -539,52 +803,4 @@ help-topic-recovery =
     kreisnetz init --new-identity aus. Übernehmen Sie Ihre Einträge mit
     kreisnetz veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
     neue statt für die alte Identität zu bürgen.
-
-help-slug = { $slug } (Code { $exit }): { $message }
-
-# Deutscher Name eines vorgeschlagenen Befehls; er muss auch ein Alias des Befehls sein. Befehle für
-# die IT behalten ihren englischen Namen aus den Anleitungen.
-command-name =
-    { $command ->
-        [edit] bearbeiten
-        [new] neu
-        [undo] rückgängig
-        [publish] veröffentlichen
-        [withdraw] zurückziehen
-        [recall] rückruf
-        [connect] verbinden
-        [sync] abgleichen
-        [invite] einladen
-        [download] herunterladen
-        [list] liste
-        [search] suche
-        [show] zeige
-        [compare] vergleiche
-        [paper] vorlage
-        [adopt] nachnutzen
-        [adoptions] nachnutzungen
-        [inbox] posteingang
-        [help] hilfe
-       *[other] {""}
-    }
-help-command-new =
-    kreisnetz neu ART: legt einen Eintrag im Editor an und veröffentlicht ihn
-
-    ART ist Lösung, Dienst, Nutzung, Bericht, Frage, Hilfsangebot, Förderprogramm
-    oder eine publiccode.yml als Ausgangspunkt. DATEI.xlsx legt stattdessen eine
-    Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage.
-
-      --title WORTE        der Titel
-      --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe
-      --answer REF         statt ART: beantwortet die Frage eines anderen Kreises
-help-command-edit =
-    kreisnetz bearbeiten NAME: ändert einen eigenen Eintrag im Editor
-
-    Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
-    bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
-    erscheint nur der Text. Neue Version: `version` und `release_notes` ändern.
-help-command-undo =
-    kreisnetz rückgängig: macht die letzte Veröffentlichung rückgängig
-
-    Neue Einträge werden als Irrtum zurückgezogen, geänderte und zurückgezogene
-    wiederhergestellt. Andere Kreise können die Angaben bereits gelesen haben.
+help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

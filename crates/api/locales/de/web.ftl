@@ -1,17 +1,154 @@
-## Head and foot
+### The pages. In a page of text, each line is a paragraph, and "# " starts a heading.
 
-web-language = Deutsch
-web-skip = Zum Inhalt
-web-menu = Hauptmenü
-web-search = Suchen
-web-news = Neu für uns
-web-counties = Kreise
-web-contribute = Beitragen
-web-messages =
+web-action-all-clear = Entwarnung geben
+web-action-answer = Antworten
+web-action-change = Ändern
+web-action-compare = Vergleichen
+web-action-confirm = Als aktuell bestätigen
+web-action-files = Dateien
+web-action-follow = Unsere Nutzung auf den Nachfolger übertragen
+web-action-recall = Vor einem Fehler warnen (Rückruf)
+web-action-release = Neue Version veröffentlichen
+web-action-update = Unsere Nutzung ändern oder beenden
+web-action-use = Interesse oder Nutzung melden
+web-action-withdraw = Aus dem Katalog zurückziehen
+
+web-actions = Aktionen zu diesem Eintrag
+web-adopters = Nutzende Kreise
+web-adopters-caption = Die Angaben stammen von den Kreisen selbst.
+web-all-values = Alle { $value } anzeigen
+web-alone = Bisher nimmt kein anderer Kreis teil. Von der IT erhalten Sie eine Einladung, die Sie an einen Nachbarkreis weitergeben können.
+web-archive-only = nur im ZIP-Archiv
+web-ask = Kontakt
+web-away =
     { $value ->
-        [one] Nachricht
-       *[other] Nachrichten
+        [0] unser Kreis
+        [one] in unserer Nähe
+       *[other] etwa { $value } km entfernt
     }
+web-by = Von
+web-by-topic = Nach Handlungsfeld
+web-changes = Änderungen
+web-check-digits = Prüfziffern
+web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
+web-command-adopt = kreisnetz nachnutzen { $value }
+web-command-update = kreisnetz nachnutzen { $value } --update
+
+web-compare = Vergleich
+web-compare-add = Eintrag hinzufügen
+web-compare-caption = Merkmale in Zeilen, Einträge in Spalten
+web-compare-common = Bei allen gleich:
+web-compare-costs = Gemeldete Kosten
+web-compare-least = am wenigsten
+web-compare-most = die meisten
+web-compare-operation = Betrieb und Recht
+web-compare-picked = Auswahl vergleichen
+web-compare-proof = Nutzung und Berichte
+web-compare-property = Merkmal
+web-compare-source = { $ref }, signiert von { $name } am { $day }
+web-compare-sources = Quellen
+
+web-contribute = Beitragen
+web-costs = Kosten
+web-counties = Kreise
+
+web-county = Kreis
+web-county-adopted = { $value ->
+        [one] Lösung
+       *[other] Lösungen
+    } genutzt oder vorgemerkt
+web-county-compared = Im Vergleich
+web-county-from-others = Nachnutzungen
+web-county-key = Amtlicher Schlüssel
+web-county-offers = Einträge aus { $value }
+web-county-ratio = im Vergleich zu uns { $value }
+web-county-similar = Ähnliche Kreise
+web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
+web-county-uses = Was { $value } nutzt oder erwägt
+web-county-vouchers = mit Bürgschaft von { $value }
+
+web-density = je km²
+
+web-download-all = Alle Dateien anzeigen
+web-download-archive = Alle Dateien als ZIP-Archiv herunterladen
+web-download-back = Zurück zum Eintrag
+web-download-text-list = Dateien, die noch nicht im Haus sind, werden bei anderen Kreisen abgerufen. Das kann einen Moment dauern. Sie erhalten sie so, wie sie veröffentlicht wurden, ohne Virenprüfung.
+web-download-text-none = Möglicherweise nennt der Eintrag eine Internetseite oder einen Kontakt.
+web-download-text-refused = Der Eintrag oder seine Dateien haben die Prüfung nicht bestanden. Bitte wenden Sie sich an den Herausgeber.
+web-download-text-slow = Bitte laden Sie diese Seite neu. Die Übertragung wird dann fortgesetzt.
+web-download-text-space = Sie sind zurzeit zu groß für einen Abruf über diese Seite. Bitte wenden Sie sich an die IT.
+web-download-text-unreachable = Zurzeit antwortet kein Kreis, der sie gespeichert hat. Bitte versuchen Sie es später noch einmal.
+web-download-title-list = Dateien zu { $value }
+web-download-title-none = Zu { $value } gibt es keine Dateien
+web-download-title-refused = Die Dateien zu { $value } werden nicht herausgegeben
+web-download-title-slow = Der Abruf der Dateien zu { $value } dauert länger
+web-download-title-space = Für die Dateien zu { $value } fehlt Speicherplatz
+web-download-title-unreachable = Die Dateien zu { $value } sind nicht erreichbar
+
+web-entries = Einträge
+
+web-error-meant = Vielleicht suchen Sie
+web-error-text-address = Die Adresse enthält eine unbekannte Angabe. Bitte suchen Sie noch einmal.
+web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz.
+web-error-text-compare = Bitte wählen Sie zwei bis vier Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
+web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
+web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
+web-error-text-paper = Eine Beschlussvorlage behandelt eine bis vier Lösungen. Sie erstellen sie auf der Seite einer Lösung oder im Vergleich.
+web-error-text-products = Sie stammen von verschiedenen Herstellern.
+web-error-text-query = Bitte beschränken Sie sich auf die wichtigsten Wörter.
+web-error-text-withdrawn = Über die Suche finden Sie möglicherweise einen Ersatz.
+web-error-title-address = Diese Auswahl gibt es nicht
+web-error-title-blocked = Dieser Eintrag wurde gesperrt
+web-error-title-compare = Was möchten Sie vergleichen?
+web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen
+web-error-title-missing = Diese Seite gibt es nicht
+web-error-title-paper = Zu welcher Lösung brauchen Sie eine Beschlussvorlage?
+web-error-title-products = Mehrere Produkte heißen so
+web-error-title-query = Die Suchanfrage ist zu lang
+web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
+
+web-everything = Alle
+web-example-data = – Kein Kreis hat dies veröffentlicht. Lösungen mit Preisen oder Berichten sind erfunden.
+web-exported = Auszug vom { $value }. Spätere Änderungen und Rückrufe sind nicht enthalten.
+
+web-facet-audience = Zielgruppe
+web-facet-kind = Art des Eintrags
+web-facet-land = Land
+web-facet-model = Betrieb
+web-facet-proven = Nutzung
+web-facet-publisher = Kreis
+web-facet-task = Aufgabe
+web-facet-topic = Handlungsfeld
+
+web-figure-counties =
+    { $value ->
+        [0] Kein Kreis
+        [one] 1 Kreis
+       *[other] { $value } Kreise
+    }
+web-figure-judged = aus Erprobungen, Evaluationen und Rückmeldungen (einer je Kreis)
+web-figure-reports =
+    { $value ->
+        [one] 1 Bericht
+       *[other] { $value } Berichte
+    }
+web-figure-use =
+    { $value ->
+        [0] hat
+        [one] hat
+       *[other] haben
+    } die Lösung in Betrieb
+
+web-file-comparison = vergleich
+web-file-counties = kreise
+web-file-hits = treffer
+web-file-paper = beschlussvorlage
+web-file-record = suchvermerk
+
+web-files-and-verification = Dateien und Prüfung
+web-findings = Erfahrungsberichte
+web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
+web-first-step-link = Eine Unterlage bereitstellen
 web-foot =
     Stand { $when }: { $entries ->
         [one] 1 Eintrag
@@ -20,351 +157,53 @@ web-foot =
         [one] 1 Katalog
        *[other] { $catalogs } Katalogen
     }, gespeichert im eigenen Haus. Lesen ohne Konto und ohne Cookies.
-web-starting =
-    Die Kataloge der anderen Kreise werden gerade abgerufen. Bisher { $held ->
-        [one] liegt
-       *[other] liegen
-    } { $held } von { $all } vor.
-web-outdated =
-    Seit { $days ->
-        [one] einem Tag
-       *[other] { $days } Tagen
-    } kein Abgleich mit anderen Kreisen. Sie sehen den Stand vom { $day }.
 
-## Start
+web-health-address_stale = Andere Kreise erreichen uns unter unserer Adresse nicht.
+web-health-backup_old = Eine aktuelle Sicherung fehlt.
+web-health-charter_rival = Es gibt zwei konkurrierende Fassungen der Satzung.
+web-health-clock_off = Die Uhr des Rechners geht falsch.
+web-health-copies_full = Der Platz für die Dateien anderer Kreise ist belegt.
+web-health-disk_full = Der Datenträger ist voll.
+web-health-disk_low = Der Speicherplatz wird knapp.
+web-health-disk_scarce = Der Datenträger ist fast voll.
+web-health-disputed = Zwei Mitglieder beanspruchen denselben amtlichen Schlüssel.
+web-health-entries_old = Einträge unseres Kreises sind seit einem Jahr unbestätigt.
+web-health-entry_blocked = Ein Eintrag unseres Kreises wurde gesperrt.
+web-health-erasure_overdue = Eine Löschung ist überfällig.
+web-health-few_copies = Von unseren Dateien gibt es zu wenige Kopien.
+web-health-files_lost = Dateien des Knotens fehlen.
+web-health-files_to_delete = Von uns nachgenutzte Dateien sollten gelöscht werden.
+web-health-foreign_head = Unser Katalog wurde auf einem anderen Rechner signiert.
+web-health-index_rebuilding = Der Suchindex wird neu aufgebaut.
+web-health-key_missing = Der Signierschlüssel fehlt.
+web-health-lag = Der Abgleich mit anderen Kreisen ist überfällig.
+web-health-mail = E-Mails lassen sich nicht zustellen.
+web-health-memory_short = Der Arbeitsspeicher des Knotens ist knapp.
+web-health-moved = Unser Kreis veröffentlicht von einem anderen Rechner aus.
+web-health-no_peers = Es bestehen zu wenige Verbindungen zu anderen Kreisen.
+web-health-not_admitted = Unser Kreis ist nicht Mitglied des Netzes.
+web-health-part_failed = Ein Teil des Programms ist ausgefallen.
+web-health-pictures = Bilder lassen sich nicht speichern oder löschen.
+web-health-proposal_damaged = Ein Vorschlag ist nicht lesbar.
+web-health-recalled = Eine Lösung, die wir nachnutzen, wurde zurückgerufen.
+web-health-reload_needed = Geänderte Einstellungen sind noch nicht geladen.
+web-health-restart_needed = Geänderte Einstellungen erfordern einen Neustart.
+web-health-settings_refused = Die geänderten Einstellungen sind fehlerhaft.
+web-health-silent = Unser Katalog wurde lange nicht mehr signiert.
+web-health-site_outdated = Unsere exportierte Website zeigt noch Einträge, die gelöscht oder zurückgerufen wurden.
+web-health-stopped = Der Knoten läuft nicht.
+web-health-store_full = Der Bestand ist voll; neue Herausgeber werden nicht aufgenommen.
+web-health-support_ending = Die Wartung einer nachgenutzten Lösung ist nicht gesichert.
+web-health-undelivered = Einzelne Kataloge sind möglicherweise nicht auf dem neuesten Stand.
+web-health-upgrade_needed = Eine neuere Programmversion ist erforderlich.
 
-web-start = Was andere Kreise schon gelöst haben
-web-start-hint = Geben Sie eine Aufgabe, ein Produkt oder einen Ort ein, etwa Terminvergabe.
-web-start-empty = Es ist noch keine Lösung eingetragen.
-web-start-members =
-    { $value ->
-        [one] 1 Mitglied
-       *[other] { $value } Mitglieder
-    } im Netz
-web-start-fresh = Zuletzt veröffentlicht
-web-need-open = Offene Fragen
-web-need-all = Alle Fragen
-
-## Search
-
-web-search-label = Wonach suchen Sie?
-web-search-expired =
-    Auch { $value ->
-        [one] einen abgelaufenen Eintrag
-       *[other] { $value } abgelaufene Einträge
-    } zeigen
-web-search-place = Sie suchen nach einem Ort:
-web-search-profile = { $value } im Profil
-web-search-map = { $value } auf der Karte
-web-only-from = Alle Einträge aus { $value }
 web-hits = { $value } Treffer
 web-hits-word = Treffer
-web-kind = Art des Eintrags
-web-everything = Alle
-web-kinds-other = Sonstiges
-web-solutions = Lösungen
-web-facet-kind = Art des Eintrags
-web-kind-asset = Lösung zum Übernehmen
-web-sorted = Sortieren nach:
-web-order-relevance = Relevanz
-web-order-adopters = Verbreitung
-web-order-similar = Nutzung in ähnlichen Kreisen
-web-order-fresh = Aktualität
-web-narrow = Eingrenzen
-web-remove = entfernen
-web-all-values = Alle { $value } anzeigen
-web-facet-topic = Handlungsfeld
-web-error-text-products = Sie stammen von verschiedenen Herstellern.
-web-error-title-products = Mehrere Produkte heißen so
-web-facet-task = Aufgabe
-web-tasks = Aufgaben und weitere Lösungen
-web-facet-proven = Nutzung
-web-facet-publisher = Kreis
-web-facet-land = Land
-web-facet-model = Betrieb
-web-facet-audience = Zielgruppe
-web-proven-by =
-    Von mindestens { $value ->
-        [one] einem Kreis
-       *[other] { $value } Kreisen
-    } nachgenutzt
-web-pick = Zum Vergleich
-web-compare-picked = Auswahl vergleichen
-web-picked = Für den Vergleich vorgemerkt
-web-is-picked = Vorgemerkt
-web-pick-more = Vormerken und weitersuchen
-web-compare-add = Eintrag hinzufügen
-web-page-number = Seite { $value }
-web-previous = Vorherige Seite
-web-next = Nächste Seite
-web-table = Als Tabelle (Excel, LibreOffice)
-web-table-first = Die ersten { $value } als Tabelle (Excel, LibreOffice)
-web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
-web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
-web-nothing-ask = Andere Kreise fragen
-web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
-web-nothing-draft = Frage stellen
 
-## Entry
+web-index = A bis Z
+web-index-lead = Alle Lösungen, Produkte und Aufgaben. Mit Strg+F durchsuchen Sie die Liste.
+web-index-title = Alles von A bis Z
 
-web-recalled = Vom Herausgeber zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
-web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
-web-newer = Seit unserer Nachnutzung ist eine neue Version erschienen.
-web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
-web-changes = Änderungen
-web-runs-on = Kosten und Dateien finden Sie bei der Lösung, mit der dieser Dienst betrieben wird:
-web-by = Von
-web-version = Version { $value }
-web-actions = Aktionen zu diesem Eintrag
-web-action-use = Interesse oder Nutzung melden
-web-action-update = Unsere Nutzung ändern oder beenden
-web-action-follow = Unsere Nutzung auf den Nachfolger übertragen
-web-action-answer = Antworten
-web-action-change = Ändern
-web-action-release = Neue Version veröffentlichen
-web-action-confirm = Als aktuell bestätigen
-web-action-recall = Vor einem Fehler warnen (Rückruf)
-web-action-all-clear = Entwarnung geben
-web-action-withdraw = Aus dem Katalog zurückziehen
-web-action-files = Dateien
-web-action-compare = Vergleichen
-web-figure-counties =
-    { $value ->
-        [0] Kein Kreis
-        [one] 1 Kreis
-       *[other] { $value } Kreise
-    }
-web-figure-use =
-    { $value ->
-        [0] hat
-        [one] hat
-       *[other] haben
-    } die Lösung in Betrieb
-web-figure-reports =
-    { $value ->
-        [one] 1 Bericht
-       *[other] { $value } Berichte
-    }
-web-figure-judged = aus Erprobungen, Evaluationen und Rückmeldungen (einer je Kreis)
-web-what = Beschreibung
-web-needs = Voraussetzungen
-web-key-data = Eckdaten
-web-licence-permissive = frei nutzbar und veränderbar
-web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
-web-licence-public-domain = frei, ohne Bedingungen
-web-licence-open-data = frei nutzbar; die Lizenz kann eine Quellenangabe verlangen
-web-licence-not-open = Bedingungen beim Herausgeber erfragen
-web-licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
-licence-unstated = Lizenz nicht angegeben
-web-adopters = Nutzende Kreise
-web-adopters-caption = Die Angaben stammen von den Kreisen selbst.
-web-on-map = Auf der Karte
-web-county = Kreis
-web-away =
-    { $value ->
-        [0] unser Kreis
-        [one] in unserer Nähe
-       *[other] etwa { $value } km entfernt
-    }
-web-stage = Stand
-web-operation = Betrieb und Vertrag
-web-ask = Kontakt
-web-costs = Kosten
-web-findings = Erfahrungsberichte
-web-steps = Nächste Schritte
-web-step-talk = Nachfragen
-web-step-closest = Von den nutzenden Kreisen ist uns { $value } nach Größe und Lage am ähnlichsten:
-web-step-adopter = { $value } nutzt die Lösung oder führt sie ein:
-web-step-adopt = Nachnutzen
-web-step-adopt-text = Mit diesem Befehl meldet die IT die Nachnutzung und ruft vorhandene Dateien ab:
-web-command-adopt = kreisnetz nachnutzen { $value }
-web-command-update = kreisnetz nachnutzen { $value } --update
-web-files-and-verification = Dateien und Prüfung
-web-verify = Echtheit prüfen
-web-signature = { $name } hat diesen Eintrag am { $day } elektronisch signiert. Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
-web-check-digits = Prüfziffern
-web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
-web-json = Alle Angaben als JSON
-web-links = Verweise
-
-## Comparison and paper
-
-web-compare = Vergleich
-web-compare-caption = Merkmale in Zeilen, Einträge in Spalten
-web-compare-property = Merkmal
-web-compare-proof = Nutzung und Berichte
-web-compare-costs = Gemeldete Kosten
-web-compare-operation = Betrieb und Recht
-web-compare-most = die meisten
-web-compare-least = am wenigsten
-web-compare-common = Bei allen gleich:
-web-compare-sources = Quellen
-web-compare-source = { $ref }, signiert von { $name } am { $day }
-web-paper = Beschlussvorlage erstellen
-web-paper-hint = Dieser Entwurf beruht auf den Angaben der Kreise. Bitte ergänzen Sie die Stellen in eckigen Klammern.
-web-paper-download = Für Word oder LibreOffice herunterladen
-web-record = Vermerk für die Akte
-web-record-step = Suche dokumentieren
-web-record-text = Auch eine Suche ohne Treffer lässt sich belegen.
-web-record-hint = Diesen Vermerk können Sie drucken oder zur Akte nehmen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
-web-file-record = suchvermerk
-web-file-paper = beschlussvorlage
-web-file-comparison = vergleich
-web-file-hits = treffer
-web-file-counties = kreise
-
-## Counties and map
-
-web-inhabitants = Einwohner
-web-density = je km²
-web-entries = Einträge
-web-county-ratio = im Vergleich zu uns { $value }
-web-county-adopted = { $value ->
-        [one] Lösung
-       *[other] Lösungen
-    } genutzt oder vorgemerkt
-web-county-offers = Einträge aus { $value }
-web-county-uses = Was { $value } nutzt oder erwägt
-web-county-key = Amtlicher Schlüssel
-web-county-vouchers = mit Bürgschaft von { $value }
-web-county-similar = Ähnliche Kreise
-web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
-web-county-compared = Im Vergleich
-web-county-from-others = Nachnutzungen
-web-map-all = Alle Kreise im Netz
-web-map-who = Wer nutzt { $value }?
-web-map-topic = Kreise mit Einträgen zu „{ $value }“
-web-map-shows = Inhalt der Karte
-web-map-same = Die Tabelle enthält dieselben Angaben. Hanau ist nur schematisch dargestellt.
-web-map-caption = Entfernung in Luftlinie von unserem Kreis
-web-map-distance = Entfernung
-web-map-provider = Herausgeber
-web-map-running = In Betrieb
-web-map-preparing = In Vorbereitung
-web-map-ended = Beendet
-web-map-own = Unser Kreis
-web-map-member = Im Netz
-web-map-unused = keine Nutzung gemeldet
-web-map-nobody = In diesem Gebiet nimmt noch kein Kreis teil.
-web-map-zoom = Anderer Ausschnitt:
-web-map-germany = Ganz Deutschland
-
-## News
-
-web-news-lead = Neuigkeiten zu den Nachnutzungen, Lösungen und Fragen unseres Kreises.
-web-news-all = Alle Nachrichten
-web-news-urgent = Bitte entscheiden
-web-news-other = Zur Kenntnis
-web-news-none = Zurzeit ist nichts zu entscheiden.
-web-news-command = Befehl für die IT
-web-news-privacy = Es wird nicht gespeichert, wer welche Nachricht gelesen hat. Nachrichten werden 90 Tage lang angezeigt, offene Entscheidungen bis zu ihrer Erledigung.
-web-omitted = Weitere, hier nicht aufgeführt: { $value }
-web-news-feed = Als Feed abonnieren
-web-news-label-recall = Rückruf
-web-news-label-refused = Fehlerhaft
-web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.
-web-news-label-withdrawn = Zurückgezogen
-web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
-web-news-label-confirm_due = Bestätigung fällig
-web-news-text-confirm_due = Ist die Lösung bei uns noch in Betrieb? Bitte bestätigen Sie das einmal im Jahr.
-web-news-label-new_version = Neue Version
-web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
-web-news-label-adoption = Nachnutzung
-web-news-text-adoption =
-    { $stage ->
-        [interest] { $name } interessiert sich für „{ $about }“.
-        [introduction] { $name } führt „{ $about }“ ein.
-        [ended] { $name } verfolgt „{ $about }“ nicht weiter.
-       *[other] { $name } nutzt jetzt „{ $about }“.
-    }
-web-news-label-report = Bericht
-web-news-text-report = { $name } berichtet über „{ $about }“: { $title }
-web-news-label-offer = Hilfsangebot
-web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
-web-news-label-request = Frage
-web-news-text-request = { $name } fragt „{ $title }“. Wir haben zu dieser Aufgabe „{ $about }“ eingetragen.
-web-news-label-answer = Antwort
-web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
-
-## Status and errors
-
-web-status = Technischer Betrieb
-web-status-verdict =
-    Der Knoten ist das Programm, das diese Seite in unserem Haus bereitstellt. { $value ->
-        [0] Alle Selbstprüfungen sind in Ordnung.
-        [one] Eine Selbstprüfung meldet ein Problem.
-       *[other] { $value } Selbstprüfungen melden ein Problem.
-    }
-web-status-members = Mitglieder im Netz
-web-status-peers = Verbindungen zu anderen Knoten
-web-status-compared = Letzter Abgleich
-web-status-never = steht aus
-web-status-checks = Befunde (Näheres für die IT: „kreisnetz status“)
-web-status-network = Netz
-web-status-signed = Unser Katalog wurde zuletzt signiert am
-web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „kreisnetz recover --stolen“ aus, andernfalls „kreisnetz acknowledge“.
-web-status-moved = Unser Kreis veröffentlicht jetzt von einem anderen Rechner aus. Dieser Rechner signiert nichts mehr.
-web-status-version = Programmversion
-web-health-stopped = Der Knoten läuft nicht.
-web-health-part_failed = Ein Teil des Programms ist ausgefallen.
-web-health-disk_full = Der Datenträger ist voll.
-web-health-files_lost = Dateien des Knotens fehlen.
-web-health-key_missing = Der Signierschlüssel fehlt.
-web-health-moved = Unser Kreis veröffentlicht von einem anderen Rechner aus.
-web-health-foreign_head = Unser Katalog wurde auf einem anderen Rechner signiert.
-web-health-silent = Unser Katalog wurde lange nicht mehr signiert.
-web-health-clock_off = Die Uhr des Rechners geht falsch.
-web-health-no_peers = Es bestehen zu wenige Verbindungen zu anderen Kreisen.
-web-health-lag = Der Abgleich mit anderen Kreisen ist überfällig.
-web-health-erasure_overdue = Eine Löschung ist überfällig.
-web-health-disk_scarce = Der Datenträger ist fast voll.
-web-health-disk_low = Der Speicherplatz wird knapp.
-web-health-backup_old = Eine aktuelle Sicherung fehlt.
-web-health-index_rebuilding = Der Suchindex wird neu aufgebaut.
-web-health-reload_needed = Geänderte Einstellungen sind noch nicht geladen.
-web-health-settings_refused = Die geänderten Einstellungen sind fehlerhaft.
-web-health-restart_needed = Geänderte Einstellungen erfordern einen Neustart.
-web-health-not_admitted = Unser Kreis ist nicht Mitglied des Netzes.
-web-health-disputed = Zwei Mitglieder beanspruchen denselben amtlichen Schlüssel.
-web-health-upgrade_needed = Eine neuere Programmversion ist erforderlich.
-web-health-files_to_delete = Von uns nachgenutzte Dateien sollten gelöscht werden.
-web-health-memory_short = Der Arbeitsspeicher des Knotens ist knapp.
-web-health-store_full = Der Bestand ist voll; neue Herausgeber werden nicht aufgenommen.
-web-health-copies_full = Der Platz für die Dateien anderer Kreise ist belegt.
-web-health-undelivered = Einzelne Kataloge sind möglicherweise nicht auf dem neuesten Stand.
-web-health-charter_rival = Es gibt zwei konkurrierende Fassungen der Satzung.
-web-health-entry_blocked = Ein Eintrag unseres Kreises wurde gesperrt.
-web-health-recalled = Eine Lösung, die wir nachnutzen, wurde zurückgerufen.
-web-health-few_copies = Von unseren Dateien gibt es zu wenige Kopien.
-web-health-support_ending = Die Wartung einer nachgenutzten Lösung ist nicht gesichert.
-web-health-entries_old = Einträge unseres Kreises sind seit einem Jahr unbestätigt.
-web-health-mail = E-Mails lassen sich nicht zustellen.
-web-error-meant = Vielleicht suchen Sie
-web-error-title-missing = Diese Seite gibt es nicht
-web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
-web-error-title-blocked = Dieser Eintrag wurde gesperrt
-web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz.
-web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
-web-error-text-withdrawn = Über die Suche finden Sie möglicherweise einen Ersatz.
-web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen
-web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
-web-error-title-compare = Was möchten Sie vergleichen?
-web-error-text-compare = Bitte wählen Sie zwei bis vier Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
-web-error-title-paper = Zu welcher Lösung brauchen Sie eine Beschlussvorlage?
-web-error-text-paper = Eine Beschlussvorlage behandelt eine bis vier Lösungen. Sie erstellen sie auf der Seite einer Lösung oder im Vergleich.
-web-error-title-query = Die Suchanfrage ist zu lang
-web-error-text-query = Bitte beschränken Sie sich auf die wichtigsten Wörter.
-web-error-title-address = Diese Auswahl gibt es nicht
-web-error-text-address = Die Adresse enthält eine unbekannte Angabe. Bitte suchen Sie noch einmal.
-
-## Pages of text: one paragraph a line, and "# " before a heading
-
-web-licences = Quellen und Lizenzen von Schrift, Karte und Wörterbuch
-web-info-title-contribute = Einen Beitrag vorschlagen
-web-info-text-contribute =
-    Hat unser Kreis etwas entwickelt, das anderen nützt? Nutzen wir die Lösung eines anderen Kreises, oder suchen wir Hilfe?
-    Bitte schreiben Sie der Stelle, die kreisnetz bei uns betreut. Nennen Sie in wenigen Sätzen das Thema, die Kosten und eine Stelle für Rückfragen. Daraus wird dann ein Eintrag erstellt.
-web-info-title-about = So funktioniert kreisnetz
 web-info-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was andere schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
@@ -378,7 +217,6 @@ web-info-text-about =
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Ihre Suche verlässt unser Haus nicht.
     # Fragen und Anregungen
     Wenden Sie sich an die Stelle, die kreisnetz bei uns betreut.
-web-info-title-accessibility = Barrierefreiheit
 web-info-text-accessibility =
     Diese Seiten sollen für alle Beschäftigten nutzbar sein. Maßstab ist die Norm EN 301 549 (WCAG 2.1, Stufe AA).
     # Stand der Vereinbarkeit
@@ -388,7 +226,9 @@ web-info-text-accessibility =
     Texte und Dateien anderer Kreise geben wir unverändert wieder; sie können Barrieren enthalten. Erläuterungen in Gebärdensprache gibt es nicht.
     # Barrieren melden
     Bitte teilen Sie uns mit, was Sie nicht nutzen können. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schwerbehindertenvertretung oder an die Schlichtungsstelle des Landes wenden.
-web-info-title-easy = Leichte Sprache
+web-info-text-contribute =
+    Hat unser Kreis etwas entwickelt, das anderen nützt? Nutzen wir die Lösung eines anderen Kreises, oder suchen wir Hilfe?
+    Bitte schreiben Sie der Stelle, die kreisnetz bei uns betreut. Nennen Sie in wenigen Sätzen das Thema, die Kosten und eine Stelle für Rückfragen. Daraus wird dann ein Eintrag erstellt.
 web-info-text-easy =
     Diese Seite heißt kreisnetz.
     Viele Land-Kreise haben gute Ideen.
@@ -409,18 +249,194 @@ web-info-text-easy =
     # Brauchen Sie Hilfe?
     Können Sie etwas nicht lesen oder nicht bedienen?
     Dann schreiben Sie uns eine E-Mail.
+web-info-title-about = So funktioniert kreisnetz
+web-info-title-accessibility = Barrierefreiheit
+web-info-title-contribute = Einen Beitrag vorschlagen
+web-info-title-easy = Leichte Sprache
 
-## The public page
+web-inhabitants = Einwohner
+web-is-picked = Vorgemerkt
 
-web-public-start = Was Kreise schon gelöst haben
-web-start-used = Von Kreisen genutzt
-web-public-legal = Impressum
-web-public-privacy = Datenschutz
+web-join = Mitmachen
+web-join-ask = Das Installationspaket und das Handbuch erhalten Sie auf Anfrage von uns.
+web-join-bundle = Alle signierten Kataloge als Datei
+web-join-connect = Dieser Befehl lädt alle Kataloge und prüft ihre Signaturen. Danach ruft das Programm auch die Dateien aller Mitglieder ab.
+web-join-contact = An wen Sie sich wenden
+web-join-download = Programm herunterladen
+web-join-it = Für Ihre IT
+web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
+web-join-short = Mitglieder erfahren von neuen Versionen und Rückrufen und können alle anderen Kreise fragen.
+web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
+web-join-text =
+    Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
+    # Was Ihr Kreis davon hat
+    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können. Den Entwurf einer Beschlussvorlage erhalten Sie dazu.
+    Software, Konzepte und Vertragsmuster anderer Kreise können Sie nachnutzen. Ihre eigenen Ergebnisse bleiben verfügbar, auch wenn eine Förderung endet.
+    Aus Ihrer Softwareliste wird ein Verzeichnis, das Sie rechtzeitig an auslaufende Verträge erinnert.
+    # Was es kostet
+    Das Programm ist freie Software. Lizenzkosten und Mitgliedsbeiträge fallen nicht an.
+    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben und bestätigt sie einmal im Jahr; für den Anfang genügt eine vorhandene Tabelle.
+    # Was Sie entscheiden
+    Sie bestimmen, was Ihr Kreis veröffentlicht. Alles Veröffentlichte ist öffentlich, auch Preise. Personenbezogene Daten gehören nicht hinein.
+    Teilnehmende Kreise bestätigen, dass die Anfrage aus Ihrem Haus stammt. Sie können jederzeit wieder austreten.
+web-join-title = So macht Ihr Kreis mit
+
+web-json = Alle Angaben als JSON
+web-key-data = Eckdaten
+web-kind = Art des Eintrags
+web-kind-asset = Lösung zum Übernehmen
+web-kinds-other = Sonstiges
+web-language = Deutsch
+
+web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
+web-licence-not-open = Bedingungen beim Herausgeber erfragen
+web-licence-open-data = frei nutzbar; die Lizenz kann eine Quellenangabe verlangen
+web-licence-permissive = frei nutzbar und veränderbar
+web-licence-public-domain = frei, ohne Bedingungen
+web-licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
+
+web-licences = Quellen und Lizenzen von Schrift, Karte und Wörterbuch
+web-like-button = Anzeigen
+web-like-label = Kreis oder kreisfreie Stadt
+web-links = Verweise
+web-logo = Logo von { $value }
+
+web-map-all = Alle Kreise im Netz
+web-map-caption = Entfernung in Luftlinie von unserem Kreis
+web-map-distance = Entfernung
+web-map-ended = Beendet
+web-map-germany = Ganz Deutschland
+web-map-member = Im Netz
+web-map-nobody = In diesem Gebiet nimmt noch kein Kreis teil.
+web-map-own = Unser Kreis
+web-map-preparing = In Vorbereitung
+web-map-provider = Herausgeber
+web-map-running = In Betrieb
+web-map-same = Die Tabelle enthält dieselben Angaben. Hanau ist nur schematisch dargestellt.
+web-map-shows = Inhalt der Karte
+web-map-topic = Kreise mit Einträgen zu „{ $value }“
+web-map-unused = keine Nutzung gemeldet
+web-map-who = Wer nutzt { $value }?
+web-map-zoom = Anderer Ausschnitt:
+
+web-menu = Hauptmenü
+web-messages =
+    { $value ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }
+web-narrow = Eingrenzen
+web-need-all = Alle Fragen
+web-need-open = Offene Fragen
+web-needs = Voraussetzungen
+web-newer = Seit unserer Nachnutzung ist eine neue Version erschienen.
+web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
+
+web-news = Neu für uns
+web-news-all = Alle Nachrichten
+web-news-command = Befehl für die IT
+web-news-done = Erledigt
+web-news-feed = Als Feed abonnieren
+web-news-label-adoption = Nachnutzung
+web-news-label-all_clear = Entwarnung
+web-news-label-answer = Antwort
+web-news-label-blocked = Gesperrt
+web-news-label-confirm_due = Bestätigung fällig
+web-news-label-continued = Vom Rechtsnachfolger fortgeführt
+web-news-label-contract_ending = Erinnerung
+web-news-label-discontinued = Eingestellt
+web-news-label-files_changed = Dateien geändert
+web-news-label-handed_over = Nachfolger benannt
+web-news-label-maintenance_ended = Wartung beendet
+web-news-label-maintenance_ending = Wartung endet
+web-news-label-new_identity = Neue Identität
+web-news-label-new_version = Neue Version
+web-news-label-offer = Hilfsangebot
+web-news-label-publisher_returned = Herausgeber nach langer Pause aktiv
+web-news-label-publisher_silent = Herausgeber inaktiv
+web-news-label-recall = Rückruf
+web-news-label-recall_other = Rückruf anderer Versionen
+web-news-label-refused = Fehlerhaft
+web-news-label-report = Bericht
+web-news-label-request = Frage
+web-news-label-revised = Überarbeitet
+web-news-label-unavailable = Nicht mehr verfügbar
+web-news-label-withdrawn = Zurückgezogen
+web-news-lead = Neuigkeiten zu den Nachnutzungen, Lösungen und Fragen unseres Kreises.
+web-news-none = Zurzeit ist nichts zu entscheiden.
+web-news-other = Zur Kenntnis
+web-news-privacy = Es wird nicht gespeichert, wer welche Nachricht gelesen hat. Nachrichten werden 90 Tage lang angezeigt, offene Entscheidungen bis zu ihrer Erledigung.
+web-news-text-adoption =
+    { $stage ->
+        [interest] { $name } interessiert sich für „{ $about }“.
+        [introduction] { $name } führt „{ $about }“ ein.
+        [ended] { $name } verfolgt „{ $about }“ nicht weiter.
+       *[other] { $name } nutzt jetzt „{ $about }“.
+    }
+web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
+web-news-text-confirm_due = Ist die Lösung bei uns noch in Betrieb? Bitte bestätigen Sie das einmal im Jahr.
+web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
+web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
+web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.
+web-news-text-report = { $name } berichtet über „{ $about }“: { $title }
+web-news-text-request = { $name } fragt „{ $title }“. Wir haben zu dieser Aufgabe „{ $about }“ eingetragen.
+web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
+web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
+web-news-tidy = Nachrichten als erledigt markieren
+web-news-urgent = Bitte entscheiden
+
+web-next = Nächste Seite
+
+web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
+web-nothing-ask = Andere Kreise fragen
+web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
+web-nothing-draft = Frage stellen
+web-nothing-else = Darüber hinaus gibt es keinen Treffer zu „{ $value }“
+web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
+
+web-omitted = Weitere, hier nicht aufgeführt: { $value }
+web-on-map = Auf der Karte
+web-only-from = Alle Einträge aus { $value }
+web-operation = Betrieb und Vertrag
+
+web-order-adopters = Verbreitung
+web-order-fresh = Aktualität
+web-order-relevance = Relevanz
+web-order-similar = Nutzung in ähnlichen Kreisen
+
+web-outdated =
+    Seit { $days ->
+        [one] einem Tag
+       *[other] { $days } Tagen
+    } kein Abgleich mit anderen Kreisen. Sie sehen den Stand vom { $day }.
+web-page-number = Seite { $value }
+
+web-paper = Beschlussvorlage erstellen
+web-paper-download = Für Word oder LibreOffice herunterladen
+web-paper-hint = Dieser Entwurf beruht auf den Angaben der Kreise. Bitte ergänzen Sie die Stellen in eckigen Klammern.
+
+web-pick = Zum Vergleich
+web-pick-more = Vormerken und weitersuchen
+web-picked = Für den Vergleich vorgemerkt
+web-pictures-skipped = Nicht als Bild angezeigt: { $value }. Bitte verwenden Sie PNG- oder JPEG-Dateien mit höchstens 1920 × 1080 Bildpunkten.
+web-previous = Vorherige Seite
+web-products = Produkte
+web-proven-by =
+    Von mindestens { $value ->
+        [one] einem Kreis
+       *[other] { $value } Kreisen
+    } nachgenutzt
+
+web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
 web-public-feed = Neue Einträge
 web-public-files = Sie erhalten die Dateien so, wie sie veröffentlicht wurden, ohne Virenprüfung.
+web-public-files-at = Dateien bei { $value } abrufen
 web-public-files-elsewhere = So erhalten Sie die Dateien
 web-public-invitation = Einladung als Text
-web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
+web-public-lead = Hier zeigen Kreise, welche Software sie einsetzen, was sie kostet und was andere nachnutzen können. Herausgeber dieser Seite: { $value }.
+web-public-legal = Impressum
+web-public-privacy = Datenschutz
+web-public-start = Was Kreise schon gelöst haben
 web-public-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
@@ -433,6 +449,15 @@ web-public-text-about =
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Für unseren Webserver gilt unsere Datenschutzerklärung.
     # Fragen und Hinweise
     Bitte schreiben Sie uns.
+web-public-text-accessibility =
+    Diese Seiten sollen für alle nutzbar sein. Maßstab ist die Norm EN 301 549 (WCAG 2.1, Stufe AA).
+    # Stand der Vereinbarkeit
+    Die Seiten lassen sich mit der Tastatur bedienen und auf 400 Prozent vergrößern. Was Karten und Balken zeigen, steht auch in Tabellen.
+    Diese Erklärung vom Dezember 2026 beruht auf einer Selbstbewertung. Ein BITV-Test und eine Prüfung mit Vorleseprogrammen stehen noch aus.
+    # Nicht barrierefreie Inhalte
+    Texte und Dateien der Mitglieder geben wir unverändert wieder; sie können Barrieren enthalten. Erläuterungen in Gebärdensprache gibt es nicht.
+    # Barrieren melden
+    Bitte teilen Sie uns mit, was Sie nicht nutzen können. Unsere Anschrift finden Sie im Impressum. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schlichtungsstelle des Landes wenden.
 web-public-text-easy =
     Diese Seite heißt kreisnetz.
     Viele Land-Kreise haben gute Ideen.
@@ -448,49 +473,104 @@ web-public-text-easy =
     # Brauchen Sie Hilfe?
     Dann schreiben Sie uns.
     Unsere Adresse steht unten bei: Impressum.
-web-public-text-accessibility =
-    Diese Seiten sollen für alle nutzbar sein. Maßstab ist die Norm EN 301 549 (WCAG 2.1, Stufe AA).
-    # Stand der Vereinbarkeit
-    Die Seiten lassen sich mit der Tastatur bedienen und auf 400 Prozent vergrößern. Was Karten und Balken zeigen, steht auch in Tabellen.
-    Diese Erklärung vom Dezember 2026 beruht auf einer Selbstbewertung. Ein BITV-Test und eine Prüfung mit Vorleseprogrammen stehen noch aus.
-    # Nicht barrierefreie Inhalte
-    Texte und Dateien der Mitglieder geben wir unverändert wieder; sie können Barrieren enthalten. Erläuterungen in Gebärdensprache gibt es nicht.
-    # Barrieren melden
-    Bitte teilen Sie uns mit, was Sie nicht nutzen können. Unsere Anschrift finden Sie im Impressum. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schlichtungsstelle des Landes wenden.
-web-by-topic = Nach Handlungsfeld
-web-public-lead = Hier zeigen Kreise, welche Software sie einsetzen, was sie kostet und was andere nachnutzen können. Herausgeber dieser Seite: { $value }.
-web-public-files-at = Dateien bei { $value } abrufen
-web-archive-only = nur im ZIP-Archiv
-web-index = A bis Z
-web-index-title = Alles von A bis Z
-web-index-lead = Alle Lösungen, Produkte und Aufgaben. Mit Strg+F durchsuchen Sie die Liste.
-web-exported = Auszug vom { $value }. Spätere Änderungen und Rückrufe sind nicht enthalten.
-web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
-web-first-step-link = Eine Unterlage bereitstellen
-web-example-data = – Kein Kreis hat dies veröffentlicht. Lösungen mit Preisen oder Berichten sind erfunden.
-web-alone = Bisher nimmt kein anderer Kreis teil. Von der IT erhalten Sie eine Einladung, die Sie an einen Nachbarkreis weitergeben können.
-web-join = Mitmachen
-web-join-title = So macht Ihr Kreis mit
-web-join-short = Mitglieder erfahren von neuen Versionen und Rückrufen und können alle anderen Kreise fragen.
-web-join-text =
-    Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
-    # Was Ihr Kreis davon hat
-    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können. Den Entwurf einer Beschlussvorlage erhalten Sie dazu.
-    Software, Konzepte und Vertragsmuster anderer Kreise können Sie nachnutzen. Ihre eigenen Ergebnisse bleiben verfügbar, auch wenn eine Förderung endet.
-    Aus Ihrer Softwareliste wird ein Verzeichnis, das Sie rechtzeitig an auslaufende Verträge erinnert.
-    # Was es kostet
-    Das Programm ist freie Software. Lizenzkosten und Mitgliedsbeiträge fallen nicht an.
-    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben und bestätigt sie einmal im Jahr; für den Anfang genügt eine vorhandene Tabelle.
-    # Was Sie entscheiden
-    Sie bestimmen, was Ihr Kreis veröffentlicht. Alles Veröffentlichte ist öffentlich, auch Preise. Personenbezogene Daten gehören nicht hinein.
-    Teilnehmende Kreise bestätigen, dass die Anfrage aus Ihrem Haus stammt. Sie können jederzeit wieder austreten.
-web-join-contact = An wen Sie sich wenden
-web-join-it = Für Ihre IT
-web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
-web-join-ask = Das Installationspaket und das Handbuch erhalten Sie auf Anfrage von uns.
-web-join-download = Programm herunterladen
-web-join-connect = Dieser Befehl lädt alle Kataloge und prüft ihre Signaturen. Danach ruft das Programm auch die Dateien aller Mitglieder ab.
-web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
-web-join-bundle = Alle signierten Kataloge als Datei
-web-health-address_stale = Andere Kreise erreichen uns unter unserer Adresse nicht.
-web-health-site_outdated = Unsere exportierte Website zeigt noch Einträge, die gelöscht oder zurückgerufen wurden.
+
+web-read = Im Browser lesen
+web-read-cut = Hier steht nur der Anfang der Datei. Für den vollständigen Text laden Sie die Datei bitte herunter.
+web-read-download = Datei herunterladen
+web-read-origin = Datei { $path } aus dem Eintrag „{ $title }“ ({ $name })
+web-read-picture = Bild
+web-read-recalled = Diese Version wurde zurückgerufen. Den Grund finden Sie im Eintrag.
+web-read-unreadable = Diese Datei ist zu groß oder keine Textdatei und kann hier nicht angezeigt werden. Sie können sie herunterladen.
+
+web-recalled = Vom Herausgeber zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
+
+web-record = Vermerk für die Akte
+web-record-hint = Diesen Vermerk können Sie drucken oder zur Akte nehmen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
+web-record-step = Suche dokumentieren
+web-record-text = Auch eine Suche ohne Treffer lässt sich belegen.
+
+web-refused-address = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Weitere Adressbereiche stehen in web.allowed_clients; für das Internet gibt es web.public.
+web-refused-forwarding = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Der Webserver muss den Header X-Forwarded-For selbst auf die Adresse des Browsers setzen.
+web-refused-host = Unter dieser Adresse ist kreisnetz nicht erreichbar. Bitte verwenden Sie den Link aus dem Intranet. Für die IT: Der Webserver muss den Header Host weitergeben, und der Name muss in web.allowed_hosts stehen.
+web-refused-method = Unter dieser Adresse lässt sich nichts speichern. Bitte gehen Sie im Browser zurück. Für die IT: Der Webserver muss /edit/ an den Socket web.proposals weiterleiten.
+web-refused-request = Die Adresse ist ungültig oder veraltet. Bitte gehen Sie im Browser zurück oder rufen Sie die Startseite auf.
+web-refused-title = Diese Seite kann nicht angezeigt werden
+web-refused-unavailable = kreisnetz ist ausgelastet oder gestört. Bitte versuchen Sie es in einer Minute noch einmal.
+
+web-related = Vielleicht verwandt
+web-remove = entfernen
+web-runs-on = Kosten und Dateien finden Sie bei der Lösung, mit der dieser Dienst betrieben wird:
+web-screenshot = Bildschirmfoto { $number } zu { $title }
+web-screenshots = Bildschirmfotos
+web-screenshots-pending = Die Bildschirmfotos liegen hier noch nicht vor. Bitte laden Sie die Seite später neu.
+
+web-search = Suchen
+web-search-corrected = Gesucht wurde auch nach { $value }.
+web-search-expired =
+    Auch { $value ->
+        [one] einen abgelaufenen Eintrag
+       *[other] { $value } abgelaufene Einträge
+    } zeigen
+web-search-label = Wonach suchen Sie?
+web-search-map = { $value } auf der Karte
+web-search-place = Sie suchen nach einem Ort:
+web-search-profile = { $value } im Profil
+
+web-signature = { $name } hat diesen Eintrag am { $day } elektronisch signiert. Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
+web-skip = Zum Inhalt
+web-solutions = Lösungen
+web-sorted = Sortieren nach:
+web-stage = Stand
+
+web-start = Was andere Kreise schon gelöst haben
+web-start-empty = Es ist noch keine Lösung eingetragen.
+web-start-fresh = Zuletzt veröffentlicht
+web-start-hint = Geben Sie eine Aufgabe, ein Produkt oder einen Ort ein, etwa Terminvergabe.
+web-start-members =
+    { $value ->
+        [one] 1 Mitglied
+       *[other] { $value } Mitglieder
+    } im Netz
+web-start-tasks = Was Kreise für ihre Aufgaben haben
+web-start-used = Von Kreisen genutzt
+
+web-starting =
+    Die Kataloge der anderen Kreise werden gerade abgerufen. Bisher { $held ->
+        [one] liegt
+       *[other] liegen
+    } { $held } von { $all } vor.
+
+web-status = Technischer Betrieb
+web-status-checks = Befunde (Näheres für die IT: „kreisnetz status“)
+web-status-compared = Letzter Abgleich
+web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „kreisnetz recover --stolen“ aus, andernfalls „kreisnetz acknowledge“.
+web-status-members = Mitglieder im Netz
+web-status-moved = Unser Kreis veröffentlicht jetzt von einem anderen Rechner aus. Dieser Rechner signiert nichts mehr.
+web-status-network = Netz
+web-status-never = steht aus
+web-status-peers = Verbindungen zu anderen Knoten
+web-status-signed = Unser Katalog wurde zuletzt signiert am
+web-status-verdict =
+    Der Knoten ist das Programm, das diese Seite in unserem Haus bereitstellt. { $value ->
+        [0] Alle Selbstprüfungen sind in Ordnung.
+        [one] Eine Selbstprüfung meldet ein Problem.
+       *[other] { $value } Selbstprüfungen melden ein Problem.
+    }
+web-status-version = Programmversion
+
+web-step-adopt = Nachnutzen
+web-step-adopt-text = Mit diesem Befehl meldet die IT die Nachnutzung und ruft vorhandene Dateien ab:
+web-step-adopter = { $value } nutzt die Lösung oder führt sie ein:
+web-step-closest = Von den nutzenden Kreisen ist uns { $value } nach Größe und Lage am ähnlichsten:
+web-step-talk = Nachfragen
+
+web-steps = Nächste Schritte
+web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
+web-table = Als Tabelle (Excel, LibreOffice)
+web-table-first = Die ersten { $value } als Tabelle (Excel, LibreOffice)
+web-task-more = Alle Lösungen, Preise und Kontakte zu dieser Aufgabe
+web-task-named = Aufgabe: { $value }
+web-tasks = Aufgaben und weitere Lösungen
+web-verify = Echtheit prüfen
+web-version = Version { $value }
+web-what = Beschreibung

@@ -1,343 +1,314 @@
-## Start page, proposals and log
+### The forms. `crates/web/src/edit/wording.rs` explains the keys of the fields.
 
-edit-start = What would you like to contribute?
-edit-task-solution = Offer a solution
-edit-task-solution-text = We have software, a template or a guide that other counties can reuse.
-edit-task-use = Report interest or use
-edit-task-use-text = We use a purchased product or another county’s solution, are interested in it, or have stopped using it.
-edit-task-need = Ask other counties
-edit-task-need-text = We found nothing suitable in the catalog, and ask for a solution or for advice.
-edit-others = Other tasks
-edit-kinds = Create other entries
-edit-ours = Change, confirm or withdraw our entries
-edit-profile = Change our profile
-edit-proposals = All proposals and log
-edit-open = Open proposals
-edit-none-open = There are no open proposals.
-edit-log = Log
-edit-log-text = The latest events. The log never leaves this node.
+edit-add = Add: { $value }
+edit-affected = Affected
+edit-after = After
+edit-again = Edit it again? [Y/n]
+edit-answer-we-use = We use { $names }.
+
+edit-approve = Approve and publish
+edit-approve-own = Publish now
+edit-approve-withdraw = Withdraw now
+
+edit-back = Change the details
+edit-before = Before
+edit-by = Proposed by { $value }
+
+edit-change-add = New: { $title } ({ $kind })
+edit-change-change = Change: { $title } ({ $kind })
+edit-change-withdraw = To be withdrawn: { $title } ({ $kind })
+
+edit-changed-meanwhile = Nothing was published, because the proposal or the entry has changed in the meantime. Please check the new state.
+edit-changed-while-paging = The proposal changed while you were turning the pages. Please review it from the start.
+edit-chars-min = At least { $value } characters.
+
+edit-choice-accessibility-none = No
+edit-choice-adoption-operating_model-self-hosted = We do
+edit-choice-asset-state-discontinued = No longer offered
+edit-choice-asset-state-operation = Finished and in use
+edit-choice-asset-state-planned = In preparation
+edit-choice-withdraw-reason-legal = Legal reasons
+edit-choice-withdraw-reason-merged = Merger of counties
+edit-choice-withdraw-reason-mistake = Published by mistake
+edit-choice-withdraw-reason-personal-data = Contains personal data
+edit-choice-withdraw-reason-recall = The solution is faulty (recall)
+edit-choice-withdraw-reason-replaced = Replaced by another entry
+
+edit-choose = Please choose
+
+edit-column-changed = Last changed
+edit-column-editors = Edited by
+edit-column-event = Event
 edit-column-proposal = Proposal
 edit-column-state = State
-edit-column-editors = Edited by
-edit-column-changed = Last changed
-edit-column-event = Event
 edit-column-time = Time
-edit-state-in-progress = in progress
-edit-state-submitted = awaiting approval
-edit-state-returned = returned
-edit-event-submitted = submitted by { $value }
-edit-event-returned = returned by { $value }
-edit-event-approved = approved by { $value }
-edit-event-failed = not published despite approval by { $value }
-edit-event-discarded = discarded by { $value }
-edit-done-published = The change has been published.
-edit-done-created = The entry has been published.
-edit-done-reported = The report has been published.
-edit-done-released = The new version has been published. The counties that use it are notified.
-edit-done-withdrawn = The entry has been withdrawn.
-edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
-edit-done-submitted = Your proposal has been submitted. It will be published once it is approved.
-edit-done-returned = The proposal has been returned with your comment.
-edit-done-discarded = The proposal has been discarded.
-edit-no-peers = No other county is connected at the moment. The others will learn of this once there is a connection.
-edit-view = View the entry:
-edit-untitled = Untitled
-edit-last-publication = Last publication
-edit-user = Signed in as { $value }. Your name is not published.
-edit-owner = Administrator
 
-## Titles and introductions of the forms
-
-edit-new = New { $value }
-edit-title-asset = Offer a solution
-edit-title-adoption = Enter a purchased product
-edit-intro-adoption = Also for free software that has no entry here yet.
-edit-title-change = Change an entry
-edit-title-release = Publish a new version
-edit-intro-release = Counties that use the solution are notified. The existing files are kept.
-edit-title-use = Report interest or use
-edit-intro-use = The report is public. Stating interest commits us to nothing.
-edit-title-confirm = Confirm an entry
-edit-intro-confirm = This states that the details are still correct. Other counties will see today’s date.
-edit-title-confirm-all = Confirm all entries
-edit-intro-confirm-all = This states that all our entries are still correct. Please review them under “Our entries” first.
-edit-title-recall = Recall a solution
-edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
-edit-title-all-clear = Give the all-clear
-edit-intro-all-clear = This lifts the recall. The counties that were warned are notified.
-edit-title-withdraw = Withdraw an entry
-edit-intro-withdraw = The entry disappears from the search of all counties. If something is merely no longer offered or used, change the entry instead, so that the experience is kept.
-edit-title-vouch = Vouch for a new member
-edit-intro-vouch = Call the office on its official telephone number and have the check digits read out to you. Do not copy the digits from an e-mail.
-edit-title-table = Upload a software inventory
-edit-intro-table = Each row becomes a report of use. The preview shows how the columns are read and what becomes public; you can correct rows there or leave them out.
-edit-pointer-service = Do you have nothing to hand over, and only want to present a service, such as your dial-a-ride bus?
-edit-pointer-service-link = Enter a service
-edit-pointer-search = The solution may already exist.
-edit-pointer-search-link = Search the catalog
-edit-pointer-all-clear = A recall of this solution is already in force.
-edit-pointer-all-clear-link = Give the all-clear
-edit-pointer-withdraw = Should the entry disappear altogether?
-edit-pointer-withdraw-link = Withdraw from the catalog
-edit-pointer-recall = Does the solution have a serious defect?
-edit-pointer-recall-link = Warn the counties that use it (recall)
-edit-pointer-recall-more = Are more versions affected instead?
-edit-pointer-recall-more-link = Publish another recall
-edit-pointer-open = A proposal for this is already open.
-edit-pointer-open-link = View the proposal
-edit-solution = Which solution or product is it about?
-edit-solution-hint = Search by name and choose a result.
-edit-solution-none = Nothing was found.
-edit-solution-missing = Is it not in the list?
-edit-request-summary = We are looking for support with “{ $title }”.
-edit-request-same = We have the same need and would like to coordinate with other counties.
-edit-offer-title = Answer to “{ $title }”
-
-## Controls
-
-edit-version = currently version { $value }
-edit-optional = { $value } (optional)
-edit-required-when = Required in the state: { $value }.
-edit-chars-min = At least { $value } characters.
-edit-lines = One item per line.
-edit-place = Name of the county, or the eight-digit key of a municipality.
-edit-choose = Please choose
-edit-more = More details (optional)
-edit-more-asset = More details (optional): licence, description, costs, contact
-edit-choice-asset-state-planned = In preparation
-edit-title-report = Publish a report
-edit-title-offer = Answer or offer help
-edit-title-request = Ask other counties
-edit-label-uses = What does the service run on?
-edit-label-asset-about = Which solution does it belong to?
-edit-hint-report-participants = Leave it out if there were fewer than five.
-edit-label-report-about = Which solution is it about?
-edit-label-report-description = What was the result?
-edit-label-offer-about = For which question or solution?
-edit-label-offer-description = What can we tell or offer?
-edit-hint-request-title = A few words are enough, such as “Housing benefit online”.
-edit-label-request-description = What would we like to know?
-edit-label-adoption-description = Advice for other counties
-edit-hint-adoption-contract_until = We are reminded twelve, six and three months before.
-edit-hint-adoption-experience = What works well, and what was difficult?
-edit-label-costs-covers = What do the amounts cover?
-edit-label-costs-estimate = The amounts are estimates
-edit-label-effort_days = Effort in person-days
-edit-label-own_share = Own share in per cent
-edit-label-costs-once = Euros once, gross
-edit-label-costs-yearly = Euros a year, gross
-edit-hint-product-name = Without a version number. A module is a product of its own.
-edit-label-product-name = Name of the product
-edit-label-adoption-tasks = What do we use it for?
-edit-hint-asset-tasks = Up to three. For a strategy, add all the tasks that it plans.
-edit-hint-tasks = Up to three.
-edit-label-tasks = Which task is it about?
-edit-strategy = Strategy
-edit-same-accept = Yes, record it as that
-edit-same = Do you mean { $value }?
-edit-problem-task = Please choose a task. If none fits, choose “Other”.
-edit-task-suggested = Tick this suggestion if it fits:
-edit-task-filter = Or search by keyword
-edit-task-add = Add
-edit-task-all = Choose from all tasks
-edit-row = { $label } { $number }
-edit-goal = Goal { $value }
-edit-add = Add: { $value }
-edit-remove = Remove
-edit-search-hint = Search by title, then choose a hit.
-edit-hits = Please choose a hit:
-edit-no-hits = Nothing was found. Try another word.
-edit-unavailable = unavailable entry ({ $value })
-edit-upload = Choose files
-edit-upload-hint = You can choose several. They are uploaded with the preview at the latest, and replace files of the same name.
-edit-upload-now = Upload
-edit-upload-refused = “{ $name }” was not saved. { $why }
-edit-table-stored = “{ $value }” has been uploaded.
-edit-to-preview = Continue to preview
-edit-save = Save for later
-edit-saved = Your input has been saved. You will find the proposal under “Contribute”.
-edit-not-yet = Nothing is published before the preview.
-edit-discard = Discard the proposal
-edit-discard-text = The input and the uploaded files are deleted. Published entries do not change.
-edit-discard-now = Discard for good
 edit-comment = Returned by { $user }: “{ $text }”
+edit-comment-missing = Please say what should be changed.
 edit-conflict = Somebody has changed the same details
 edit-conflict-text = This is the other version. Copy from it what should apply. When you continue, the content of the form applies.
-edit-unsaved = Not saved yet
-edit-unsaved-text = { $value } Your input is still in the form; please choose any files again.
+
+edit-discard = Discard the proposal
+edit-discard-now = Discard for good
+edit-discard-text = The input and the uploaded files are deleted. Published entries do not change.
+
+edit-disk-full = The server's disk is full. Please tell the IT department.
+
+edit-done-created = The entry has been published.
+edit-done-discarded = The proposal has been discarded.
+edit-done-imported = The list is published.
+edit-done-published = The change has been published.
+edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
+edit-done-released = The new version has been published. The counties that use it are notified.
+edit-done-reported = The report has been published.
+edit-done-returned = The proposal has been returned with your comment.
+edit-done-submitted = Your proposal has been submitted. It will be published once it is approved.
+edit-done-withdrawn = The entry has been withdrawn.
+
 edit-error-label = { $value }:
-edit-mistakes =
-    { $value ->
-        [one] Please check one detail
-       *[other] Please check { $value } details
-    }
-edit-language-de-simple = Easy German
-edit-language-cs = Czech
-edit-language-da = Danish
-edit-language-dsb = Lower Sorbian
-edit-language-hsb = Upper Sorbian
-edit-language-frr = North Frisian
-edit-language-nds = Low German
-edit-licence-documents = Use texts freely, with attribution ({ $value })
-edit-licence-share-alike = Use texts freely, adaptations stay free ({ $value })
-edit-licence-free = Anything, without conditions ({ $value })
-edit-licence-software = Use it as free software, under the EU's licence for public bodies ({ $value })
-edit-licence-other-software = Use it as free software under { $value }
-edit-licence-data = Use it as open data ({ $value })
-edit-licence-proprietary = Use it only by agreement (no free licence)
-edit-licence-other = Another licence (named in the next step)
-edit-licence-name = The short name of the licence, such as GPL-3.0-or-later, or “proprietary”.
-edit-licence-none = Not decided yet
 
-## Fields. `wording.rs` in `crates/web/src/edit` explains the keys.
+edit-event-approved = approved by { $value }
+edit-event-discarded = discarded by { $value }
+edit-event-erased = Deleted because the entry was withdrawn or blocked
+edit-event-failed = not published despite approval by { $value }
+edit-event-returned = returned by { $value }
+edit-event-submitted = submitted by { $value }
 
-edit-label-summary = Summary
-edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
-edit-hint-asset-summary = What does it do? One sentence of up to 150 characters.
-edit-label-asset-description = Full description
+edit-failed = A technical error occurred. Please tell the IT department.
+
+edit-file-add = New file ({ $value }):
+edit-file-change = Replaced file ({ $value }):
+edit-file-withdraw = Removed file ({ $value }):
+
+edit-goal = Goal { $value }
+edit-gone = This proposal is not open. It was published or discarded, or it was not saved because you had to sign in again. In that case, go back in your browser and send the form once more.
+
+edit-hint-adoption-contract_until = We are reminded twelve, six and three months before.
+edit-hint-adoption-experience = What works well, and what was difficult?
+edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended.
 edit-hint-adoption-summary = What does it do for us? One sentence is enough.
-edit-hint-description = Please name no persons.
+edit-hint-all-clear-versions = If left empty, the all-clear applies to all recalls of this solution.
+edit-hint-asset-summary = What does it do? One sentence of up to 150 characters.
+edit-hint-asset-tasks = Up to three. For a strategy, add all the tasks that it plans.
+edit-hint-asset-version = For example 1.0 or 2026.
 edit-hint-contact = An office such as “Transport department”, not a person. If left empty, the contact in our profile applies.
 edit-hint-county-contact = An office such as “Digital services”, not a person.
-edit-label-contact-email = E-mail (role mailbox)
-edit-label-links = Links
-edit-label-links-rel = Type of link
-edit-label-links-url = Web address
-edit-label-asset-type = Type of solution
-edit-label-asset-state = How far along is it?
-edit-choice-asset-state-operation = Finished and in use
-edit-choice-asset-state-discontinued = No longer offered
-edit-label-licence = What may others do with it?
-edit-hint-licence = The licence can be added later. Until then, others have to ask us.
-edit-hint-asset-version = For example 1.0 or 2026.
-edit-label-privacy = Which data does it process?
-edit-choice-accessibility-none = No
-edit-label-repository = Web address of the source code
-edit-label-files = Files
-edit-hint-files = For example the manual as a PDF and screenshots (PNG or JPEG). All files become public.
-edit-label-files-path = Name
-edit-label-files-role = Type of file
-edit-label-files-label = Label (optional)
-edit-label-release-version = New version number
-edit-hint-release-version = For example 2.0 or 2026.
-edit-label-release-release_notes = What is new?
-edit-label-product = Product
-edit-label-product-url = Web address
-edit-label-stage = How far are we?
-edit-hint-stage = Interest, or a use that has ended, helps other counties too.
-edit-label-adoption-since = Since when?
-edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended.
-edit-label-adoption-about = Solution
-edit-label-adoption-operating_model = Who operates the solution for us?
-edit-choice-adoption-operating_model-self-hosted = We do
-edit-label-adoption-costs = Our costs
-edit-label-update = We have upgraded to the latest version (internal note only)
-edit-label-despite_recall = We know of the recall and use the solution anyway
 edit-hint-deadline = After this day, the entry no longer appears in search results.
-edit-label-recall-reason = Reason for the recall
+edit-hint-description = Please name no persons.
+edit-hint-files = For example the manual as a PDF and screenshots (PNG or JPEG). All files become public.
+edit-hint-licence = The licence can be added later. Until then, others have to ask us.
+edit-hint-product-name = Without a version number. A module is a product of its own.
 edit-hint-recall-reason = What is the problem, and what should the counties do? Up to 500 characters.
-edit-label-versions = Affected versions
 edit-hint-recall-versions = For example: 2.0, 2.1. If left empty, the recall applies to all versions.
-edit-label-all_clear = Reason for the all-clear
-edit-hint-all-clear-versions = If left empty, the all-clear applies to all recalls of this solution.
-edit-label-withdraw-reason = Reason
-edit-choice-withdraw-reason-mistake = Published by mistake
-edit-choice-withdraw-reason-replaced = Replaced by another entry
-edit-choice-withdraw-reason-legal = Legal reasons
-edit-choice-withdraw-reason-recall = The solution is faulty (recall)
-edit-choice-withdraw-reason-personal-data = Contains personal data
-edit-choice-withdraw-reason-merged = Merger of counties
-edit-label-vouch-county = County, municipality or partner
-edit-hint-vouch-county = The name in the request to vouch. It is known here only once that body has connected to the network; until then, ask its IT to start kreisnetz.
-edit-label-check_digits = Check digits as read out
-edit-label-table = Table
+edit-hint-release-version = For example 2.0 or 2026.
+edit-hint-report-participants = Leave it out if there were fewer than five.
+edit-hint-request-title = A few words are enough, such as “Housing benefit online”.
+edit-hint-stage = Interest, or a use that has ended, helps other counties too.
+edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
 edit-hint-table = Excel, LibreOffice or CSV. One column with the products' names is enough.
+edit-hint-tasks = Up to three.
+edit-hint-vouch-county = The name in the request to vouch. It is known here only once that body has connected to the network; until then, ask its IT to start kreisnetz.
+
+edit-hits = Please choose a hit:
+edit-home = Back to the overview
+
+edit-intro-adoption = Also for free software that has no entry here yet.
+edit-intro-all-clear = This lifts the recall. The counties that were warned are notified.
+edit-intro-confirm = This states that the details are still correct. Other counties will see today’s date.
+edit-intro-confirm-all = This states that all our entries are still correct. Please review them under “Our entries” first.
+edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
+edit-intro-release = Counties that use the solution are notified. The existing files are kept.
+edit-intro-table = Each row becomes a report of use. The preview shows how the columns are read and what becomes public; you can correct rows there or leave them out.
+edit-intro-use = The report is public. Stating interest commits us to nothing.
+edit-intro-vouch = Call the office on its official telephone number and have the check digits read out to you. Do not copy the digits from an e-mail.
+edit-intro-withdraw = The entry disappears from the search of all counties. If something is merely no longer offered or used, change the entry instead, so that the experience is kept.
+
 edit-item = Item
 edit-item-entry = Entry
 edit-item-files = File
 edit-item-links = Link
 
-## Preview and approval
+edit-kept = Your text is kept. To publish it later: kreisnetz publish { $path }
+edit-kinds = Create other entries
+
+edit-label-adoption-about = Solution
+edit-label-adoption-costs = Our costs
+edit-label-adoption-description = Advice for other counties
+edit-label-adoption-operating_model = Who operates the solution for us?
+edit-label-adoption-since = Since when?
+edit-label-adoption-tasks = What do we use it for?
+edit-label-all_clear = Reason for the all-clear
+edit-label-answer-description = Our answer
+edit-label-asset-about = Which solution does it belong to?
+edit-label-asset-description = Full description
+edit-label-asset-state = How far along is it?
+edit-label-asset-type = Type of solution
+edit-label-check_digits = Check digits as read out
+edit-label-contact-email = E-mail (role mailbox)
+edit-label-costs-covers = What do the amounts cover?
+edit-label-costs-estimate = The amounts are estimates
+edit-label-costs-once = Euros once, gross
+edit-label-costs-yearly = Euros a year, gross
+edit-label-despite_recall = We know of the recall and use the solution anyway
+edit-label-effort_days = Effort in person-days
+edit-label-files = Files
+edit-label-files-label = Label (optional)
+edit-label-files-path = Name
+edit-label-files-role = Type of file
+edit-label-licence = What may others do with it?
+edit-label-links = Links
+edit-label-links-rel = Type of link
+edit-label-links-url = Web address
+edit-label-offer-about = For which question or solution?
+edit-label-offer-description = What can we tell or offer?
+edit-label-own_share = Own share in per cent
+edit-label-privacy = Which data does it process?
+edit-label-product = Product
+edit-label-product-name = Name of the product
+edit-label-product-url = Web address
+edit-label-recall-reason = Reason for the recall
+edit-label-release-release_notes = What is new?
+edit-label-release-version = New version number
+edit-label-report-about = Which solution is it about?
+edit-label-report-description = What was the result?
+edit-label-repository = Web address of the source code
+edit-label-request-description = What would we like to know?
+edit-label-stage = How far are we?
+edit-label-summary = Summary
+edit-label-table = Table
+edit-label-tasks = Which task is it about?
+edit-label-update = We have upgraded to the latest version (internal note only)
+edit-label-uses = What does the service run on?
+edit-label-versions = Affected versions
+edit-label-vouch-county = County, municipality or partner
+edit-label-withdraw-reason = Reason
+
+edit-language-cs = Czech
+edit-language-da = Danish
+edit-language-de-simple = Easy German
+edit-language-dsb = Lower Sorbian
+edit-language-frr = North Frisian
+edit-language-hsb = Upper Sorbian
+edit-language-nds = Low German
+
+edit-lapsing = These members lose their membership as a result: { $value }.
+edit-last-publication = Last publication
+
+edit-lead-approve = This proposal has not been published yet. Please check the details: they will appear in our name and will be public.
+edit-lead-four-eyes = The proposal has been submitted. Under the four-eyes rule, it must be approved by somebody who has not edited it.
+edit-lead-invalid = The proposal cannot be published as it is. Please check it under “Change the details”.
+edit-lead-submit = This proposal has not been published yet. Please check the details, then submit the proposal for approval.
+edit-lead-unchanged = The published details are already up to date. You can discard the proposal.
+edit-lead-waiting = The proposal has been submitted and is awaiting approval.
+
+edit-licence-data = Use it as open data ({ $value })
+edit-licence-documents = Use texts freely, with attribution ({ $value })
+edit-licence-free = Anything, without conditions ({ $value })
+edit-licence-name = The short name of the licence, such as GPL-3.0-or-later, or “proprietary”.
+edit-licence-none = Not decided yet
+edit-licence-other = Another licence (named in the next step)
+edit-licence-other-software = Use it as free software under { $value }
+edit-licence-proprietary = Use it only by agreement (no free licence)
+edit-licence-share-alike = Use texts freely, adaptations stay free ({ $value })
+edit-licence-software = Use it as free software, under the EU's licence for public bodies ({ $value })
+
+edit-lines = One item per line.
+edit-log = Log
+edit-log-text = The latest events. The log never leaves this node.
+edit-mailbox = Contact:
+edit-mistakes =
+    { $value ->
+        [one] Please check one detail
+       *[other] Please check { $value } details
+    }
+edit-more = More details (optional)
+edit-more-asset = More details (optional): licence, description, costs, contact
+edit-new = New { $value }
+edit-no-hits = Nothing was found. Try another word.
+edit-no-peers = No other county is connected at the moment. The others will learn of this once there is a connection.
+edit-none-open = There are no open proposals.
+edit-not-yet = Nothing is published before the preview.
+edit-nothing = not stated
+edit-offer-title = Answer to “{ $title }”
+edit-only-date = The content stays the same. The entry gets today’s date.
+edit-open = Open proposals
+edit-optional = { $value } (optional)
+edit-others = Other tasks
+edit-ours = Change, confirm or withdraw our entries
+edit-owner = Administrator
+edit-pages = The proposal is spread over { $pages } pages; this is page { $page }. The decision applies to all pages (entries in all: { $entries }).
+edit-place = Name of the county, or the eight-digit key of a municipality.
+
+edit-pointer-all-clear = A recall of this solution is already in force.
+edit-pointer-all-clear-link = Give the all-clear
+edit-pointer-open = A proposal for this is already open.
+edit-pointer-open-link = View the proposal
+edit-pointer-recall = Does the solution have a serious defect?
+edit-pointer-recall-link = Warn the counties that use it (recall)
+edit-pointer-recall-more = Are more versions affected instead?
+edit-pointer-recall-more-link = Publish another recall
+edit-pointer-search = The solution may already exist.
+edit-pointer-search-link = Search the catalog
+edit-pointer-service = Do you have nothing to hand over, and only want to present a service, such as your dial-a-ride bus?
+edit-pointer-service-link = Enter a service
+edit-pointer-template = No list yet?
+edit-pointer-template-link = Download a workbook to fill in
+edit-pointer-withdraw = Should the entry disappear altogether?
+edit-pointer-withdraw-link = Withdraw from the catalog
 
 edit-preview = Preview
-edit-by = Proposed by { $value }
-edit-published-entry = View the published entry
-edit-lead-approve = This proposal has not been published yet. Please check the details: they will appear in our name and will be public.
-edit-lead-submit = This proposal has not been published yet. Please check the details, then submit the proposal for approval.
-edit-lead-waiting = The proposal has been submitted and is awaiting approval.
-edit-lead-four-eyes = The proposal has been submitted. Under the four-eyes rule, it must be approved by somebody who has not edited it.
-edit-lead-unchanged = The published details are already up to date. You can discard the proposal.
-edit-lead-invalid = The proposal cannot be published as it is. Please check it under “Change the details”.
-edit-warnings = Please note:
-edit-pages = The proposal is spread over { $pages } pages; this is page { $page }. The decision applies to all pages (entries in all: { $entries }).
-edit-changed-while-paging = The proposal changed while you were turning the pages. Please review it from the start.
-edit-lapsing = These members lose their membership as a result: { $value }.
-edit-affected = Affected
-edit-profile-contact = Public contact (from our profile)
-edit-version-in-use = Version noted internally (not published)
-edit-change-add = New: { $title } ({ $kind })
-edit-change-change = Change: { $title } ({ $kind })
-edit-change-withdraw = To be withdrawn: { $title } ({ $kind })
-edit-before = Before
-edit-after = After
-edit-nothing = not stated
-edit-only-date = The content stays the same. The entry gets today’s date.
-edit-whole-entry = View the whole entry
-edit-file-add = New file ({ $value }):
-edit-file-change = Replaced file ({ $value }):
-edit-file-withdraw = Removed file ({ $value }):
-edit-approve = Approve and publish
-edit-approve-own = Publish now
-edit-approve-withdraw = Withdraw now
-edit-submit = Submit for approval
-edit-back = Change the details
-edit-return = Return with a comment
-edit-return-label = What should be changed?
-edit-return-now = Return
-edit-comment-missing = Please say what should be changed.
-edit-changed-meanwhile = Nothing was published, because the proposal or the entry has changed in the meantime. Please check the new state.
-edit-warning-recall_unexplained = Please also recall the solution with a reason. Only then are all affected counties warned.
-edit-warning-recalled = The publisher has recalled this solution. The reason is on the solution’s page.
 
-## Errors in a form
-
-edit-problem-missing = This is still missing.
-edit-problem-choice = This choice is not possible here. Please choose another.
-edit-problem-reference = Please search for the entry and choose a hit, or remove the value.
-edit-problem-place = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
-edit-problem-licence = Please give the short name of a licence, such as GPL-3.0-or-later, or write “proprietary”.
-edit-problem-wrong_type = Please write a whole number.
-edit-problem-one_of = Please give a name.
-edit-problem-no_german = Please give the text in German too.
-edit-problem-text_too_long = There are { $actual } characters. Please shorten the text to { $limit }.
-edit-problem-list_too_long = Up to { $limit } items are possible.
-edit-problem-list_duplicate = An item occurs twice. Please remove the repetition.
-edit-problem-number_range = Please write a number from { $least } to { $limit }.
-edit-problem-bad_euro = What does "{ $actual }" mean? Please write an amount such as 1500, 1.50 or 4,800.50.
 edit-problem-bad_date = Please write a date such as 1 March 2026.
+edit-problem-bad_email = Please write an address such as verkehr@kreis.example.
+edit-problem-bad_euro = What does "{ $actual }" mean? Please write an amount such as 1500, 1.50 or 4,800.50.
+edit-problem-bad_phone = Please write the number with its area code, such as 0581 820.
+edit-problem-bad_url = Please write an address such as https://www.kreis.example/page, without umlauts or spaces.
+edit-problem-bad_version = Please write the version without spaces, such as 2.1.
+edit-problem-choice = This choice is not possible here. Please choose another.
 edit-problem-date_in_future = The date must not be in the future.
 edit-problem-dates_out_of_order = This date is before the start. Please check the order of the dates.
-edit-problem-bad_version = Please write the version without spaces, such as 2.1.
-edit-problem-bad_url = Please write an address such as https://www.kreis.example/page, without umlauts or spaces.
-edit-problem-bad_email = Please write an address such as verkehr@kreis.example.
-edit-problem-bad_phone = Please write the number with its area code, such as 0581 820.
-edit-problem-phone_in_text = “{ $actual }” looks like a telephone number. Please enter it under “Contact”.
 edit-problem-entry_too_large = The entry as a whole is too long. Please shorten this part.
-edit-problem-no_licence_file = Please upload the licence as a file of the type “Licence text”.
-edit-problem-image_too_large = The picture is too large. Please upload it in a lower resolution.
 edit-problem-file_missing = This file is not available. Please upload it again or remove it.
-edit-problem-file_secret = The file probably contains a password or a key. Please remove it.
+edit-problem-file_password = The file seems to contain a password. Please publish it only if that is an example.
 edit-problem-file_person = The file names a person. Please upload it without names and contact details.
+edit-problem-file_secret = The file probably contains a password or a key. Please remove it.
+edit-problem-image_too_large = The picture is too large. Please upload it in a lower resolution.
+edit-problem-licence = Please give the short name of a licence, such as GPL-3.0-or-later, or write “proprietary”.
+edit-problem-list_duplicate = An item occurs twice. Please remove the repetition.
+edit-problem-list_too_long = Up to { $limit } items are possible.
+edit-problem-missing = This is still missing.
+edit-problem-no_german = Please give the text in German too.
+edit-problem-no_licence_file = Please upload the licence as a file of the type “Licence text”.
+edit-problem-number_range = Please write a number from { $least } to { $limit }.
+edit-problem-one_of = Please give a name.
+edit-problem-phone_in_text = “{ $actual }” looks like a telephone number. Please enter it under “Contact”.
+edit-problem-place = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
+edit-problem-reference = Please search for the entry and choose a hit, or remove the value.
+edit-problem-table_no_task = Some products name no task of the list, so they appear on no task's page. You can assign their tasks afterwards under “Our entries”.
+edit-problem-task = Please choose a task. If none fits, choose “Other”.
+edit-problem-text_too_long = There are { $actual } characters. Please shorten the text to { $limit }.
+edit-problem-wrong_type = Please write a whole number.
 
-## Refused requests
+edit-profile = Change our profile
+edit-profile-contact = Public contact (from our profile)
+edit-proposals = All proposals and log
+edit-published-entry = View the published entry
 
 edit-refused = Sorry, that is not possible
-edit-gone = This proposal is not open. It was published or discarded, or it was not saved because you had to sign in again. In that case, go back in your browser and send the form once more.
-edit-mailbox = Contact:
-edit-home = Back to the overview
+edit-refused-body = The form arrived incomplete. Please go back in the browser and send it again.
+edit-refused-host =
+    Nothing can be edited at this address.
+    For IT: the web server must pass on the Host header, and the name must be listed in web.allowed_hosts.
+edit-refused-link =
+    This link has already been used or has expired. Saved proposals are kept.
+    To get a new link, run: kreisnetz web --edit
 edit-refused-login =
     You must be signed in to edit.
     For IT: the web server must send exactly one Remote-User header with the login name.
+edit-refused-method = Please use the forms under “Contribute”.
+edit-refused-origin =
+    The form did not evidently come from this site and was not saved. Use the browser’s Back button to return to your input.
+    For IT: Origin must match Host, including the port. The web server must not set Referrer-Policy: no-referrer here.
 edit-refused-role =
     You are signed in but may not edit entries. Please contact IT.
     For IT: the web server passed the name { $name } and { $count ->
@@ -345,26 +316,109 @@ edit-refused-role =
         [one] the group { $groups }
        *[other] the groups { $groups }
     }. The name or a group must be listed in web.editors or web.approvers. If several groups appear as one, set web.group_separator.
-edit-refused-link =
-    This link has already been used or has expired. Saved proposals are kept.
-    To get a new link, run: kreisnetz web --edit
-edit-refused-host =
-    Nothing can be edited at this address.
-    For IT: the web server must pass on the Host header, and the name must be listed in web.allowed_hosts.
-edit-refused-origin =
-    The form did not evidently come from this site and was not saved. Use the browser’s Back button to return to your input.
-    For IT: Origin must match Host, including the port. The web server must not set Referrer-Policy: no-referrer here.
-edit-refused-body = The form arrived incomplete. Please go back in the browser and send it again.
 edit-refused-size = The input is too large. Please go back in the browser and shorten the text or choose smaller files.
-edit-refused-method = Please use the forms under “Contribute”.
-edit-pointer-template = No list yet?
-edit-pointer-template-link = Download a workbook to fill in
+
+edit-remove = Remove
+edit-request-same = We have the same need and would like to coordinate with other counties.
+edit-request-summary = We are looking for support with “{ $title }”.
+edit-required-when = Required in the state: { $value }.
+
+edit-return = Return with a comment
+edit-return-label = What should be changed?
+edit-return-now = Return
+
+edit-row = { $label } { $number }
+edit-same = Do you mean { $value }?
+edit-same-accept = Yes, record it as that
+edit-save = Save for later
+edit-saved = Your input has been saved. You will find the proposal under “Contribute”.
+edit-search-hint = Search by title, then choose a hit.
+
+edit-solution = Which solution or product is it about?
+edit-solution-hint = Search by name and choose a result.
+edit-solution-missing = Is it not in the list?
+edit-solution-none = Nothing was found.
+
+edit-start = What would you like to contribute?
+
+edit-state-in-progress = in progress
+edit-state-returned = returned
+edit-state-submitted = awaiting approval
+
+edit-strategy = Strategy
+edit-submit = Submit for approval
+
+edit-table-apply = Apply
+edit-table-before = Before: { $value }
+edit-table-changed = changed
+edit-table-columns = What the columns contain
+edit-table-correct = Correct
+edit-table-costs = Costs
+edit-table-encoding = Encoding
+edit-table-headings = Row with the headings
+edit-table-leave = Leave out
+edit-table-left-out = left out
+edit-table-more = Other details
+edit-table-new = new
+edit-table-product = Product
+edit-table-questions = Some things are still open. Until you decide, they are left out.
+edit-table-rows = What becomes public
+edit-table-sample = For example: { $value }
+edit-table-sheet = Sheet
+edit-table-stage = Status
+edit-table-stored = “{ $value }” has been uploaded.
+edit-table-take = Include
+edit-table-unchanged = unchanged
+
+edit-task-add = Add
+edit-task-all = Choose from all tasks
+edit-task-filter = Or search by keyword
+edit-task-need = Ask other counties
+edit-task-need-text = We found nothing suitable in the catalog, and ask for a solution or for advice.
+edit-task-solution = Offer a solution
+edit-task-solution-text = We have software, a template or a guide that other counties can reuse.
+edit-task-suggested = Tick this suggestion if it fits:
+edit-task-use = Report interest or use
+edit-task-use-text = We use a purchased product or another county’s solution, are interested in it, or have stopped using it.
+
+edit-title-adoption = Enter a purchased product
+edit-title-all-clear = Give the all-clear
+edit-title-answer = Answer
+edit-title-asset = Offer a solution
+edit-title-change = Change an entry
+edit-title-confirm = Confirm an entry
+edit-title-confirm-all = Confirm all entries
+edit-title-offer = Answer or offer help
+edit-title-recall = Recall a solution
+edit-title-release = Publish a new version
+edit-title-report = Publish a report
+edit-title-request = Ask other counties
+edit-title-table = Upload a software inventory
 edit-title-undo = Undo the last publication
-edit-undo-import = Undo the import
-edit-done-imported = The list is published.
+edit-title-use = Report interest or use
+edit-title-vouch = Vouch for a new member
+edit-title-withdraw = Withdraw an entry
+
+edit-to-preview = Continue to preview
 edit-typed = What you had entered, to copy:
+edit-unavailable = unavailable entry ({ $value })
+edit-undo-import = Undo the import
+edit-unsaved = Not saved yet
+edit-unsaved-text = { $value } Your input is still in the form; please choose any files again.
+edit-untitled = Untitled
+
+edit-upload = Choose files
+edit-upload-hint = You can choose several. They are uploaded with the preview at the latest, and replace files of the same name.
+edit-upload-now = Upload
+edit-upload-refused = “{ $name }” was not saved. { $why }
+edit-upload-renamed = There is already a file “{ $name }”, so yours was saved as “{ $stored }”. If you need only one of them, please remove the other.
+
+edit-user = Signed in as { $value }. Your name is not published.
+edit-version = currently version { $value }
+edit-version-in-use = Version noted internally (not published)
+edit-view = View the entry:
+edit-warning-recall_unexplained = Please also recall the solution with a reason. Only then are all affected counties warned.
+edit-warning-recalled = The publisher has recalled this solution. The reason is on the solution’s page.
+edit-warnings = Please note:
 edit-was-closed = Somebody published or discarded this proposal while you were editing it. Your text is saved as a new proposal; please check whether it is still needed.
-edit-disk-full = The server's disk is full. Please tell the IT department.
-edit-failed = A technical error occurred. Please tell the IT department.
-edit-problem-table_no_task = Some products name no task of the list, so they appear on no task's page. You can assign their tasks afterwards under “Our entries”.
-edit-problem-file_password = The file seems to contain a password. Please publish it only if that is an example.
+edit-whole-entry = View the whole entry

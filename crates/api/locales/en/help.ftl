@@ -1,125 +1,39 @@
-# Texts of `kreisnetz help`. A test checks that each command's text lists all its flags.
+### Texts of `kreisnetz help`. Tests parse the examples, and check that each flag is listed.
 
-help-top =
-    Usage: kreisnetz COMMAND [arguments] [flags]
-
-    Look around; this needs no account
-      connect INVITATION   get the catalogs of all counties
-      sync                 refresh them
-      list                 browse by topic, county, date or use
-      search WORD…         search all entries
-      show REF             show an entry (uelzen/heidehelfer) or county (uelzen)
-      compare REF REF…     put entries side by side
-      download REF         save the files of an entry
-      web                  use all this in a browser
-
-    Take part
-      init                 join with your county
-      adopt REF            declare that your county uses an entry
-      publish FILE         share a document, or your software list
-      new KIND             write an entry of your own
-
-    Flags and examples: kreisnetz help COMMAND
-    All commands and topics: kreisnetz help all
-
-help-global =
-    Global flags
-      --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
-      --json               print one JSON document, also on error
-      --lang de|en         output language
-      -q, --quiet          suppress notes and progress
-      -n, --dry-run        preview without changing anything
-      -y, --yes            skip confirmations; does not supply missing values
-      --no-input           never prompt
-      --timeout 30s        limit per request; 0: none; default: until it stalls
-      --color auto|always|never
-
-help-global-see = Global flags: kreisnetz help flags
-
-help-command-init =
-    kreisnetz init: create an identity, keys and config.toml
-
-    Run kreisnetz connect first. Prompts for missing values, lists the members to
-    ask for a vouch and writes the e-mail. A second run keeps the identity.
-
-      --county X           name, slug or AGS of a county, or AGS of a municipality
-      --name NAME          name of the municipality
-      --partner NAME       join as an association or company, without an AGS
-      --contact MAIL       role mailbox, not a personal address
-      --sheet FILE         save the recovery sheet instead of showing it. Must be
-                           outside the data folder. Use .html for printing
-      --root-keys 2/3      create three sheets, any two of which can recover
-      --network FILE       charter file, in place of kreisnetz connect
-      --new-identity       although the county is a member: its sheet is lost
-      --found              found a new network instead of joining one
-      --address HOST       with --found: HOST, HOST:PORT or https://HOST/kreisnetz
-      --proxy ADDRESS      proxy for outbound connections, or none
-
-help-command-run =
-    kreisnetz run: run the node in the foreground
-
-    Logs to stderr. On SIGTERM or SIGINT, shuts down cleanly and exits with 0.
-
-      -v, --verbose        log at debug level; -vv for trace, including libraries
-
-help-command-status =
-    kreisnetz status: show the node's state and health checks
-
-    Exit codes: 0 ready, 3 degraded, 1 not ready, 12 starting or stopping, 11 not
-    running (the stored state is shown).
-
-      --all                one line for each node on this machine, and the exit
-                           code of the worst; details: --home @NAME
-      --wait               wait until the node is ready
-      --format nagios      act as a Nagios plugin, with exit codes 0 to 3
-      --format checkmk     act as a Checkmk local check. Always exits with 0,
-                           because the agent discards output otherwise
-
-help-command-doctor =
-    kreisnetz doctor [ADDRESS|FILE…]: diagnose connection problems
-
-    Tests the proxy, DNS, TCP, HTTPS, certificates, large requests, slow
-    responses and the clock, and runs the checks of `status`. You can forward the
-    results to your data centre. One working transport is enough. If mail.relay
-    is set, sends a test message, except with ADDRESS, FILE or --pre.
-
-    ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480. FILE is a
-    charter file. By default, the addresses known to the node are tested.
-
-      --pre                check connectivity only; works before `init`
-      --report [FILE]      write a support report with version, checks, settings
-                           and log. Omits keys, passwords and internal addresses
-
-    Exit codes: 0 no problems, 3 warnings, 1 errors.
-
-help-command-publish =
-    kreisnetz publish [PATH…]: show what would become public, ask, and sign it
-
-    PATH is a document (.pdf, .docx, .odt, .md, .pptx, .odp), a TOML file, a folder
-    of either, a list of software (.xlsx, .ods, .csv) or a publiccode.yml.
-
-      --title, --type, --task, --licence   answer the questions about a document
-      --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
-                           amount (D=yearly,thousands,net), a row (17=no), a cell
-                           (C17=TEXT), sheet=NAME, headings=3 or encoding=cp850
-      --starter            also publish the built-in list of 165 solutions
-      --source NAME        mirror a folder or archive of publiccode.yml files
-      --wait N             wait until N other nodes have the new catalog
-      --confirm            confirm that your unchanged entries are still accurate
-      --from COUNTY        take the entries of a predecessor, or of your county's
-                           previous identity; PATH then selects slugs
-
-    If no node runs, the command itself hands the change and its files over.
-
-help-command-withdraw =
-    kreisnetz withdraw SLUG…: withdraw entries, also by a pattern such as 'alt-*'
-
-    A note with the reason stays public. You can later change the reason to recall,
-    legal or personal-data.
-
-      --reason CODE        mistake, replaced, legal, recall, personal-data, merged
-      --all                everything but your profile, node, vouches and recalls
-      --source NAME        all entries mirrored from this source
+help-check = { $check }: a check of `kreisnetz status`
+help-check-address_stale = The node publishes the addresses in network.external, but members that tried them reached nothing there, or another node. The setting may come from a backup or from the previous machine. The node asks again every two minutes. With a host name instead of an IP address, a move needs only a change in the DNS.
+help-check-backup_old = The folder backup.dir should hold a backup that is no older than a week. Proposals and settings do not come back from the network.
+help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first. A trustee resolves this with kreisnetz charter propose -o FILE, which names both. It keeps the entries that either blocks; --unblock drops one that only the other blocks, which is safe only if no node took that version. The trustees of both sign it. If those of the other version do not, take it with --without-majority.
+help-check-clock_off = The node keeps working, but what it publishes carries a wrong date, and others may show this county as silent.
+help-check-copies_full = The node should keep more copies for others than `assets.total` allows. It keeps those for which it is the first choice. Your own and adopted files are not affected.
+help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
+help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
+help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
+help-check-entries_old = Some of your entries are older than a year. They stay in every search, marked with their age. Correct or withdraw what is no longer true, and confirm the rest with `kreisnetz publish --confirm`. That changes only a date in your entry `county`, so adopters see no new version.
+help-check-entry_blocked = A majority of the trustees has blocked these entries, and all nodes have deleted them. The block is permanent. Ask a trustee for the reason, and withdraw the entries. A corrected one needs another slug.
+help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
+help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Few passed: the others are switched off, unreachable from here, or out of space. Stewards fetch the files as soon as they reach a node that has them.
+help-check-files_lost = A running node still works with files that were deleted or replaced underneath it, but its next start would not find them. Put them back, then restart the node.
+help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry.
+help-check-foreign_head = Another machine signed with this county's key: a restored snapshot, a clone, or a thief. The node merges both catalogs and saves losing entries under conflicts/. `kreisnetz status` lists the changes. After a theft run `kreisnetz recover`, otherwise `kreisnetz acknowledge`.
+help-check-index_rebuilding = The search index is built from the stored catalogs, and rebuilt when it is damaged or its format has changed. No data is lost.
+help-check-lag = The node compares its catalogs with those of its peers every few minutes. If that fails for a day, it may miss what others published.
+help-check-mail = The node could not deliver a message. It stays in mail.json in the data folder, also across a restart, and the node keeps trying; after `sudo systemctl reload kreisnetz` it tries at once. `kreisnetz doctor` sends a test message. The sendmail of Postfix and Exim does not work in the service's sandbox: set mail.relay to localhost:25 and mail.tls to false instead. To discard waiting messages, stop the node and delete mail.json.
+help-check-memory_short = The node uses more than 256 MiB, half of what its unit allows. Members can still connect. Blocking a publisher frees the memory that its catalog takes. A county is listed together with its municipalities.
+help-check-no_peers = The node has no connection with another member's node; guests do not count. Reading works from its own disk; what it publishes reaches others later. See kreisnetz help reachability
+help-check-part_failed = The node restarts a failed part within a minute. You only need to act if the check keeps failing; the log gives the reason.
+help-check-pictures = For the web pages, the node keeps copies of logos and screenshots in the folder blobs/pictures. Writing or deleting has failed there. Invalid or unavailable pictures of other members do not fail this check.
+help-check-proposal_damaged = Each proposal from the browser is a file in the folder proposals. One of them is damaged, or the node may not read it. The other proposals are not affected.
+help-check-reload_needed = A running node reloads its settings on SIGHUP, which `systemctl reload` sends.
+help-check-restart_needed = Some settings can be changed while the node is running and others cannot; config/node.toml marks the former with (reload).
+help-check-settings_refused = The running node keeps its previous settings. Correct the file before the next start, which would fail with it.
+help-check-silent = The node signs its catalog every week as a sign of life. It cannot while it is switched off or reaches nobody.
+help-check-site_outdated = An exported site does not change by itself. Export it again, and make sure that the upload also deletes files, as `rsync --delete` does. If you have taken the site down, delete site.txt in the data folder.
+help-check-stopped = No node runs on this home. Searching and showing work from its own disk; nothing comes in or goes out until it runs again. To work without a server from now on, delete the file run/service in the data folder.
+help-check-store_full = A node holds 120,000 entries or 256 MiB. Beyond that it takes no new publishers, and no catalog that grows by more than 64 KiB at once. Recalls and vouches still arrive. A county is listed together with its municipalities.
+help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no longer a member. `kreisnetz inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `kreisnetz inbox read ID`; `kreisnetz adoptions` keeps showing the message.
+help-check-undelivered = Another node has announced a newer catalog of these publishers, and several attempts to fetch and store it have failed. The catalog that this node already has stays in use. If `status` also reports a full disk or store, that is the cause.
+help-check-upgrade_needed = Members use a format that this version does not know. Such entries are missing from searches; such catalogs and the charter stay at their last readable state. After an upgrade the node catches up by itself. If there is no newer version, the software of a member is faulty.
 
 help-command-acknowledge =
     kreisnetz acknowledge: accept heads that this machine did not sign
@@ -128,48 +42,6 @@ help-command-acknowledge =
     this machine was restored or cloned. Otherwise the signing key was stolen: run
     `kreisnetz recover` instead. Entries that were overridden when the catalogs
     were merged are saved as files in conflicts/.
-
-help-command-search =
-    kreisnetz search WORD…: search entries, matching German and English word forms
-
-      -o list.xlsx         save for Excel or LibreOffice
-      --kind K             asset, service, county …
-      --topic T            energy-climate or "energy and climate"
-      --land L             Niedersachsen, NI or 03
-      --licence L          SPDX identifier, or copyleft, permissive, open-data …
-      --publisher COUNTY   published by this county
-      --adopted-by COUNTY  adopted by this county
-      --min-adopters N     in confirmed use by at least N counties
-      --where FACET=VALUE  repeatable: task, state, type, operating_model, privacy,
-                           funding, lang, year, audience … (--json lists all)
-      --has files,cost,evaluation
-      --since 1y           changed within this period
-      --all                include expired offers, requests and calls
-      --sort relevance|fresh|adopters|similar   similar: used by similar counties
-      --limit 20           maximum number of hits; --offset N skips the first N
-
-    Filters accept comma-separated values.
-
-    Add your own synonyms to synonyms.txt in the data folder, one group per line:
-    Rufbus, Bürgerbus. Restart the node to apply them.
-
-help-command-show =
-    kreisnetz show REF: show an entry, such as uelzen/heidehelfer[@2.1.0]
-
-    The overview lists its users, reported costs, evaluation results and
-    a contact.
-
-    REF can also be the URL of its page. A county in place of REF (slug, AGS,
-    name, ID or self) shows who it is, and what it offers and uses.
-
-      --all                show everything, including each user's stage, version,
-                           history and costs; of a withdrawn entry, its users
-      -o users.xlsx        save the list of its users for Excel or LibreOffice
-      --files              list its files with their SHA-256
-      --versions           list its versions, or those of a county's catalog
-      --diff               show changes since the version your county adopted
-      --file PATH -o FILE  download and verify one file without adopting
-
 help-command-adopt =
     kreisnetz adopt REF: publish a signed statement that your county uses an entry
 
@@ -200,111 +72,12 @@ help-command-adopt =
       --publish-version[=no]  publish the version, which is otherwise private
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
-
-help-command-download =
-    kreisnetz download REF: save the verified files of an entry
-
-    Publishes nothing and needs no identity. Adds a SHA256SUMS file and never
-    overwrites other files. Run it again to resume an interrupted download.
-
-      -o, --to DIR         where to save them (default: a folder named after the
-                           entry, in the current folder)
-
-help-examples-download =
-    kreisnetz download uelzen/heidehelfer
-    kreisnetz download uelzen/heidehelfer --to /tmp/heidehelfer
-
-help-command-compare =
-    kreisnetz compare REF REF…: compare 2 to 6 entries side by side
-
-    You can compare counties, or any mix of assets and services. Annual costs are
-    calculated for your county if the entry has the figures.
-
-      --all                show all rows, even if they do not fit the window
-      --only-diff          show only rows that differ
-      -o comparison.xlsx   save for Excel or LibreOffice
-
-help-command-inbox =
-    kreisnetz inbox: show news that concerns your county
-
-    For entries you adopted: recalls, new versions, end of support and due
-    confirmations. For your own entries: adopters, evaluations and feedback. A
-    recall stays until you update, end the adoption or get the all-clear.
-
-      inbox read ID        mark a message as read
-      inbox clear          mark all messages as read
-
 help-command-adoptions =
     kreisnetz adoptions: list your county's adoptions
 
       -o list.xlsx         save for Excel or LibreOffice
       --newer              only those with a newer version available
       --stage S            only those at this stage
-
-help-command-peers =
-    kreisnetz peers: show connections to other nodes
-
-help-command-config =
-    kreisnetz config: show and change settings; config/node.toml describes them
-
-      config show          show all; --origin adds each value's file and line
-      config get KEY       print one value
-      config set KEY VALUE validate and save a value; --system for the machine
-      config check         validate all settings
-
-help-command-version =
-    kreisnetz version: show the versions of the program and its formats
-
-help-command-completions =
-    kreisnetz completions SHELL: print a completion script for bash, zsh or fish
-
-    It completes commands, flags, references, counties, topics and kinds. The
-    package installs it. Otherwise add one of these lines to your shell's settings:
-
-      bash, zsh            source <(kreisnetz completions SHELL)
-      fish                 kreisnetz completions fish | source
-
-help-command-help =
-    kreisnetz help [TOPIC]: show help for a command, topic or error code
-
-      --all                list all commands and topics
-
-help-command-man =
-    kreisnetz man: print the manual page kreisnetz(1)
-
-      --to DIR             save it there instead, with one page per command
-
-help-command-vouch =
-    kreisnetz vouch [COUNTY]: publicly confirm that an identity is genuine
-
-    Without COUNTY, lists your vouches. Otherwise shows both sets of check digits,
-    asks whether you compared them, and publishes the vouch. It is valid until
-    withdrawn, and replaces your vouch for an earlier identity with the same AGS.
-    Any publishers that would lose membership are listed first. You can vouch for
-    up to 24 counties and partners (400 as a trustee), and 60 own municipalities.
-
-      --withdraw           withdraw your vouch for COUNTY
-
-help-command-pending =
-    kreisnetz pending: list publishers awaiting admission and what they lack
-
-    Includes former members. Your own county is listed first. A new node
-    introduces itself to the nodes it connects to. For the rules, see
-    kreisnetz help admission.
-
-      --all                include hidden ones
-      pending ignore X     hide X permanently; undo with trust X --forget
-
-help-command-trust =
-    kreisnetz trust COUNTY: show its check digits, or set your local policy for it
-
-      --allow              admit it without vouches, on this node only
-      --block              block it on this node
-      --forget             remove the local rule
-
-    The policy is stored in policy.toml in the data folder. Set quorum = 4 there
-    to require more vouches than the network does. You cannot require fewer.
-
 help-command-backup =
     kreisnetz backup: back up your catalog, identity, settings and proposals
 
@@ -319,38 +92,6 @@ help-command-backup =
 
     A restore shows the settings and the policy in the backup, and asks first.
     After a restore, run kreisnetz recover to create new keys.
-
-help-command-export =
-    kreisnetz export: export catalogs
-
-      export site FOLDER   the public page as plain files for any web server, with
-                           the signed catalogs; replaces an earlier export
-
-      export bundle -o FILE   all searchable catalogs, for offline transfer or
-                           archiving. Each catalog is signed, and verified while
-                           the file is written
-      --publisher COUNTY   only this county; repeatable
-      -o FILE              output file; use --yes to overwrite
-
-      export dcat          your catalog as RDF for data portals (default: stdout)
-      --all                all counties; --publisher COUNTY selects one
-      --format ttl|rdfxml
-      --kind KIND          only these kinds
-      --programme REF      only entries funded by this programme
-
-      export publiccode REF   software as publiccode.yml
-
-help-command-import =
-    kreisnetz import FILE: import the valid catalogs of a bundle
-
-    Each catalog is verified as if it came from a peer. Invalid ones are reported
-    and skipped. Catalogs already stored are skipped too, so you can repeat an
-    interrupted import. FILE may also be an https: URL.
-
-      --dry-run            verify without storing anything
-
-    Exit codes: 0 success, 3 some rejected, 20 all rejected, 7 not a bundle.
-
 help-command-charter =
     kreisnetz charter [show [FILE]]: show or change trustees and blocks
 
@@ -371,7 +112,174 @@ help-command-charter =
 
     A majority of the trustees must sign. To found a network, with you as its
     only trustee, see docs/manual.md.
+help-command-compare =
+    kreisnetz compare REF REF…: compare 2 to 6 entries side by side
 
+    You can compare counties, or any mix of assets and services. Annual costs are
+    calculated for your county if the entry has the figures.
+
+      --all                show all rows, even if they do not fit the window
+      --only-diff          show only rows that differ
+      -o comparison.xlsx   save for Excel or LibreOffice
+help-command-completions =
+    kreisnetz completions SHELL: print a completion script for bash, zsh or fish
+
+    It completes commands, flags, references, counties, topics and kinds. The
+    package installs it. Otherwise add one of these lines to your shell's settings:
+
+      bash, zsh            source <(kreisnetz completions SHELL)
+      fish                 kreisnetz completions fish | source
+help-command-config =
+    kreisnetz config: show and change settings; config/node.toml describes them
+
+      config show          show all; --origin adds each value's file and line
+      config get KEY       print one value
+      config set KEY VALUE validate and save a value; --system for the machine
+      config check         validate all settings
+help-command-connect =
+    kreisnetz connect INVITATION: fetch all catalogs, to search and read them
+
+    Verifies the charter and every catalog, stores them, and exits. You need no
+    identity, key or server. HTTPS_PROXY is respected. Instead of an invitation
+    you can give the address of a member's public page or exported site, or a
+    bundle file. --dry-run verifies only the charter.
+
+    If you are already connected, a new invitation adds its addresses.
+    "sync" refreshes the data, and "init" lets you publish.
+help-command-doctor =
+    kreisnetz doctor [ADDRESS|FILE…]: diagnose connection problems
+
+    Tests the proxy, DNS, TCP, HTTPS, certificates, large requests, slow
+    responses and the clock, and runs the checks of `status`. You can forward the
+    results to your data centre. One working transport is enough. If mail.relay
+    is set, sends a test message, except with ADDRESS, FILE or --pre.
+
+    ADDRESS is https://kreisnetz.landkreis-x.de or 203.0.113.10:4480. FILE is a
+    charter file. By default, the addresses known to the node are tested.
+
+      --pre                check connectivity only; works before `init`
+      --report [FILE]      write a support report with version, checks, settings
+                           and log. Omits keys, passwords and internal addresses
+
+    Exit codes: 0 no problems, 3 warnings, 1 errors.
+help-command-download =
+    kreisnetz download REF: save the verified files of an entry
+
+    Publishes nothing and needs no identity. Adds a SHA256SUMS file and never
+    overwrites other files. Run it again to resume an interrupted download.
+
+      -o, --to DIR         where to save them (default: a folder named after the
+                           entry, in the current folder)
+help-command-edit =
+    kreisnetz edit SLUG: change one of your entries in your editor, and publish it
+
+    Files that the entry lists are taken from the current folder; those that are
+    not there stay as they are. A refused text is kept. In a pipe, the command only
+    prints the entry. To release a version, change `version` and `release_notes`.
+help-command-export =
+    kreisnetz export: export catalogs
+
+      export site FOLDER   the public page as plain files for any web server, with
+                           the signed catalogs; replaces an earlier export
+
+      export bundle -o FILE   all searchable catalogs, for offline transfer or
+                           archiving. Each catalog is signed, and verified while
+                           the file is written
+      --publisher COUNTY   only this county; repeatable
+      -o FILE              output file; use --yes to overwrite
+
+      export dcat          your catalog as RDF for data portals (default: stdout)
+      --all                all counties; --publisher COUNTY selects one
+      --format ttl|rdfxml
+      --kind KIND          only these kinds
+      --programme REF      only entries funded by this programme
+
+      export publiccode REF   software as publiccode.yml
+help-command-help =
+    kreisnetz help [TOPIC]: show help for a command, topic or error code
+
+      --all                list all commands and topics
+help-command-import =
+    kreisnetz import FILE: import the valid catalogs of a bundle
+
+    Each catalog is verified as if it came from a peer. Invalid ones are reported
+    and skipped. Catalogs already stored are skipped too, so you can repeat an
+    interrupted import. FILE may also be an https: URL.
+
+      --dry-run            verify without storing anything
+
+    Exit codes: 0 success, 3 some rejected, 20 all rejected, 7 not a bundle.
+help-command-inbox =
+    kreisnetz inbox: show news that concerns your county
+
+    For entries you adopted: recalls, new versions, end of support and due
+    confirmations. For your own entries: adopters, evaluations and feedback. A
+    recall stays until you update, end the adoption or get the all-clear.
+
+      inbox read ID        mark a message as read
+      inbox clear          mark all messages as read
+help-command-init =
+    kreisnetz init: create an identity, keys and config.toml
+
+    Run kreisnetz connect first. Prompts for missing values, lists the members to
+    ask for a vouch and writes the e-mail. A second run keeps the identity.
+
+      --county X           name, slug or AGS of a county, or AGS of a municipality
+      --name NAME          name of the municipality
+      --partner NAME       join as an association or company, without an AGS
+      --contact MAIL       role mailbox, not a personal address
+      --sheet FILE         save the recovery sheet instead of showing it. Must be
+                           outside the data folder. Use .html for printing
+      --root-keys 2/3      create three sheets, any two of which can recover
+      --network FILE       charter file, in place of kreisnetz connect
+      --new-identity       although the county is a member: its sheet is lost
+      --found              found a new network instead of joining one
+      --address HOST       with --found: HOST, HOST:PORT or https://HOST/kreisnetz
+      --proxy ADDRESS      proxy for outbound connections, or none
+help-command-invite =
+    kreisnetz invite: print an invitation to read the network's catalogs
+
+    The line contains the addresses of a few members and the digest of the
+    charter. It contains no secret, grants no membership, and works as long as
+    one of the addresses does. The recipient passes it to "connect".
+help-command-leave =
+    kreisnetz leave: leave the network; entries and vouches stay
+
+    Signs the catalog under a new key, waits until other members hold it with its
+    files, and destroys the keys. Stop the node first. kreisnetz recover undoes it.
+
+      --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
+help-command-list =
+    kreisnetz list [WHAT]: browse the catalogs; without WHAT, an overview
+
+      topics               topics, with their number of entries
+      counties             all members
+      neighbours [COUNTY]  the members nearest to your county, or to COUNTY
+      tasks                tasks, and how many counties list something
+      others [COUNTY]      what similar counties list, and yours does not
+      newest               entries that were added or changed last
+      most-used            entries that most counties use
+      all                  all entries
+      TOPIC, KIND          its entries, such as mobility or services
+      COUNTY               what it offers and uses
+
+    The flags of search narrow a list:
+      --kind --topic --land --licence --publisher --adopted-by --min-adopters
+      --has --where --since --all --sort --limit --offset -o FILE
+help-command-man =
+    kreisnetz man: print the manual page kreisnetz(1)
+
+      --to DIR             save it there instead, with one page per command
+help-command-new =
+    kreisnetz new KIND: write an entry in your editor, and publish it
+
+    KIND is asset, service, adoption, report, request, offer or programme, or a
+    publiccode.yml to start from. FILE.xlsx creates a workbook for your software
+    list instead. In a pipe, the command only prints the template.
+
+      --title WORDS        the title
+      --task TASK          the task; a question needs only a title and a task
+      --answer REF         instead of KIND: answer another county's question
 help-command-paper =
     kreisnetz paper REF… -o FILE: write a decision paper for the council
 
@@ -386,7 +294,47 @@ help-command-paper =
                            file, even without hits
       --kind K, --topic T, --land L
                            narrow that search
+help-command-peers =
+    kreisnetz peers: show connections to other nodes
+help-command-pending =
+    kreisnetz pending: list publishers awaiting admission and what they lack
 
+    Includes former members. Your own county is listed first. A new node
+    introduces itself to the nodes it connects to. For the rules, see
+    kreisnetz help admission.
+
+      --all                include hidden ones
+      pending ignore X     hide X permanently; undo with trust X --forget
+help-command-publish =
+    kreisnetz publish [PATH…]: show what would become public, ask, and sign it
+
+    PATH is a document (.pdf, .docx, .odt, .md, .pptx, .odp), a TOML file, a folder
+    of either, a list of software (.xlsx, .ods, .csv) or a publiccode.yml.
+
+      --title, --type, --task, --licence   answer the questions about a document
+      --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
+                           amount (D=yearly,thousands,net), a row (17=no), a cell
+                           (C17=TEXT), sheet=NAME, headings=3 or encoding=cp850
+      --starter            also publish the built-in list of 165 solutions
+      --source NAME        mirror a folder or archive of publiccode.yml files
+      --wait N             wait until N other nodes have the new catalog
+      --confirm            confirm that your unchanged entries are still accurate
+      --from COUNTY        take the entries of a predecessor, or of your county's
+                           previous identity; PATH then selects slugs
+
+    If no node runs, the command itself hands the change and its files over.
+help-command-recall =
+    kreisnetz recall SLUG: warn against versions of one of your entries
+
+    Every adopter gets the recall. The entry stays, so that you can publish a fixed
+    version. Name the affected versions: otherwise every user is publicly known to
+    be affected.
+
+      --reason TEXT        what is wrong, and what to do
+      --versions LIST      such as 2.1.0, 2.1 (every 2.1.x), 2.0-2.1.3 or "<2.2";
+                           default: all, also future ones
+      --all-clear TEXT     lift the entry's recalls; with --versions, only those
+                           that name these versions
 help-command-recover =
     kreisnetz recover: revoke your keys and publish your catalog under new ones
 
@@ -400,15 +348,95 @@ help-command-recover =
       --network FILE       charter, if the one on the sheet is missing or outdated
       --offline            do not contact other nodes
       --stolen             the key was stolen: recall the files of the thief
+help-command-run =
+    kreisnetz run: run the node in the foreground
 
-help-command-leave =
-    kreisnetz leave: leave the network; entries and vouches stay
+    Logs to stderr. On SIGTERM or SIGINT, shuts down cleanly and exits with 0.
 
-    Signs the catalog under a new key, waits until other members hold it with its
-    files, and destroys the keys. Stop the node first. kreisnetz recover undoes it.
+      -v, --verbose        log at debug level; -vv for trace, including libraries
+help-command-search =
+    kreisnetz search WORD…: search entries, matching German and English word forms
 
-      --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
+      -o list.xlsx         save for Excel or LibreOffice
+      --kind K             asset, service, county …
+      --topic T            energy-climate or "energy and climate"
+      --land L             Niedersachsen, NI or 03
+      --licence L          SPDX identifier, or copyleft, permissive, open-data …
+      --publisher COUNTY   published by this county
+      --adopted-by COUNTY  adopted by this county
+      --min-adopters N     in confirmed use by at least N counties
+      --where FACET=VALUE  repeatable: task, state, type, operating_model, privacy,
+                           funding, lang, year, audience … (--json lists all)
+      --has files,cost,evaluation
+      --since 1y           changed within this period
+      --all                include expired offers, requests and calls
+      --sort relevance|fresh|adopters|similar   similar: used by similar counties
+      --limit 20           maximum number of hits; --offset N skips the first N
 
+    Filters accept comma-separated values.
+
+    Add your own synonyms to synonyms.txt in the data folder, one group per line:
+    Rufbus, Bürgerbus. Restart the node to apply them.
+help-command-show =
+    kreisnetz show REF: show an entry, such as uelzen/heidehelfer[@2.1.0]
+
+    The overview lists its users, reported costs, evaluation results and
+    a contact.
+
+    REF can also be the URL of its page. A county in place of REF (slug, AGS,
+    name, ID or self) shows who it is, and what it offers and uses.
+
+      --all                show everything, including each user's stage, version,
+                           history and costs; of a withdrawn entry, its users
+      -o users.xlsx        save the list of its users for Excel or LibreOffice
+      --files              list its files with their SHA-256
+      --versions           list its versions, or those of a county's catalog
+      --diff               show changes since the version your county adopted
+      --file PATH -o FILE  download and verify one file without adopting
+help-command-status =
+    kreisnetz status: show the node's state and health checks
+
+    Exit codes: 0 ready, 3 degraded, 1 not ready, 12 starting or stopping, 11 not
+    running (the stored state is shown).
+
+      --all                one line for each node on this machine, and the exit
+                           code of the worst; details: --home @NAME
+      --wait               wait until the node is ready
+      --format nagios      act as a Nagios plugin, with exit codes 0 to 3
+      --format checkmk     act as a Checkmk local check. Always exits with 0,
+                           because the agent discards output otherwise
+help-command-sync =
+    kreisnetz sync: fetch what has changed in the network
+
+    Connects to members, fetches newer catalogs, and exits. A running node does
+    this by itself. If no known address works any more, pass a new invitation
+    to "connect".
+help-command-trust =
+    kreisnetz trust COUNTY: show its check digits, or set your local policy for it
+
+      --allow              admit it without vouches, on this node only
+      --block              block it on this node
+      --forget             remove the local rule
+
+    The policy is stored in policy.toml in the data folder. Set quorum = 4 there
+    to require more vouches than the network does. You cannot require fewer.
+help-command-undo =
+    kreisnetz undo: revert the last publication, such as an import or a withdrawal
+
+    New entries are withdrawn as a mistake, and changed ones get their earlier
+    values. Other counties may already have read them.
+help-command-version =
+    kreisnetz version: show the versions of the program and its formats
+help-command-vouch =
+    kreisnetz vouch [COUNTY]: publicly confirm that an identity is genuine
+
+    Without COUNTY, lists your vouches. Otherwise shows both sets of check digits,
+    asks whether you compared them, and publishes the vouch. It is valid until
+    withdrawn, and replaces your vouch for an earlier identity with the same AGS.
+    Any publishers that would lose membership are listed first. You can vouch for
+    up to 24 counties and partners (400 as a trustee), and 60 own municipalities.
+
+      --withdraw           withdraw your vouch for COUNTY
 help-command-web =
     kreisnetz web: print the URL of the web interface for your county's staff
 
@@ -418,37 +446,211 @@ help-command-web =
     If no node runs, serves the page on this machine until you press Ctrl-C.
     For a node, run kreisnetz config set web.enabled true and restart it.
     Your web server can also connect through the socket set in web.socket.
+help-command-withdraw =
+    kreisnetz withdraw SLUG…: withdraw entries, also by a pattern such as 'alt-*'
 
-help-topic-environment =
-    Environment
+    A note with the reason stays public. You can later change the reason to recall,
+    legal or personal-data.
 
-    KREISNETZ_HOME                 data folder
-    KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_LOG__LEVEL
-    LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang is set
-    NO_COLOR TERM COLUMNS LINES    colour and terminal size
-    PAGER                          shows long output; default less -FRX, empty: none
-    VISUAL EDITOR                  the editor of edit
-    ACCESSIBLE                     1: no tables, words instead of symbols
-    HTTPS_PROXY                    proxy, if proxy.url is env
-    STATE_DIRECTORY XDG_DATA_HOME  default location of the data folder
-    RUNTIME_DIRECTORY              location of the read-only socket for the
-                                   node's group; set by systemd
+      --reason CODE        mistake, replaced, legal, recall, personal-data, merged
+      --all                everything but your profile, node, vouches and recalls
+      --source NAME        all entries mirrored from this source
 
-    Precedence, lowest first: defaults, /etc/kreisnetz, config.toml in the data
-    folder, environment. If you specify a data folder, /etc is not read.
-help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.
+help-examples = Examples
+help-examples-acknowledge =
+    kreisnetz acknowledge --dry-run
+help-examples-adopt =
+    kreisnetz adopt uelzen/heidehelfer
+    kreisnetz adopt uelzen/heidehelfer --stage operation --cost-year 1200
+    kreisnetz adopt --title TEVIS --vendor Kommunix --task terminvergabe
+help-examples-adoptions =
+    kreisnetz adoptions --newer
+help-examples-backup =
+    kreisnetz backup create /var/backups/kreisnetz
+    kreisnetz backup verify
+help-examples-charter =
+    kreisnetz charter show
+    kreisnetz charter sign charter.cbor
+help-examples-compare =
+    kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
+    kreisnetz compare 1 3 -o comparison.xlsx
+help-examples-completions =
+    kreisnetz completions bash
+help-examples-config =
+    kreisnetz config show --origin
+    kreisnetz config set ui.lang de
+help-examples-connect =
+    kreisnetz connect https://katalog.landkreis-uelzen.de
+    kreisnetz connect counties.bundle
+help-examples-doctor =
+    kreisnetz doctor
+    kreisnetz doctor --pre https://kreisnetz.kreis.example
+help-examples-download =
+    kreisnetz download uelzen/heidehelfer
+    kreisnetz download uelzen/heidehelfer --to /tmp/heidehelfer
+help-examples-edit =
+    kreisnetz edit county
+    kreisnetz edit rufbus
+help-examples-export =
+    kreisnetz export site website
+    kreisnetz export bundle -o catalogs.bundle
+    kreisnetz export dcat -o catalog.ttl
+help-examples-help =
+    kreisnetz help search
+    kreisnetz help all
+help-examples-import =
+    kreisnetz import catalogs.bundle --dry-run
+help-examples-inbox =
+    kreisnetz inbox
+    kreisnetz inbox clear
+help-examples-init =
+    kreisnetz init
+    kreisnetz init --county Uelzen --contact digital@kreis.example
+    kreisnetz init --found --address kreisnetz.kreis.example
+help-examples-invite =
+    kreisnetz invite
+help-examples-leave =
+    kreisnetz leave --sheet sheet.txt --dry-run
+help-examples-list =
+    kreisnetz list topics
+    kreisnetz list newest --topic mobility
+    kreisnetz list others uelzen
+help-examples-man =
+    kreisnetz man --to man1
+help-examples-new =
+    kreisnetz new service
+    kreisnetz new software.xlsx
+help-examples-paper =
+    kreisnetz paper 1 3 -o paper.docx
+    kreisnetz paper --search Abfallkalender -o record.docx
+help-examples-peers =
+    kreisnetz peers
+help-examples-pending =
+    kreisnetz pending
+    kreisnetz pending ignore coesfeld
+help-examples-publish =
+    kreisnetz publish konzept.pdf
+    kreisnetz publish software.xlsx --dry-run
+help-examples-recall =
+    kreisnetz recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
+    kreisnetz recall heidehelfer --all-clear "False alarm, the login is safe"
+help-examples-recover =
+    kreisnetz recover --sheet sheet.txt --dry-run
+help-examples-run =
+    kreisnetz run
+    kreisnetz run --verbose
+help-examples-search =
+    kreisnetz search volunteers
+    kreisnetz search booking --kind asset --land NI
+help-examples-show =
+    kreisnetz show uelzen/heidehelfer
+    kreisnetz show uelzen
+    kreisnetz show https://kreis.example/entries/uelzen/heidehelfer
+help-examples-status =
+    kreisnetz status
+    kreisnetz status --wait --timeout 60s
+help-examples-sync =
+    kreisnetz sync
+help-examples-trust =
+    kreisnetz trust coesfeld
+    kreisnetz trust coesfeld --block
+help-examples-undo =
+    kreisnetz undo --dry-run
+help-examples-version =
+    kreisnetz version --json
+help-examples-vouch =
+    kreisnetz vouch
+    kreisnetz vouch coesfeld
+help-examples-web =
+    kreisnetz web --open
+help-examples-withdraw =
+    kreisnetz withdraw rufbus --reason mistake
 
-help-topic-exit-codes =
-    Exit codes. 0 means success, even if there was nothing to do or no hit. Codes
-    never change their meaning. Treat an unknown code as an error.
+help-global =
+    Global flags
+      --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
+      --json               print one JSON document, also on error
+      --lang de|en         output language
+      -q, --quiet          suppress notes and progress
+      -n, --dry-run        preview without changing anything
+      -y, --yes            skip confirmations; does not supply missing values
+      --no-input           never prompt
+      --timeout 30s        limit per request; 0: none; default: until it stalls
+      --color auto|always|never
+help-global-see = Global flags: kreisnetz help flags
 
-help-topic-formats =
-    Formats
+help-slug = { $slug } (exit { $exit }): { $message }
+help-slug-address_in_use = Another program listens on the address or port. Nothing was changed.
+help-slug-already_initialised = An identity is created only once. `kreisnetz init` with the same answers changes nothing; with others it refuses.
+help-slug-ambiguous = 22 names belong to a rural county and to a city. Their slugs end in -land and -stadt; the AGS is always exact.
+help-slug-blocked = The trustees can block an entry or a publisher for the whole network; `kreisnetz charter` lists these blocks, and a trustee can tell you the reason. You can also block a publisher on this node alone; `kreisnetz trust COUNTY --forget` ends that. The catalog of a blocked publisher is hidden, and no recall from it reaches you any more. The files that you adopted stay yours: `kreisnetz download REF`. A blocked entry is deleted for good. Its adopted files are hidden until you run `kreisnetz adopt REF --stage ended`, which deletes them.
+help-slug-config_invalid = Settings are checked before anything starts. Durations and sizes have a unit, limits can only be lowered, and what this version does not support cannot be switched on.
+help-slug-config_unknown_key = Unknown keys are rejected so that typos do not go unnoticed. The message suggests the closest known key.
+help-slug-declined = The question was answered with no.
+help-slug-degraded = Search, show and publish work. At least one check is a warning; `kreisnetz status` names it and suggests a fix.
+help-slug-disk_full = Nothing incomplete was written. The store stays readable.
+help-slug-draft_invalid = All errors are listed with file, line and field. Correct them and run the command again.
+help-slug-encoding_invalid = Everything signed has one encoding only. Another one is refused, even with the same meaning.
+help-slug-exists = Nothing is overwritten. Move or edit the file that is there.
+help-slug-expectation_failed = The catalog or a file changed between the preview and the signature. Nothing was signed; look at the preview again.
+help-slug-files_incomplete = An adoption is signed when every file was fetched and verified. What was fetched is kept, and the next run resumes from there.
+help-slug-hash_mismatch = A peer or the disk returned bytes that differ from the signed ones. They were discarded.
+help-slug-home_in_use = One node runs on a home, because two would sign the same number twice. The lock is freed when the process ends, also after a crash.
+help-slug-import_invalid = An input cannot be read. With `recover`, the recovery key is mistyped, or the sheet or file is damaged; the message says where. With an import, the file is not YAML or not a publiccode.yml at all; minor problems only cause warnings.
+help-slug-internal = The program reached an unexpected state. Nothing incomplete was signed. See the node's log for details.
+help-slug-interrupted = Ctrl-C ends a command at once. The node may still carry out a request that you had confirmed; `kreisnetz status` shows the state of the catalog.
+help-slug-key_missing = The signing or transport key is not where the node looks for it. Reading still works.
+help-slug-missing_input = With --no-input, or if no terminal is attached, there are no prompts. Every prompt has an equivalent flag.
+help-slug-moved = Somebody ran `kreisnetz recover` with this county's recovery sheet on another machine. That revoked this machine's signing key. Reading still works here.
+help-slug-network_mismatch = A network is named by the id in its charter. An identity belongs to one network and cannot switch to another.
+help-slug-no_holder = Files are held by their publisher, by adopters, and by a few members that are chosen automatically. None of them is connected now.
+help-slug-node_busy = The queue of requests is full. Nothing was done with this one.
+help-slug-node_not_running = The command needs the running node; nothing is listening on its socket. Reading and publishing work without it.
+help-slug-node_starting = The node is not ready for requests yet. `kreisnetz status --wait` returns when it is.
+help-slug-not_admitted = Only the catalogs of members are searched and relayed: those of publishers that the charter names, or for which enough members vouch.
+help-slug-not_found = The county, entry or topic is not known to this node. A node knows the catalogs of admitted counties that it has reconciled.
+help-slug-not_initialised = The home is not set up for this command. `kreisnetz connect INVITATION` is enough to search and read. Publishing needs an identity, which `kreisnetz init` creates in about a minute.
+help-slug-not_ready = The node runs, but one of its checks is an error, such as a damaged store or a full disk. `kreisnetz status` names it.
+help-slug-outcome_unknown = The request was sent to the node, but no response arrived. It may have been carried out all the same. The message names the command that shows it.
+help-slug-partial = A part of the work could not be done. What was done is kept and is not repeated.
+help-slug-permission_denied = Access follows the file mode of the socket, key file or folder. A key file that others can read is refused.
+help-slug-quota = A limit for storage is reached. The message names which.
+help-slug-recalled = A recall warns of a defect. Users of the entry see the recall first.
+help-slug-seq_exhausted = The newest head of this county has the highest possible number. Normal use never gets there: somebody else has the signing key. `kreisnetz recover` revokes that key and starts a new epoch.
+help-slug-signature_invalid = The bytes were not signed by the key they claim. They were not stored.
+help-slug-signatures_missing = A new version of the charter needs the signatures of more than half of the trustees. The signatures that it has stay valid; pass the file on to the other trustees.
+help-slug-store_damaged = The integrity check failed, or stored bytes do not match their digest. Stop the node and restore a backup with `kreisnetz backup restore --replace FILE`. Catalogs of others come back from the network.
+help-slug-store_incompatible = The program reads only one format of the store, and does not convert others. Install the version that wrote the store, or create a new store with `kreisnetz recover`.
+help-slug-terminated = The process received SIGTERM and shut down cleanly.
+help-slug-timeout = The node was asked and did not answer within `--timeout`. Without that flag, a command waits until the node has shown no progress for 30 seconds. The node may still finish; `kreisnetz status` shows the current state. With `recover`, no other node could be reached, and nothing was changed. A new machine often lacks the settings for a proxy or for private addresses: `kreisnetz help recovery`.
+help-slug-too_large = An entry is limited to 32 KiB; files and requests also have fixed limits. The message names the largest fields.
+help-slug-unknown_command = Commands have English and German names, such as search and suchen. `kreisnetz help` lists them.
+help-slug-unknown_field = The request has a parameter that this endpoint does not know. The message lists those that it does.
+help-slug-usage = A flag or argument is unknown, missing or has an invalid value. Nothing was done.
+help-slug-vouch_limit = To limit abuse, a county vouches for at most 24 counties and partners (a trustee for 400), and for 60 of its own municipalities.
+help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If you stop using an adopted entry, run `kreisnetz adopt REF --stage ended`. If the reason is personal data or legal, the node hides the files that you adopted, and deletes them when you end the adoption. Delete the copies that you saved too, such as folders written by adopt --to.
 
-    --json prints one document with schema, data, as_of, source (node or store)
-    and warnings. Errors are documents too. Missing values are null. Times are
-    RFC 3339 in UTC, amounts are in cents and sizes in bytes. Entries are TOML;
-    entries are deterministic CBOR.
+help-top =
+    Usage: kreisnetz COMMAND [arguments] [flags]
+
+    Look around; this needs no account
+      connect INVITATION   get the catalogs of all counties
+      sync                 refresh them
+      list                 browse by topic, county, date or use
+      search WORD…         search all entries
+      show REF             show an entry (uelzen/heidehelfer) or county (uelzen)
+      compare REF REF…     put entries side by side
+      download REF         save the files of an entry
+      web                  use all this in a browser
+
+    Take part
+      init                 join with your county
+      adopt REF            declare that your county uses an entry
+      publish FILE         share a document, or your software list
+      new KIND             write an entry of your own
+
+    Flags and examples: kreisnetz help COMMAND
+    All commands and topics: kreisnetz help all
 
 help-topic-accessibility =
     Accessibility
@@ -456,7 +658,6 @@ help-topic-accessibility =
     With ACCESSIBLE=1 or ui.accessible = true, output has one name and value per
     line instead of tables, words instead of symbols, and no progress bars or
     colour. Colour is never the only indicator. Piped tables are tab-separated.
-
 help-topic-admission =
     Admission
 
@@ -476,7 +677,60 @@ help-topic-admission =
     A member with too few vouches loses membership, and its catalog is hidden
     until it gets new ones. Two members with the same AGS are marked as disputed:
     kreisnetz help disputed.
+help-topic-all =
+    All commands
 
+    Find
+      connect · sync            get the catalogs · refresh them
+      list · search · show      browse · search · show an entry or a county
+      compare · paper           compare entries · write a council paper
+      download · web            save an entry's files · open the pages
+    Reuse
+      adopt                     declare that your county uses an entry
+      adoptions                 list your adoptions
+      inbox                     read news for your county
+    Publish
+      init · publish            join with your county · publish files or a table
+      new · edit                write an entry · change one
+      withdraw · undo           withdraw entries · revert the last publication
+      recall                    warn against versions of an entry
+    Members
+      invite · pending · vouch  invite · list applicants · vouch for one
+      trust                     show check digits and set local policy
+      charter                   manage trustees and blocks
+    Run a node
+      run · status · doctor · peers · config · backup · recover · leave
+      acknowledge · export · import · version · completions · man · help
+
+    More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
+    tasks, exit-codes, formats, accessibility, admission, reachability, recovery
+help-topic-environment =
+    Environment
+
+    KREISNETZ_HOME                 data folder
+    KREISNETZ_<SECTION>__<KEY>     a setting, such as KREISNETZ_LOG__LEVEL
+    LC_ALL LC_MESSAGES LANG        language, unless --lang or ui.lang is set
+    NO_COLOR TERM COLUMNS LINES    colour and terminal size
+    PAGER                          shows long output; default less -FRX, empty: none
+    VISUAL EDITOR                  the editor of edit
+    ACCESSIBLE                     1: no tables, words instead of symbols
+    HTTPS_PROXY                    proxy, if proxy.url is env
+    STATE_DIRECTORY XDG_DATA_HOME  default location of the data folder
+    RUNTIME_DIRECTORY              location of the read-only socket for the
+                                   node's group; set by systemd
+
+    Precedence, lowest first: defaults, /etc/kreisnetz, config.toml in the data
+    folder, environment. If you specify a data folder, /etc is not read.
+help-topic-exit-codes =
+    Exit codes. 0 means success, even if there was nothing to do or no hit. Codes
+    never change their meaning. Treat an unknown code as an error.
+help-topic-formats =
+    Formats
+
+    --json prints one document with schema, data, as_of, source (node or store)
+    and warnings. Errors are documents too. Missing values are null. Times are
+    RFC 3339 in UTC, amounts are in cents and sizes in bytes. Entries are TOML;
+    entries are deterministic CBOR.
 help-topic-reachability =
     Reachability
 
@@ -501,7 +755,6 @@ help-topic-reachability =
 
     Counties that allow only outbound HTTPS can reach your node through your web
     server. See network.https_listen in docs/manual.md.
-
 help-topic-recovery =
     Recovery
 
@@ -526,32 +779,4 @@ help-topic-recovery =
     If the sheet is lost or stolen, run kreisnetz init --new-identity in an
     empty data folder. Import your entries with kreisnetz publish --from COUNTY, and
     ask the counties that vouched for you to vouch for the new identity instead.
-
-help-slug = { $slug } (exit { $exit }): { $message }
-
-# Localised name of a suggested command. Empty to keep the English name.
-command-name =
-    { $command ->
-       *[other] {""}
-    }
-help-command-new =
-    kreisnetz new KIND: write an entry in your editor, and publish it
-
-    KIND is asset, service, adoption, report, request, offer or programme, or a
-    publiccode.yml to start from. FILE.xlsx creates a workbook for your software
-    list instead. In a pipe, the command only prints the template.
-
-      --title WORDS        the title
-      --task TASK          the task; a question needs only a title and a task
-      --answer REF         instead of KIND: answer another county's question
-help-command-edit =
-    kreisnetz edit SLUG: change one of your entries in your editor, and publish it
-
-    Files that the entry lists are taken from the current folder; those that are
-    not there stay as they are. A refused text is kept. In a pipe, the command only
-    prints the entry. To release a version, change `version` and `release_notes`.
-help-command-undo =
-    kreisnetz undo: revert the last publication, such as an import or a withdrawal
-
-    New entries are withdrawn as a mistake, and changed ones get their earlier
-    values. Other counties may already have read them.
+help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.

@@ -1,17 +1,154 @@
-## Head and foot
+### The pages. In a page of text, each line is a paragraph, and "# " starts a heading.
 
-web-language = English
-web-skip = Skip to content
-web-menu = Main menu
-web-search = Search
-web-news = New for us
-web-counties = Counties
-web-contribute = Contribute
-web-messages =
+web-action-all-clear = Give the all-clear
+web-action-answer = Answer
+web-action-change = Change
+web-action-compare = Compare
+web-action-confirm = Confirm as current
+web-action-files = Files
+web-action-follow = Move our use to the successor
+web-action-recall = Warn of a defect (recall)
+web-action-release = Release a version
+web-action-update = Update or end our use
+web-action-use = Report interest or use
+web-action-withdraw = Withdraw from the catalog
+
+web-actions = Actions for this entry
+web-adopters = Who uses it
+web-adopters-caption = The counties state this themselves.
+web-all-values = All { $value }
+web-alone = No other county takes part yet. Ask IT for an invitation that you can send to a neighbouring county.
+web-archive-only = only in the ZIP archive
+web-ask = Whom to ask
+web-away =
     { $value ->
-        [one] message
-       *[other] messages
+        [0] our county
+        [one] next door
+       *[other] about { $value } km from us
     }
+web-by = By
+web-by-topic = By topic
+web-changes = What has changed
+web-check-digits = Check digits
+web-check-digits-use = to compare by telephone, at the number on the official website
+web-command-adopt = kreisnetz adopt { $value }
+web-command-update = kreisnetz adopt { $value } --update
+
+web-compare = Comparison
+web-compare-add = Add an entry
+web-compare-caption = Properties in rows, entries in columns
+web-compare-common = The same for all:
+web-compare-costs = Reported costs
+web-compare-least = the least
+web-compare-most = the most
+web-compare-operation = Operation and law
+web-compare-picked = Compare the selection
+web-compare-proof = Use and reports
+web-compare-property = Property
+web-compare-source = { $ref }, signed by { $name } on { $day }
+web-compare-sources = Where the data come from
+
+web-contribute = Contribute
+web-costs = What it costs
+web-counties = Counties
+
+web-county = County
+web-county-adopted = { $value ->
+        [one] solution
+       *[other] solutions
+    } used or considered
+web-county-compared = In comparison
+web-county-from-others = Uses from others
+web-county-key = Official key
+web-county-offers = What { $value } offers
+web-county-ratio = compared with us, { $value }
+web-county-similar = Similar counties
+web-county-similar-caption = By population, density and Land; the most similar first.
+web-county-uses = What { $value } uses or considers
+web-county-vouchers = vouched for by { $value }
+
+web-density = per km²
+
+web-download-all = Show all files
+web-download-archive = Download all files as a zip archive
+web-download-back = Back to the entry
+web-download-text-list = Files that are not here yet are fetched from other counties, which can take a moment. They arrive as they were published; they are not scanned for viruses.
+web-download-text-none = The entry may name a website or somebody to ask.
+web-download-text-refused = The entry or its files failed verification. Please contact the publisher.
+web-download-text-slow = Please reload this page. The transfer resumes where it stopped.
+web-download-text-space = They need more space than this page may use at the moment. Please ask IT to fetch them.
+web-download-text-unreachable = No county that holds them answers at the moment. Please try again later.
+web-download-title-list = Files of { $value }
+web-download-title-none = { $value } has no files
+web-download-title-refused = The files of { $value } are not available
+web-download-title-slow = The files of { $value } take longer
+web-download-title-space = There is not enough space for the files of { $value }
+web-download-title-unreachable = The files of { $value } are out of reach
+
+web-entries = Entries
+
+web-error-meant = You may be looking for
+web-error-text-address = The address contains an unknown value. Please search again.
+web-error-text-blocked = The search may find a replacement.
+web-error-text-compare = Please select two to four entries of the same kind. Your selection is kept when you search again.
+web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
+web-error-text-missing = The address may be incomplete or out of date. Try a search.
+web-error-text-paper = A paper covers one to four solutions. The page of a solution and the comparison lead to it.
+web-error-text-products = They come from different vendors.
+web-error-text-query = Please keep to the most important words.
+web-error-text-withdrawn = A search may find a replacement.
+web-error-title-address = There is no such selection
+web-error-title-blocked = This entry was blocked
+web-error-title-compare = What would you like to compare?
+web-error-title-failed = The page cannot be shown at the moment
+web-error-title-missing = There is no such page
+web-error-title-paper = What do you need a paper on?
+web-error-title-products = Several products have this name
+web-error-title-query = The query is too long
+web-error-title-withdrawn = This entry was withdrawn
+
+web-everything = Everything
+web-example-data = – Example data: no county has published this. Solutions with prices or reports are invented.
+web-exported = This copy was made on { $value }. Later changes and recalls are not included.
+
+web-facet-audience = Audience
+web-facet-kind = Kind of entry
+web-facet-land = Land
+web-facet-model = Operation
+web-facet-proven = Use
+web-facet-publisher = County
+web-facet-task = Task
+web-facet-topic = Field of action
+
+web-figure-counties =
+    { $value ->
+        [0] No county
+        [one] 1 county
+       *[other] { $value } counties
+    }
+web-figure-judged = from pilots, evaluations and feedback; one counts per county
+web-figure-reports =
+    { $value ->
+        [one] 1 report
+       *[other] { $value } reports
+    }
+web-figure-use =
+    { $value ->
+        [0] has
+        [one] has
+       *[other] have
+    } it in operation
+
+web-file-comparison = comparison
+web-file-counties = counties
+web-file-hits = hits
+web-file-paper = paper
+web-file-record = search-record
+
+web-files-and-verification = Files and verification
+web-findings = What is reported
+web-first-step = Nothing has been published yet. A concept, a guide or a template that saves other counties work is enough to begin.
+web-first-step-link = Share a document
 web-foot =
     As of { $when }: { $entries ->
         [one] 1 entry
@@ -20,355 +157,57 @@ web-foot =
         [one] 1 catalog
        *[other] { $catalogs } catalogs
     }, stored on our own premises. No account, no cookies.
-web-starting =
-    This node is just getting to know the network. { $held } of { $all } catalogs { $held ->
-        [one] has
-       *[other] have
-    } arrived so far.
-web-outdated =
-    Not compared with other counties for { $days ->
-        [one] a day
-       *[other] { $days } days
-    }. The data is as of { $day }.
 
-## Start
+web-health-address_stale = Other counties cannot reach us at our address.
+web-health-backup_old = There is no recent backup.
+web-health-charter_rival = There are two rival versions of the charter.
+web-health-clock_off = The machine's clock is wrong.
+web-health-copies_full = The space for the files of other counties is full.
+web-health-disk_full = The disk is full.
+web-health-disk_low = Disk space is running low.
+web-health-disk_scarce = The disk is almost full.
+web-health-disputed = Two members claim the same official key.
+web-health-entries_old = Entries of our county have not been confirmed for a year.
+web-health-entry_blocked = An entry of our county was blocked.
+web-health-erasure_overdue = An erasure is overdue.
+web-health-few_copies = There are too few copies of our files.
+web-health-files_lost = Files of the node are missing.
+web-health-files_to_delete = Files that we adopted should be deleted.
+web-health-foreign_head = Our catalog was signed on another machine.
+web-health-index_rebuilding = The search index is being rebuilt.
+web-health-key_missing = The signing key is missing.
+web-health-lag = The sync with other counties is overdue.
+web-health-mail = Mail cannot be delivered.
+web-health-memory_short = The node is short of memory.
+web-health-moved = Our county publishes from another machine.
+web-health-no_peers = Too few other counties are connected.
+web-health-not_admitted = Our county is not a member of the network.
+web-health-part_failed = A part of the program has failed.
+web-health-pictures = Pictures cannot be stored or deleted.
+web-health-proposal_damaged = A proposal cannot be read.
+web-health-recalled = A solution that we adopted was recalled.
+web-health-reload_needed = Changed settings have not been loaded yet.
+web-health-restart_needed = Changed settings require a restart.
+web-health-settings_refused = The changed settings are invalid.
+web-health-silent = Our catalog has not been signed for a long time.
+web-health-site_outdated = Our exported website still shows entries that were erased or recalled.
+web-health-stopped = The node is not running.
+web-health-store_full = The node takes no new publishers, because it is full.
+web-health-support_ending = An adopted solution may lose its maintenance.
+web-health-undelivered = Some catalogs may be out of date.
+web-health-upgrade_needed = A newer version of the program is required.
 
-web-start = What other counties have already solved
-web-start-hint = Enter a task, a product or a place, such as Terminvergabe.
-web-start-empty = No solution has arrived here yet.
-web-start-members =
-    { $value ->
-        [one] 1 member
-       *[other] { $value } members
-    } in the network
-web-start-fresh = Recently published
-web-need-open = Open questions
-web-need-all = All questions
-
-## Search
-
-web-search-label = What are you looking for?
-web-search-expired =
-    Also show { $value ->
-        [one] one expired entry
-       *[other] { $value } expired entries
-    }
-web-search-place = You are looking for a place:
-web-search-profile = Profile of { $value }
-web-search-map = { $value } on the map
-web-only-from = All entries from { $value }
 web-hits =
     { $value ->
         [one] 1 hit
        *[other] { $value } hits
     }
 web-hits-word = hits
-web-kind = Kind of entry
-web-everything = Everything
-web-kinds-other = Other
-web-solutions = Solutions
-web-facet-kind = Kind of entry
-web-kind-asset = Solution to reuse
-web-sorted = First:
-web-order-relevance = best match
-web-order-adopters = most used
-web-order-similar = used in similar counties
-web-order-fresh = newest
-web-narrow = Narrow down
-web-remove = remove
-web-all-values = All { $value }
-web-facet-topic = Field of action
-web-error-text-products = They come from different vendors.
-web-error-title-products = Several products have this name
-web-facet-task = Task
-web-tasks = Tasks and other solutions
-web-facet-proven = Use
-web-facet-publisher = County
-web-facet-land = Land
-web-facet-model = Operation
-web-facet-audience = Audience
-web-proven-by =
-    Adopted by at least { $value ->
-        [one] one county
-       *[other] { $value } counties
-    }
-web-pick = Compare
-web-compare-picked = Compare the selection
-web-picked = Selected for comparison
-web-is-picked = Selected
-web-pick-more = Keep and search on
-web-compare-add = Add an entry
-web-page-number = Page { $value }
-web-previous = Previous page
-web-next = Next page
-web-table = As a table (Excel, LibreOffice)
-web-table-first = The first { $value } as a table (Excel, LibreOffice)
-web-nothing = The search for “{ $value }” found nothing
-web-nothing-chosen = There are no hits for this selection
-web-nothing-ask = Ask other counties
-web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
-web-nothing-draft = Draft a request
 
-## Entry
+web-index = A to Z
+web-index-lead = All solutions, products and tasks. To search this list, press Ctrl+F.
+web-index-title = Everything from A to Z
 
-web-recalled = Recalled by its publisher. Please ask there before you go on using it.
-web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
-web-newer = A new version has appeared since we adopted it.
-web-newer-version = We use version { $before }. Version { $after } is available.
-web-changes = What has changed
-web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
-web-by = By
-web-version = Version { $value }
-web-actions = Actions for this entry
-web-action-use = Report interest or use
-web-action-update = Update or end our use
-web-action-follow = Move our use to the successor
-web-action-answer = Answer
-web-action-change = Change
-web-action-release = Release a version
-web-action-confirm = Confirm as current
-web-action-recall = Warn of a defect (recall)
-web-action-all-clear = Give the all-clear
-web-action-withdraw = Withdraw from the catalog
-web-action-files = Files
-web-action-compare = Compare
-web-figure-counties =
-    { $value ->
-        [0] No county
-        [one] 1 county
-       *[other] { $value } counties
-    }
-web-figure-use =
-    { $value ->
-        [0] has
-        [one] has
-       *[other] have
-    } it in operation
-web-figure-reports =
-    { $value ->
-        [one] 1 report
-       *[other] { $value } reports
-    }
-web-figure-judged = from pilots, evaluations and feedback; one counts per county
-web-what = What it is
-web-needs = What a county needs for it
-web-key-data = Key data
-web-licence-permissive = free to use and to change
-web-licence-copyleft = free to use; changes are passed on under the same licence
-web-licence-public-domain = free, without conditions
-web-licence-open-data = free to use, usually with attribution
-web-licence-not-open = ask the publisher for the terms
-web-licence-unstated = not stated; ask the publisher for the terms
-licence-unstated = licence not stated
-web-adopters = Who uses it
-web-adopters-caption = The counties state this themselves.
-web-on-map = On the map
-web-county = County
-web-away =
-    { $value ->
-        [0] our county
-        [one] next door
-       *[other] about { $value } km from us
-    }
-web-stage = Stage
-web-operation = Operation and contract
-web-ask = Whom to ask
-web-costs = What it costs
-web-findings = What is reported
-web-steps = Next steps
-web-step-talk = Ask
-web-step-closest = Of its users, { $value } is most like us by size and location:
-web-step-adopter = { $value } uses it or is introducing it:
-web-step-adopt = Adopt
-web-step-adopt-text = IT reports the adoption, which also fetches the files if there are any:
-web-command-adopt = kreisnetz adopt { $value }
-web-command-update = kreisnetz adopt { $value } --update
-web-files-and-verification = Files and verification
-web-verify = How to check that this is true
-web-signature = { $name } signed this entry electronically on { $day }. The signature has been verified. It proves the origin, not that the statements are right.
-web-check-digits = Check digits
-web-check-digits-use = to compare by telephone, at the number on the official website
-web-json = All data as JSON
-web-links = Links
-
-## Comparison and paper
-
-web-compare = Comparison
-web-compare-caption = Properties in rows, entries in columns
-web-compare-property = Property
-web-compare-proof = Use and reports
-web-compare-costs = Reported costs
-web-compare-operation = Operation and law
-web-compare-most = the most
-web-compare-least = the least
-web-compare-common = The same for all:
-web-compare-sources = Where the data come from
-web-compare-source = { $ref }, signed by { $name } on { $day }
-web-paper = Draft a council paper
-web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
-web-paper-download = Download for Word or LibreOffice
-web-record = Record for the file
-web-record-step = Keep a record
-web-record-text = A search without hits can be documented too.
-web-record-hint = Print the record or add it to the file. Fill in the parts in square brackets.
-web-file-record = search-record
-web-file-paper = paper
-web-file-comparison = comparison
-web-file-hits = hits
-web-file-counties = counties
-
-## Counties and map
-
-web-inhabitants = Inhabitants
-web-density = per km²
-web-entries = Entries
-web-county-ratio = compared with us, { $value }
-web-county-adopted = { $value ->
-        [one] solution
-       *[other] solutions
-    } used or considered
-web-county-offers = What { $value } offers
-web-county-uses = What { $value } uses or considers
-web-county-key = Official key
-web-county-vouchers = vouched for by { $value }
-web-county-similar = Similar counties
-web-county-similar-caption = By population, density and Land; the most similar first.
-web-county-compared = In comparison
-web-county-from-others = Uses from others
-web-map-all = All counties in the network
-web-map-who = Who uses { $value }?
-web-map-topic = Who has something on “{ $value }”?
-web-map-shows = What the map shows
-web-map-same = The table has the same data. Hanau is drawn schematically.
-web-map-caption = Distance from our county as the crow flies
-web-map-distance = Distance
-web-map-provider = Publisher
-web-map-running = In operation
-web-map-preparing = In preparation
-web-map-ended = Ended
-web-map-own = Our county
-web-map-member = In the network
-web-map-unused = no use reported
-web-map-nobody = No county here takes part yet.
-web-map-zoom = Another area:
-web-map-germany = All of Germany
-
-## News
-
-web-news-lead = What has happened to the things that our county uses, offers or looks for.
-web-news-all = All messages
-web-news-urgent = Please decide
-web-news-other = Good to know
-web-news-none = There is nothing to decide at present.
-web-news-command = Command for IT
-web-news-privacy = This page does not remember who has read what. Messages stay for 90 days, open decisions until they are made.
-web-omitted = More that are not listed here: { $value }
-web-news-feed = Subscribe to the feed
-web-news-label-recall = Recall
-web-news-label-refused = Faulty
-web-news-text-refused = This entry of ours has errors, so searches do not find it.
-web-news-label-withdrawn = Withdrawn
-web-news-text-withdrawn = { $name } no longer offers something that we adopted.
-web-news-label-confirm_due = Confirmation due
-web-news-text-confirm_due = Do we still run it? That has to be confirmed once a year.
-web-news-label-new_version = New version
-web-news-text-new_version = { $name } offers a new version of something that we adopted.
-web-news-label-adoption = Adoption
-web-news-text-adoption =
-    { $stage ->
-        [interest] { $name } is interested in “{ $about }”.
-        [introduction] { $name } is introducing “{ $about }”.
-        [ended] { $name } does not use “{ $about }” any more.
-       *[other] { $name } now uses “{ $about }”.
-    }
-web-news-label-report = Report
-web-news-text-report = { $name } reports on “{ $about }”: { $title }
-web-news-label-offer = Offer of help
-web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
-web-news-label-request = Question
-web-news-text-request = { $name } asks “{ $title }”. We have “{ $about }” for that task.
-web-news-label-answer = Answer
-web-news-text-answer = { $name } has answered our question "{ $about }".
-
-## Status and errors
-
-web-status = State of the node
-web-status-verdict =
-    The node is the program that serves this page on our premises. { $value ->
-        [0] All its checks are fine.
-        [one] One check needs the attention of IT.
-       *[other] { $value } checks need the attention of IT.
-    }
-web-status-members = Members of the network
-web-status-peers = Connections to others
-web-status-compared = comparison with others
-web-status-never = pending
-web-status-checks = Findings (details for IT: “kreisnetz status”)
-web-status-network = Network
-web-status-signed = Our catalog was last signed on
-web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “kreisnetz recover --stolen”. Otherwise run “kreisnetz acknowledge”.
-web-status-moved = Our county now publishes from another machine. This one signs nothing.
-web-status-version = Version of the program
-web-health-stopped = The node is not running.
-web-health-part_failed = A part of the program has failed.
-web-health-disk_full = The disk is full.
-web-health-files_lost = Files of the node are missing.
-web-health-key_missing = The signing key is missing.
-web-health-moved = Our county publishes from another machine.
-web-health-foreign_head = Our catalog was signed on another machine.
-web-health-silent = Our catalog has not been signed for a long time.
-web-health-clock_off = The machine's clock is wrong.
-web-health-no_peers = Too few other counties are connected.
-web-health-lag = The sync with other counties is overdue.
-web-health-erasure_overdue = An erasure is overdue.
-web-health-disk_scarce = The disk is almost full.
-web-health-disk_low = Disk space is running low.
-web-health-backup_old = There is no recent backup.
-web-health-index_rebuilding = The search index is being rebuilt.
-web-health-reload_needed = Changed settings have not been loaded yet.
-web-health-settings_refused = The changed settings are invalid.
-web-health-restart_needed = Changed settings require a restart.
-web-health-not_admitted = Our county is not a member of the network.
-web-health-disputed = Two members claim the same official key.
-web-health-upgrade_needed = A newer version of the program is required.
-web-health-files_to_delete = Files that we adopted should be deleted.
-web-health-memory_short = The node is short of memory.
-web-health-store_full = The node takes no new publishers, because it is full.
-web-health-copies_full = The space for the files of other counties is full.
-web-health-undelivered = Some catalogs may be out of date.
-web-health-charter_rival = There are two rival versions of the charter.
-web-health-entry_blocked = An entry of our county was blocked.
-web-health-recalled = A solution that we adopted was recalled.
-web-health-few_copies = There are too few copies of our files.
-web-health-support_ending = An adopted solution may lose its maintenance.
-web-health-entries_old = Entries of our county have not been confirmed for a year.
-web-health-mail = Mail cannot be delivered.
-web-error-meant = You may be looking for
-web-error-title-missing = There is no such page
-web-error-text-missing = The address may be incomplete or out of date. Try a search.
-web-error-title-blocked = This entry was blocked
-web-error-text-blocked = The search may find a replacement.
-web-error-title-withdrawn = This entry was withdrawn
-web-error-text-withdrawn = A search may find a replacement.
-web-error-title-failed = The page cannot be shown at the moment
-web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
-web-error-title-compare = What would you like to compare?
-web-error-text-compare = Please select two to four entries of the same kind. Your selection is kept when you search again.
-web-error-title-paper = What do you need a paper on?
-web-error-text-paper = A paper covers one to four solutions. The page of a solution and the comparison lead to it.
-web-error-title-query = The query is too long
-web-error-text-query = Please keep to the most important words.
-web-error-title-address = There is no such selection
-web-error-text-address = The address contains an unknown value. Please search again.
-
-## Pages of text: one paragraph a line, and "# " before a heading
-
-web-licences = Sources and licences of font, map and thesaurus
-web-info-title-contribute = Pass something on
-web-info-text-contribute =
-    Has our county made something that is useful to others? Do we use another county's solution, or do we need help?
-    Write in a few sentences what it is, what it costs and which office answers questions. The office that looks after kreisnetz here will make an entry of it.
-web-info-title-about = How kreisnetz works
 web-info-text-about =
     Many counties face the same tasks. Here you see what others have already solved, who uses it, what it costs there and whom you can ask.
     # What you find here
@@ -382,7 +221,6 @@ web-info-text-about =
     kreisnetz does not store what you search for or read, and sets no cookies. Your search does not leave our premises.
     # Questions and suggestions
     Ask the office that looks after kreisnetz here.
-web-info-title-accessibility = Accessibility
 web-info-text-accessibility =
     These pages are meant to be usable by all staff. The standard is EN 301 549 (WCAG 2.1, level AA).
     # Compliance
@@ -392,7 +230,9 @@ web-info-text-accessibility =
     Texts and files of other counties are shown unchanged and may contain barriers. There are no explanations in sign language.
     # Reporting barriers
     Please tell us what you cannot use. If the answer does not satisfy you, you can turn to the representative of disabled staff or to the arbitration body of the Land.
-web-info-title-easy = Easy language
+web-info-text-contribute =
+    Has our county made something that is useful to others? Do we use another county's solution, or do we need help?
+    Write in a few sentences what it is, what it costs and which office answers questions. The office that looks after kreisnetz here will make an entry of it.
 web-info-text-easy =
     This site is called kreisnetz.
     Many counties have good ideas.
@@ -413,18 +253,194 @@ web-info-text-easy =
     # Do you need help?
     Is there something you cannot read or use?
     Then write us an email.
+web-info-title-about = How kreisnetz works
+web-info-title-accessibility = Accessibility
+web-info-title-contribute = Pass something on
+web-info-title-easy = Easy language
 
-## The public page
+web-inhabitants = Inhabitants
+web-is-picked = Selected
 
-web-public-start = What counties have already solved
-web-start-used = Used by counties
-web-public-legal = Legal notice
-web-public-privacy = Privacy
+web-join = Take part
+web-join-ask = Write to us for the package and the manual.
+web-join-bundle = All signed catalogs in one file
+web-join-connect = This command copies all catalogs and verifies their signatures. Afterwards the program can also fetch the files of all members.
+web-join-contact = Whom to write to
+web-join-download = Download the program
+web-join-it = For your IT
+web-join-program = The program runs on Linux; everybody else needs only a browser.
+web-join-short = Members hear of new versions and recalls, and can ask all other counties.
+web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
+web-join-text =
+    Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
+    # What your county gains
+    Before a purchase, you see what comparable counties use, what they pay and whom you can ask. The draft of a council paper is one click away.
+    You can reuse the software, concepts and model contracts of others. Your own results remain available when a funding period ends.
+    Your own software list becomes a register that reminds you before contracts end.
+    # What it costs
+    The program is free software. There are no licence or membership fees.
+    Your IT needs a small Linux machine. One office keeps your entries up to date and confirms them once a year; an existing spreadsheet is enough to begin.
+    # What you decide
+    You decide what your county publishes. Whatever it publishes is public, including prices. Personal data does not belong in it.
+    Members that already take part confirm that your request comes from your county. You can leave at any time.
+web-join-title = Your county can take part
+
+web-json = All data as JSON
+web-key-data = Key data
+web-kind = Kind of entry
+web-kind-asset = Solution to reuse
+web-kinds-other = Other
+web-language = English
+
+web-licence-copyleft = free to use; changes are passed on under the same licence
+web-licence-not-open = ask the publisher for the terms
+web-licence-open-data = free to use, usually with attribution
+web-licence-permissive = free to use and to change
+web-licence-public-domain = free, without conditions
+web-licence-unstated = not stated; ask the publisher for the terms
+
+web-licences = Sources and licences of font, map and thesaurus
+web-like-button = Show
+web-like-label = County or independent city
+web-links = Links
+web-logo = Logo of { $value }
+
+web-map-all = All counties in the network
+web-map-caption = Distance from our county as the crow flies
+web-map-distance = Distance
+web-map-ended = Ended
+web-map-germany = All of Germany
+web-map-member = In the network
+web-map-nobody = No county here takes part yet.
+web-map-own = Our county
+web-map-preparing = In preparation
+web-map-provider = Publisher
+web-map-running = In operation
+web-map-same = The table has the same data. Hanau is drawn schematically.
+web-map-shows = What the map shows
+web-map-topic = Who has something on “{ $value }”?
+web-map-unused = no use reported
+web-map-who = Who uses { $value }?
+web-map-zoom = Another area:
+
+web-menu = Main menu
+web-messages =
+    { $value ->
+        [one] message
+       *[other] messages
+    }
+web-narrow = Narrow down
+web-need-all = All questions
+web-need-open = Open questions
+web-needs = What a county needs for it
+web-newer = A new version has appeared since we adopted it.
+web-newer-version = We use version { $before }. Version { $after } is available.
+
+web-news = New for us
+web-news-all = All messages
+web-news-command = Command for IT
+web-news-done = Done
+web-news-feed = Subscribe to the feed
+web-news-label-adoption = Adoption
+web-news-label-all_clear = All-clear
+web-news-label-answer = Answer
+web-news-label-blocked = Blocked
+web-news-label-confirm_due = Confirmation due
+web-news-label-continued = Continued by a successor
+web-news-label-contract_ending = Reminder
+web-news-label-discontinued = Discontinued
+web-news-label-files_changed = Files changed
+web-news-label-handed_over = Handed over
+web-news-label-maintenance_ended = Maintenance ended
+web-news-label-maintenance_ending = Maintenance ending
+web-news-label-new_identity = New identity
+web-news-label-new_version = New version
+web-news-label-offer = Offer of help
+web-news-label-publisher_returned = Publisher back after a long silence
+web-news-label-publisher_silent = Publisher silent
+web-news-label-recall = Recall
+web-news-label-recall_other = Other versions recalled
+web-news-label-refused = Faulty
+web-news-label-report = Report
+web-news-label-request = Question
+web-news-label-revised = Revised
+web-news-label-unavailable = No longer available
+web-news-label-withdrawn = Withdrawn
+web-news-lead = What has happened to the things that our county uses, offers or looks for.
+web-news-none = There is nothing to decide at present.
+web-news-other = Good to know
+web-news-privacy = This page does not remember who has read what. Messages stay for 90 days, open decisions until they are made.
+web-news-text-adoption =
+    { $stage ->
+        [interest] { $name } is interested in “{ $about }”.
+        [introduction] { $name } is introducing “{ $about }”.
+        [ended] { $name } does not use “{ $about }” any more.
+       *[other] { $name } now uses “{ $about }”.
+    }
+web-news-text-answer = { $name } has answered our question "{ $about }".
+web-news-text-confirm_due = Do we still run it? That has to be confirmed once a year.
+web-news-text-new_version = { $name } offers a new version of something that we adopted.
+web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
+web-news-text-refused = This entry of ours has errors, so searches do not find it.
+web-news-text-report = { $name } reports on “{ $about }”: { $title }
+web-news-text-request = { $name } asks “{ $title }”. We have “{ $about }” for that task.
+web-news-text-revised = { $name } has changed an entry that we adopted. Its version number is the same.
+web-news-text-withdrawn = { $name } no longer offers something that we adopted.
+web-news-tidy = Mark messages as done
+web-news-urgent = Please decide
+
+web-next = Next page
+
+web-nothing = The search for “{ $value }” found nothing
+web-nothing-ask = Ask other counties
+web-nothing-chosen = There are no hits for this selection
+web-nothing-draft = Draft a request
+web-nothing-else = Beyond that, there is no hit for “{ $value }”
+web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
+
+web-omitted = More that are not listed here: { $value }
+web-on-map = On the map
+web-only-from = All entries from { $value }
+web-operation = Operation and contract
+
+web-order-adopters = most used
+web-order-fresh = newest
+web-order-relevance = best match
+web-order-similar = used in similar counties
+
+web-outdated =
+    Not compared with other counties for { $days ->
+        [one] a day
+       *[other] { $days } days
+    }. The data is as of { $day }.
+web-page-number = Page { $value }
+
+web-paper = Draft a council paper
+web-paper-download = Download for Word or LibreOffice
+web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
+
+web-pick = Compare
+web-pick-more = Keep and search on
+web-picked = Selected for comparison
+web-pictures-skipped = Not shown as a picture: { $value }. Please use PNG or JPEG files of up to 1920 × 1080 pixels.
+web-previous = Previous page
+web-products = Products
+web-proven-by =
+    Adopted by at least { $value ->
+        [one] one county
+       *[other] { $value } counties
+    }
+
+web-public-data = Every search is also available as a table, as JSON and as a feed:
 web-public-feed = New entries
 web-public-files = The files arrive as they were published; they are not scanned for viruses.
+web-public-files-at = Get the files from { $value }
 web-public-files-elsewhere = How to get the files
 web-public-invitation = Invitation as text
-web-public-data = Every search is also available as a table, as JSON and as a feed:
+web-public-lead = Here counties show which software they use, what it costs and what others can reuse. This page is run by: { $value }.
+web-public-legal = Legal notice
+web-public-privacy = Privacy
+web-public-start = What counties have already solved
 web-public-text-about =
     Many counties face the same tasks. Here you see what they have already solved, who uses it, what it costs there and whom you can ask.
     # What you find here
@@ -437,6 +453,15 @@ web-public-text-about =
     kreisnetz does not store what you search for or read, and sets no cookies. Our privacy statement applies to our web server.
     # Questions and comments
     Our address is in the legal notice.
+web-public-text-accessibility =
+    These pages are meant to be usable by everybody. The standard is EN 301 549 (WCAG 2.1, level AA).
+    # Compliance
+    The pages can be operated by keyboard and enlarged to 400 per cent. What maps and bars show is also given in tables.
+    This statement of December 2026 rests on a self-assessment. A BITV test and a test with screen readers have not been done yet.
+    # Content that is not accessible
+    Members' texts and files are shown unchanged and may contain barriers. There are no explanations in sign language.
+    # Reporting barriers
+    Please tell us what you cannot use. Our address is in the legal notice. If the answer does not satisfy you, you can turn to the arbitration body of the Land.
 web-public-text-easy =
     This site is called kreisnetz.
     Many counties have good ideas.
@@ -452,49 +477,104 @@ web-public-text-easy =
     # Do you need help?
     Then write to us.
     Our address is at the bottom, under: Legal notice.
-web-public-text-accessibility =
-    These pages are meant to be usable by everybody. The standard is EN 301 549 (WCAG 2.1, level AA).
-    # Compliance
-    The pages can be operated by keyboard and enlarged to 400 per cent. What maps and bars show is also given in tables.
-    This statement of December 2026 rests on a self-assessment. A BITV test and a test with screen readers have not been done yet.
-    # Content that is not accessible
-    Members' texts and files are shown unchanged and may contain barriers. There are no explanations in sign language.
-    # Reporting barriers
-    Please tell us what you cannot use. Our address is in the legal notice. If the answer does not satisfy you, you can turn to the arbitration body of the Land.
-web-by-topic = By topic
-web-public-lead = Here counties show which software they use, what it costs and what others can reuse. This page is run by: { $value }.
-web-public-files-at = Get the files from { $value }
-web-archive-only = only in the ZIP archive
-web-index = A to Z
-web-index-title = Everything from A to Z
-web-index-lead = All solutions, products and tasks. To search this list, press Ctrl+F.
-web-exported = This copy was made on { $value }. Later changes and recalls are not included.
-web-first-step = Nothing has been published yet. A concept, a guide or a template that saves other counties work is enough to begin.
-web-first-step-link = Share a document
-web-example-data = – Example data: no county has published this. Solutions with prices or reports are invented.
-web-alone = No other county takes part yet. Ask IT for an invitation that you can send to a neighbouring county.
-web-join = Take part
-web-join-title = Your county can take part
-web-join-short = Members hear of new versions and recalls, and can ask all other counties.
-web-join-text =
-    Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
-    # What your county gains
-    Before a purchase, you see what comparable counties use, what they pay and whom you can ask. The draft of a council paper is one click away.
-    You can reuse the software, concepts and model contracts of others. Your own results remain available when a funding period ends.
-    Your own software list becomes a register that reminds you before contracts end.
-    # What it costs
-    The program is free software. There are no licence or membership fees.
-    Your IT needs a small Linux machine. One office keeps your entries up to date and confirms them once a year; an existing spreadsheet is enough to begin.
-    # What you decide
-    You decide what your county publishes. Whatever it publishes is public, including prices. Personal data does not belong in it.
-    Members that already take part confirm that your request comes from your county. You can leave at any time.
-web-join-contact = Whom to write to
-web-join-it = For your IT
-web-join-program = The program runs on Linux; everybody else needs only a browser.
-web-join-ask = Write to us for the package and the manual.
-web-join-download = Download the program
-web-join-connect = This command copies all catalogs and verifies their signatures. Afterwards the program can also fetch the files of all members.
-web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
-web-join-bundle = All signed catalogs in one file
-web-health-address_stale = Other counties cannot reach us at our address.
-web-health-site_outdated = Our exported website still shows entries that were erased or recalled.
+
+web-read = Read in the browser
+web-read-cut = This is only the beginning of the file. Please download it for the full text.
+web-read-download = Download the file
+web-read-origin = File { $path } of the entry “{ $title }”, published by { $name }
+web-read-picture = Picture
+web-read-recalled = This version has been recalled. The entry gives the reason.
+web-read-unreadable = This file is too large or is not text, so it cannot be shown here. You can download it.
+
+web-recalled = Recalled by its publisher. Please ask there before you go on using it.
+
+web-record = Record for the file
+web-record-hint = Print the record or add it to the file. Fill in the parts in square brackets.
+web-record-step = Keep a record
+web-record-text = A search without hits can be documented too.
+
+web-refused-address = This page is only available on the intranet. For the IT department: web.allowed_clients adds address ranges; for the internet, use web.public.
+web-refused-forwarding = This page is only available on the intranet. For the IT department: the web server must set the browser's address in the X-Forwarded-For header.
+web-refused-host = kreisnetz is not available at this address. Please use the link on the intranet. For IT: the web server must pass on the Host header, and the name must be in web.allowed_hosts.
+web-refused-method = Nothing can be saved at this address. Please go back in your browser. For IT: the web server must forward /edit/ to the socket web.proposals.
+web-refused-request = The address is invalid or out of date. Please go back in your browser, or open the start page.
+web-refused-title = This page cannot be shown
+web-refused-unavailable = The service is busy or has a fault. Please try again in a minute.
+
+web-related = Perhaps related
+web-remove = remove
+web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
+web-screenshot = Screenshot { $number } of { $title }
+web-screenshots = Screenshots
+web-screenshots-pending = The screenshots have not arrived here yet. Please reload the page later.
+
+web-search = Search
+web-search-corrected = The search also covered { $value }.
+web-search-expired =
+    Also show { $value ->
+        [one] one expired entry
+       *[other] { $value } expired entries
+    }
+web-search-label = What are you looking for?
+web-search-map = { $value } on the map
+web-search-place = You are looking for a place:
+web-search-profile = Profile of { $value }
+
+web-signature = { $name } signed this entry electronically on { $day }. The signature has been verified. It proves the origin, not that the statements are right.
+web-skip = Skip to content
+web-solutions = Solutions
+web-sorted = First:
+web-stage = Stage
+
+web-start = What other counties have already solved
+web-start-empty = No solution has arrived here yet.
+web-start-fresh = Recently published
+web-start-hint = Enter a task, a product or a place, such as Terminvergabe.
+web-start-members =
+    { $value ->
+        [one] 1 member
+       *[other] { $value } members
+    } in the network
+web-start-tasks = What counties have for their tasks
+web-start-used = Used by counties
+
+web-starting =
+    This node is just getting to know the network. { $held } of { $all } catalogs { $held ->
+        [one] has
+       *[other] have
+    } arrived so far.
+
+web-status = State of the node
+web-status-checks = Findings (details for IT: “kreisnetz status”)
+web-status-compared = comparison with others
+web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “kreisnetz recover --stolen”. Otherwise run “kreisnetz acknowledge”.
+web-status-members = Members of the network
+web-status-moved = Our county now publishes from another machine. This one signs nothing.
+web-status-network = Network
+web-status-never = pending
+web-status-peers = Connections to others
+web-status-signed = Our catalog was last signed on
+web-status-verdict =
+    The node is the program that serves this page on our premises. { $value ->
+        [0] All its checks are fine.
+        [one] One check needs the attention of IT.
+       *[other] { $value } checks need the attention of IT.
+    }
+web-status-version = Version of the program
+
+web-step-adopt = Adopt
+web-step-adopt-text = IT reports the adoption, which also fetches the files if there are any:
+web-step-adopter = { $value } uses it or is introducing it:
+web-step-closest = Of its users, { $value } is most like us by size and location:
+web-step-talk = Ask
+
+web-steps = Next steps
+web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
+web-table = As a table (Excel, LibreOffice)
+web-table-first = The first { $value } as a table (Excel, LibreOffice)
+web-task-more = All solutions, prices and contacts for this task
+web-task-named = Task: { $value }
+web-tasks = Tasks and other solutions
+web-verify = How to check that this is true
+web-version = Version { $value }
+web-what = What it is

@@ -9,7 +9,8 @@ pub(super) fn message(failure: &Failure, language: Language) -> String {
     {
         return original.clone();
     }
-    most_specific(failure, language, "error", &[DETAIL])
+    let base_key = format!("error-{}", failure.code);
+    most_specific(failure, language, &base_key, &[DETAIL])
 }
 
 pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
@@ -22,7 +23,8 @@ pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {
         return vec![language.text("failure-suggestions", &suggestions)];
     }
 
-    let hints = most_specific(failure, language, "hint", &[HINT, DETAIL]);
+    let base_key = format!("hint-{}", failure.code);
+    let hints = most_specific(failure, language, &base_key, &[HINT, DETAIL]);
     example(failure, language)
         .into_iter()
         .chain(hints.lines().map(str::to_owned))
@@ -40,18 +42,17 @@ fn example(failure: &Failure, language: Language) -> Option<String> {
     Some(language.text("failure-example", &args!["line" => line]))
 }
 
-/// Formats the most specific message `<family>-<code>[-<variant>]`.
+/// Formats the most specific message `<base_key>[-<variant>]`.
 ///
 /// A variant that the context names under one of `selectors` comes first, and must get all its
 /// arguments. Next is a variant that is named after a value in the context, if it can be completed.
 fn most_specific(
     failure: &Failure,
     language: Language,
-    family: &str,
+    base_key: &str,
     selectors: &[&str],
 ) -> String {
     let arguments = arguments(failure);
-    let base_key = format!("{family}-{}", failure.code);
     let key_of = |variant: &String| format!("{base_key}-{variant}");
 
     let selected = selectors
@@ -66,7 +67,7 @@ fn most_specific(
         .context
         .keys()
         .find_map(|name| language.text_if_complete(&key_of(name), &arguments))
-        .unwrap_or_else(|| language.text(&base_key, &arguments))
+        .unwrap_or_else(|| language.text(base_key, &arguments))
 }
 
 fn arguments(failure: &Failure) -> Args {

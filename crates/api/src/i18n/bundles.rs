@@ -23,7 +23,15 @@ macro_rules! locale {
 }
 
 /// The embedded Fluent files, each as `(name, English text, German text)`.
-pub(super) const FILES: &[(&str, &str, &str)] = locale!("admission" "approval" "backup" "browse" "bundle" "examples" "charter" "cli" "connect" "doctor" "document" "edit" "entry" "errors" "failures" "fields" "handover" "health" "help" "hints" "mail" "man" "mirror" "office" "paper" "pictures" "problems" "recall" "recovery" "render" "service" "serving" "succession" "table" "task" "web" "typing");
+///
+/// A message is in the file that is named after the first word of its key, or else in `other.ftl`.
+pub(super) const FILES: &[(&str, &str, &str)] = locale!(
+    "adopt" "backup" "charter" "check" "column" "compare" "cost" "doctor" "edit" "error" "foreign"
+    "heading" "help" "hint" "inbox" "init" "label" "list" "mail" "man" "note" "notice" "office"
+    "open" "other" "ours" "paper" "part" "pending" "phrase" "problem" "progress" "publish"
+    "publisher" "recall" "record" "recover" "search" "sheet" "show" "spoken" "status" "table" "task"
+    "trust" "unreached" "vouch" "warning" "web"
+);
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));

@@ -129,6 +129,34 @@ fn locales_have_same_keys_and_variables() {
 }
 
 #[test]
+fn a_message_can_be_found_from_its_key() {
+    for (name, english, german) in FILES {
+        for text in [english, german] {
+            let keys: Vec<Vec<&str>> = parser::parse(*text)
+                .unwrap()
+                .body
+                .iter()
+                .filter_map(|entry| match entry {
+                    Entry::Message(message) => Some(message.id.name.split('-').collect()),
+                    _ => None,
+                })
+                .collect();
+
+            for words in &keys {
+                let has_own_file = FILES.iter().any(|(name, ..)| *name == words[0]);
+                let file = if has_own_file { words[0] } else { "other" };
+                assert_eq!(*name, file, "{} belongs in {file}.ftl", words.join("-"));
+            }
+            for pair in keys.windows(2) {
+                let first = pair[0].join("-");
+                let second = pair[1].join("-");
+                assert!(pair[0] < pair[1], "{name}.ftl: put {second} before {first}");
+            }
+        }
+    }
+}
+
+#[test]
 fn every_message_is_used() {
     let sources = sources();
     let literals: BTreeSet<&str> = sources.split('"').collect();

@@ -1,6 +1,6 @@
 //! Human-readable text for entry fields.
 //!
-//! The schema defines order and types, and `fields.ftl` the wording. `label-KIND-FIELD` or
+//! The schema defines order and types, and the messages the wording. `label-KIND-FIELD` or
 //! `label-FIELD` is the heading, and `phrase-FIELD` or `phrase-TABLE-FIELD` wraps the value in a
 //! phrase. Without these messages, the schema's label and the bare value are used.
 

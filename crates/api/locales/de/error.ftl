@@ -1,0 +1,466 @@
+### What went wrong: `error-<slug>`, and `error-<slug>-<variant>` for a more specific case.
+
+error-address_in_use = Die Adresse ist belegt
+error-address_in_use-address = { $address } ist belegt
+
+error-already_initialised = Der Ordner enthält bereits eine Identität
+error-already_initialised-home = { $home } enthält bereits die Identität von { $publisher }
+error-already_initialised-member = { $name } ist bereits Mitglied dieses Netzes
+error-already_initialised-other_sheet = Das Blatt gehört zu { $sheet_name } (Prüfziffern { $sheet_digits }), der Datenordner { $home } aber zu { $name } (Prüfziffern { $digits })
+error-already_initialised-restore = { $home } ist nicht leer
+
+error-ambiguous = Der Name ist nicht eindeutig
+error-ambiguous-candidates = „{ $name }“ ist nicht eindeutig; infrage kommen { $candidates }
+error-ambiguous-county = „{ $county }“ ist nicht eindeutig; infrage kommen { $slugs }
+
+error-blocked = Der Eintrag oder sein Herausgeber ist gesperrt
+error-blocked-charter = { $publisher } wurde von den Treuhändern des Netzes gesperrt
+error-blocked-entry = { $ref } wurde von den Treuhändern des Netzes gesperrt und wird nicht mehr angezeigt
+error-blocked-publisher = { $publisher } ist hier gesperrt
+
+error-config_invalid = Eine Einstellung ist ungültig
+error-config_invalid-charter = Die Satzung { $path } ist nicht lesbar: { $why }
+error-config_invalid-counties = { $path } ist keine Liste der Landkreise: { $why }
+error-config_invalid-faults = Ungültige Einstellungen: { $faults }
+error-config_invalid-file = { $file } lässt sich nicht lesen
+error-config_invalid-file_system = { $home } liegt auf einem Dateisystem der Art { $name }, das sich nicht für den Datenordner eignet ({ $why })
+error-config_invalid-key_file = { $file } ist kein Schlüssel dieses Knotens: { $why }
+error-config_invalid-key_log = { $key } ist gesetzt; damit würden die Sitzungsschlüssel in eine Datei geschrieben
+error-config_invalid-listen = Der Knoten kann keine Verbindungen annehmen: { $why }
+error-config_invalid-no_socket = { $key }: Unter { $path } liegt bereits eine andere Datei; sie wurde nicht verändert
+error-config_invalid-policy_file = Die lokale Regeldatei { $path } ist ungültig: { $why }
+error-config_invalid-proxy = { $key } nennt keinen Proxy, den der Knoten benutzen kann
+error-config_invalid-proxy_password = { $path }: Die erste Zeile muss Name:Kennwort lauten
+error-config_invalid-public_links = Für die öffentliche Seite (web.public) fehlt die Einstellung { $key }
+error-config_invalid-reason = { $reason }
+error-config_invalid-socket = { $key }: Unter { $path } lässt sich kein Socket anlegen
+error-config_invalid-value = { $key } kann nicht { $value } sein
+error-config_invalid-web_off = Die Seite ist ausgeschaltet
+error-config_invalid-why = { $why }
+
+error-config_unknown_key = Diese Einstellung gibt es nicht
+error-config_unknown_key-faults = Unbekannte oder ungültige Einstellungen: { $faults }
+error-config_unknown_key-key = unbekannter Name „{ $key }“
+
+error-declined = Abgebrochen; es wurde nichts geändert
+
+error-degraded = Der Knoten läuft, meldet aber Warnungen
+
+error-disk_full = Der Datenträger ist voll
+error-disk_full-others = Auf dem Datenträger ist zu wenig Platz für Kataloge anderer Kreise
+error-disk_full-path = Der Datenträger ist voll: { $path }
+
+error-draft_invalid = Die Angaben enthalten Fehler; es wurde nichts veröffentlicht
+error-draft_invalid-errors = { $errors } Fehler in den Angaben; es wurde nichts veröffentlicht
+error-draft_invalid-file = { $path }: { $why }; nichts wurde signiert
+error-draft_invalid-proposal = Der Vorschlag lässt sich noch nicht einreichen. Bitte prüfen Sie die Vorschau.
+error-draft_invalid-reason = { $reason }; es wurde nichts gespeichert
+
+error-encoding_invalid = Die Daten haben ein ungültiges Format
+error-encoding_invalid-entry_files = { $ref } verletzt die Regeln für Einträge; die Dateien werden weder abgerufen noch herausgegeben
+error-encoding_invalid-manifest = Die Dateiliste verletzt eine Regel: { $why } ({ $reason })
+
+error-exists = Der Name ist bereits vergeben
+error-exists-entry = Der Katalog hat schon einen anderen Eintrag { $ref }
+error-exists-file = { $file } gibt es schon
+error-exists-foreign = { $path } ist bereits vorhanden und stammt nicht aus einem früheren Abruf; es wurde nichts überschrieben
+error-exists-link = { $path } ist eine Verknüpfung oder keine gewöhnliche Datei und wird nicht verwendet
+error-exists-path = { $path } gibt es schon
+error-exists-ref = { $ref } gibt es schon
+
+error-expectation_failed = Der Katalog hat sich inzwischen geändert
+error-expectation_failed-alarm = Die Liste der Stände, die dieser Rechner nicht signiert hat, hat sich geändert; es wurde nichts bestätigt
+error-expectation_failed-charter_changed = Die Satzung dieses Knotens wurde inzwischen geändert
+error-expectation_failed-charter_outdated = Der Vorschlag beruht auf einer überholten Fassung und würde das Netz spalten
+error-expectation_failed-expected = Der Katalog steht bei Nr. { $actual }, nicht { $expected }
+error-expectation_failed-preview = Der Vorschlag oder der Eintrag hat sich seit Ihrer Vorschau geändert. Es wurde nichts veröffentlicht. Bitte prüfen Sie die neue Vorschau.
+error-expectation_failed-recover = Der neue Katalog wurde nicht signiert: { $why }
+error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert
+
+error-files_incomplete = Die Dateien sind noch nicht vollständig geladen; es wurde nichts signiert
+error-files_incomplete-held_bytes = Erst { $held_bytes } von { $total_bytes } Bytes sind geladen; sie bleiben gespeichert. Es wurde nichts signiert
+error-files_incomplete-not_held = Die Datei ist auf diesem Knoten nicht oder nicht vollständig gespeichert
+
+error-hash_mismatch = Der Inhalt weicht vom signierten ab
+error-hash_mismatch-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
+error-hash_mismatch-backup = { $path }: { $why }
+error-hash_mismatch-catalog = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
+error-hash_mismatch-checksum = Die Dateiliste des Herausgebers nennt eine falsche Prüfsumme (SHA-256); die Dateien werden nicht herausgegeben
+error-hash_mismatch-connect_bundle = { $file } enthält keinen gültigen Katalog; nichts wurde gespeichert
+error-hash_mismatch-invitation = Die erreichten Knoten haben nicht die Satzung, die in der Einladung genannt ist; nichts wurde gespeichert
+error-hash_mismatch-path = { $path }: Der Inhalt weicht vom signierten ab
+error-hash_mismatch-site = Die Kataloge unter { $url } sind beschädigt oder wurden nach dem Signieren verändert; nichts wurde gespeichert
+
+error-home_in_use = Ein anderer Prozess arbeitet mit diesem Ordner
+error-home_in_use-home = Ein anderer Prozess arbeitet mit { $home }
+
+error-import_invalid = Die Datei lässt sich nicht übernehmen
+error-import_invalid-absent_entries = Der Katalog nennt Einträge, deren Inhalt fehlt und die die Satzung nicht sperrt ({ $missing }): { $slugs }
+error-import_invalid-application = Die Bitte um Bürgschaft ist unvollständig, verändert oder für ein anderes Netz bestimmt
+error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
+error-import_invalid-bundle = Die Datei ist kein Bündel
+error-import_invalid-bundle_charter = { $file } enthält keine Satzung, die diese Version lesen kann
+error-import_invalid-bundle_newer = Das Bündel stammt von einer neueren Version
+error-import_invalid-charter = { $file } ist keine Satzungsdatei: { $why }
+error-import_invalid-charter_incomplete = In der Datei fehlt eine der abgelösten Fassungen; die Änderungen lassen sich nicht vollständig anzeigen
+error-import_invalid-charter_irregular = Der Vorschlag enthält Angaben, die sich nicht anzeigen lassen oder nicht zulässig sind
+error-import_invalid-collection_damaged = Das Archiv { $file } lässt sich nicht vollständig lesen ({ $why }); es wurde nichts geändert
+error-import_invalid-collection_empty = { $file } enthält keine verwendbare publiccode.yml; es wurde nichts geändert
+error-import_invalid-collection_format = { $file } ist weder ein Ordner noch ein Archiv im Format tar, tar.gz oder zip
+error-import_invalid-document_link = { $file } ist eine Verknüpfung
+error-import_invalid-document_unreadable = { $file } lässt sich nicht lesen ({ $why })
+error-import_invalid-download = { $url } lässt sich nicht laden: { $why }
+error-import_invalid-file = { $file } lässt sich nicht übernehmen
+error-import_invalid-file_format = Dateien dieser Art lassen sich nicht unmittelbar veröffentlichen: { $file }
+error-import_invalid-group = Gruppe { $group } des Wiederherstellungsschlüssels enthält einen Tippfehler
+error-import_invalid-groups = Der Wiederherstellungsschlüssel hat 8 Gruppen, nicht { $groups }
+error-import_invalid-identity = { $file } ist keine Identität: { $why }
+error-import_invalid-invitation_download = { $url } lässt sich nicht abrufen: { $why }
+error-import_invalid-invitation_page = Unter { $url } steht keine Einladung
+error-import_invalid-line = { $file }:{ $line }:{ $column }: { $reason }
+error-import_invalid-no_drafts = { $file } enthält weder Dokumente noch eine Datei mit der Endung .toml
+error-import_invalid-no_sheet = { $file } ist kein Wiederherstellungsblatt
+error-import_invalid-not_a_file = { $file } ist keine gewöhnliche Datei
+error-import_invalid-not_documents = Leer, oder weder Textdokument noch Präsentation: { $names }. Es wurde nichts veröffentlicht
+error-import_invalid-not_text = { $file }, Zeile { $line }: kein Text in UTF-8
+error-import_invalid-proposal = Der Vorschlag { $file } ist beschädigt
+error-import_invalid-sheet_data = Die Daten am Ende von { $file } sind beschädigt: { $why }
+error-import_invalid-source_file = { $file } ist nicht lesbar: { $why }
+error-import_invalid-table_format = { $file } ist keine lesbare Tabelle
+
+error-internal = Ein interner Fehler ist aufgetreten
+error-internal-what = Ein interner Fehler ist aufgetreten: { $what }
+
+error-interrupted = Abgebrochen. Was bereits erledigt war, bleibt erhalten.
+error-interrupted-connect = Abgebrochen. Es wurde nichts gespeichert.
+
+error-key_missing = Ein Schlüssel fehlt
+error-key_missing-credential = Der Signierschlüssel ist ein Credential von systemd, das dieser Prozess nicht erhalten hat
+error-key_missing-file = Der Schlüssel { $file } fehlt
+error-key_missing-path = Der Schlüssel { $path } fehlt oder ist nicht lesbar
+error-key_missing-sheets = Benötigt werden { $needed } verschiedene Wiederherstellungsblätter, nicht { $found }
+error-key_missing-undelegated = Der Signierschlüssel { $key } passt nicht zu { $path }: { $why }
+
+error-missing_input = Eine Angabe fehlt
+error-missing_input-flag = { $flag } fehlt
+error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „andere“ fehlt daher der Kreis
+error-missing_input-mirror_source = Archive werden gespiegelt; dafür fehlt die Angabe der Quelle
+error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
+error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
+error-missing_input-product_source = Der Name allein bestimmt kein Produkt
+error-missing_input-product_title = Für { $ref } fehlt der Name des Produkts
+
+error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
+error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
+
+error-network_mismatch = Der Ordner gehört zu einem anderen Netz
+error-network_mismatch-bundle = Das Bündel gehört zum Netz { $bundle }, dieser Knoten zu { $expected }
+error-network_mismatch-connect = { $home } gehört nicht zum Netz „{ $name }“; nichts wurde geändert
+error-network_mismatch-event = Das Ereignis gehört zum Netz { $found }, der Ordner zu { $expected }
+error-network_mismatch-file = { $file } ist die Datei eines anderen Netzes
+error-network_mismatch-found = Die Satzung hat die Kennung { $found }, der Ordner gehört zu { $expected }
+
+error-no_holder = Kein verbundener Knoten hat die Datei
+
+error-node_busy = Der Knoten ist ausgelastet
+error-node_busy-index = Der Suchindex ist nicht benutzbar; der Knoten legt ihn neu an
+
+error-node_not_running = Der Knoten läuft nicht
+error-node_not_running-broken_off = Die Verbindung zum Knoten ist abgebrochen
+error-node_not_running-socket = Der Knoten läuft nicht (kein Socket unter { $socket })
+error-node_not_running-web = Der Knoten stellt die Seite unter { $address } noch nicht bereit
+
+error-node_starting = Der Knoten wird gerade gestartet oder beendet
+error-node_starting-stopping = Der Knoten wird gerade beendet
+
+error-not_admitted = Der Herausgeber ist nicht aufgenommen
+error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
+
+error-not_found = Unter diesem Namen wurde nichts gefunden
+error-not_found-adopted_version = Die übernommene Version von { $ref } lag diesem Knoten nie vor
+error-not_found-adoption = Dieser Kreis nutzt { $ref } nicht
+error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträge anderer Kreise geben Sie als kreis/name an
+error-not_found-catalogs = Es gibt noch keinen Katalog, der sich exportieren ließe
+error-not_found-county = Einen Kreis oder Herausgeber „{ $county }“ gibt es nicht
+error-not_found-file = Eine Datei { $file } gibt es nicht
+error-not_found-host = Der Hostname { $host } ist nicht freigegeben; tragen Sie ihn in web.allowed_hosts ein
+error-not_found-identity = Unter dem Namen „{ $county }“ ist hier keine Identität bekannt
+error-not_found-instance = auf diesem Rechner gibt es keine Instanz „{ $name }“
+error-not_found-invitation = Für eine Einladung ist keine Adresse eines Mitglieds bekannt
+error-not_found-key = Eine Einstellung „{ $key }“ gibt es nicht
+error-not_found-key_identity = Es wurde kein Mitglied mit diesem Wiederherstellungsschlüssel gefunden
+error-not_found-message = Eine Nachricht { $message } gibt es nicht
+error-not_found-mirror = Aus { $source } ist kein gespiegelter Eintrag veröffentlicht
+error-not_found-no_addresses = Hier liegt kein Katalog vor, und es ist keine Adresse eines anderen Knotens bekannt
+error-not_found-no_backup = In { $folder } liegt keine Sicherung
+error-not_found-no_catalog = Von { $county } liegt hier noch kein Katalog vor
+error-not_found-no_files = Zu { $ref } gibt es keine Dateien
+error-not_found-no_folder = Den Ordner { $parent } gibt es nicht
+error-not_found-not_in_file = { $file } enthält keinen Katalog für { $name }
+error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren Identität von { $name }
+error-not_found-open_recall = Zu { $ref } gibt es keinen solchen Rückruf; die geltenden zeigt: kreisnetz zeige { $ref }
+error-not_found-own_catalog = Weder dieser Rechner noch die erreichten Knoten haben Ihren Katalog
+error-not_found-paper_task = Zur Aufgabe „{ $task }“ hat noch kein Kreis eingetragen, was er einsetzt; eine Vorlage lässt sich deshalb nicht erstellen
+error-not_found-path = Der Knoten kennt { $path } nicht
+error-not_found-pattern = Kein Eintrag passt zu „{ $pattern }“
+error-not_found-proposal = Diesen Vorschlag gibt es nicht mehr. Er wurde veröffentlicht oder verworfen.
+error-not_found-ref = Einen Eintrag { $ref } gibt es nicht
+error-not_found-route = Die Steuerschnittstelle kennt { $route } nicht
+error-not_found-task = Die Aufgabe „{ $task }“ gibt es nicht; alle zeigt: kreisnetz liste aufgaben --all
+error-not_found-task_words = Zu „{ $words }“ passt keine Aufgabe
+error-not_found-topic = Ein Hilfethema „{ $topic }“ gibt es nicht
+error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur für die letzte Veröffentlichung
+error-not_found-unknown_version = Auf diesem Rechner ist nicht vermerkt, welche Version von { $ref } Sie einsetzen. Vermerken: kreisnetz nachnutzen { $ref }@VERSION
+error-not_found-unpublished = Es gibt noch keinen Katalog, der gesichert werden könnte
+error-not_found-unqualified = „{ $typed }“ gibt es bei { $publishers }; nennen Sie auch den Herausgeber
+error-not_found-unresolved = Der Hostname in „{ $value }“ lässt sich nicht auflösen: { $why }
+error-not_found-version = { $ref } gibt es hier nicht in der Version { $version }
+error-not_found-vouch = Sie bürgen nicht für { $county }
+
+error-not_initialised = kreisnetz ist hier noch nicht eingerichtet
+error-not_initialised-home = In { $home } ist noch kein Knoten eingerichtet
+error-not_initialised-reader = Dafür ist eine eigene Identität nötig; dieser Rechner hat nur einen Lesezugang
+
+error-not_ready = Der Knoten ist nicht betriebsbereit
+
+error-outcome_unknown = Die Verbindung zum Knoten ist abgebrochen. Ob er den Auftrag ausgeführt hat, ist unbekannt
+error-outcome_unknown-seconds = Der Knoten hat nach { $seconds } s nicht geantwortet. Ob er den Auftrag ausgeführt hat oder noch ausführt, ist unbekannt
+error-outcome_unknown-stuck = Der Knoten kommt nicht mehr voran. Ob er den Auftrag ausgeführt hat oder noch ausführt, ist unbekannt
+
+error-partial = Nur ein Teil wurde erledigt
+
+error-permission_denied = Keine Berechtigung
+error-permission_denied-approver = Dafür ist die Berechtigung zur Freigabe nötig.
+error-permission_denied-four_eyes = Sie haben an diesem Vorschlag mitgearbeitet. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben.
+error-permission_denied-key_file = Der Schlüssel { $file } darf nicht gelesen werden
+error-permission_denied-mode = Andere können { $path } lesen (Modus { $mode })
+error-permission_denied-not_submitted = Dieser Vorschlag ist noch in Bearbeitung. Sie können ihn freigeben, sobald er eingereicht ist.
+error-permission_denied-owner = { $home } gehört { $owner }; { $user } darf den Knoten darin nicht starten
+error-permission_denied-path = Keine Berechtigung: { $path }
+error-permission_denied-socket = Keine Berechtigung: { $socket }
+
+error-quota = Das Kontingent ist erschöpft
+error-quota-publisher = Von den Dateien eines Herausgebers verwahrt ein Knoten höchstens { $limit } Bytes
+error-quota-total = Die für andere verwahrten Dateien belegen bereits { $limit } Bytes (assets.total)
+
+error-recalled = Der Eintrag wurde vom Herausgeber zurückgerufen
+error-recalled-proposal = Der Herausgeber hat diese Lösung zurückgerufen. Bitte lesen Sie den Rückruf und bestätigen Sie im Formular, dass Sie die Lösung dennoch nutzen.
+error-recalled-ref = { $ref } wurde vom Herausgeber zurückgerufen
+
+error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
+
+error-signature_invalid = Eine Signatur stammt nicht vom Herausgeber
+error-signature_invalid-charter_sheet = Dieser Wiederherstellungsschlüssel gehört keinem Treuhänder
+error-signature_invalid-publisher = Eine Signatur stammt nicht von { $publisher }
+error-signature_invalid-sheet = Dies ist kein Wiederherstellungsschlüssel für { $name } (Prüfziffern { $digits })
+
+error-signatures_missing = Es fehlen Unterschriften von Treuhändern
+error-signatures_missing-charter_majority = Dem Vorschlag fehlen Unterschriften der Treuhänder von Fassung { $version } des Netzes { $name }; vorhanden: { $have }, erforderlich: { $need }
+error-signatures_missing-charter_proposal = { $file } ist ein Vorschlag, dem Unterschriften fehlen
+
+error-store_damaged = Die Datenbank ist beschädigt
+error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Protokoll des Knotens
+error-store_damaged-lost = { $path } liegt nicht mehr an seinem Platz oder wurde ausgetauscht; was jetzt signiert würde, wäre nach dem nächsten Start verloren
+error-store_damaged-missing = Die Datenbank { $path } fehlt, obwohl es hier eine Identität gibt
+error-store_damaged-path = Die Datenbank { $path } ist beschädigt
+error-store_damaged-ref = { $ref } weicht in der Datenbank vom signierten Inhalt ab
+error-store_damaged-why = Die Datenbank ist beschädigt: { $why }
+
+error-store_incompatible = Die Datenbank stammt von einer anderen Programmversion
+error-store_incompatible-found = Die Datenbank { $path } hat Format { $found }; diese Programmversion liest nur Format { $known }
+
+error-terminated = Vom System beendet
+
+error-timeout = Die Antwort kam nicht rechtzeitig
+error-timeout-held_by = Der Stand ist signiert und gespeichert; bisher haben ihn { $held_by } von { $wait } Knoten
+error-timeout-invitation =
+    Kein Knoten aus der Einladung war erreichbar ({ $reason ->
+        [proxy_password] { unreached-proxy_password }
+        [certificate] { unreached-certificate }
+        [certificate_date] { unreached-certificate_date }
+        [certificate_name] { unreached-certificate_name }
+        [no_node] { unreached-no_node }
+        [proxy_refused] { unreached-proxy_refused }
+        [proxy_unreachable] { unreached-proxy_unreachable }
+        [unknown_name] { unreached-unknown_name }
+        [refused] { unreached-refused }
+        [unreachable] { unreached-unreachable }
+        [timed_out] { unreached-timed_out }
+        [no_ipv6] { unreached-no_ipv6 }
+        [not_allowed] { unreached-not_allowed }
+       *[broken] { unreached-broken }
+    }); nichts wurde gespeichert. Adressen: { $addresses }
+error-timeout-leave = Kein anderes Mitglied hat bestätigt, dass ihm Ihr letzter Katalog samt Dateien vorliegt. Die Schlüssel wurden deshalb nicht vernichtet
+error-timeout-private = Kein anderer Knoten hat geantwortet. Private Adressen wie { $address } werden nur angewählt, wenn network.private_ranges sie erlaubt; nichts wurde geändert
+error-timeout-seconds = Keine Antwort nach { $seconds } s
+error-timeout-stuck = Der Knoten kommt nicht mehr voran
+error-timeout-sync = Kein anderer Knoten war erreichbar
+error-timeout-sync_incomplete = Andere Knoten haben neuere Daten angekündigt, aber nicht vollständig geliefert (fehlende Kataloge: { $missing })
+error-timeout-unreachable = Kein anderer Knoten hat geantwortet ({ $asked } angefragt), daher ist Ihr neuester Katalog unbekannt; nichts wurde geändert
+
+error-too_large = Die zulässige Größe ist überschritten
+error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $kib } KiB. Ziehen Sie Einträge zurück, die Sie nicht mehr brauchen
+error-too_large-collection = { $file } ist zum Spiegeln zu groß oder hat ein zu langes Inhaltsverzeichnis; es wurde nichts geändert
+error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf
+error-too_large-file = { $file } hat mehr als { $limit } Bytes
+error-too_large-limit = Das sind mehr als { $limit } Bytes
+error-too_large-proposal = Der Vorschlag ist zu lang. Bitte kürzen Sie die Texte.
+error-too_large-proposals = Es sind bereits { $limit } Vorschläge offen. Bitte schließen Sie einige ab oder verwerfen Sie sie, und speichern Sie dann erneut.
+error-too_large-response = Die Antwort des Knotens ist größer als { $mib } MiB
+error-too_large-table = { $file } ist zu groß; gelesen werden bis zu { $rows } Produkte und { $megabytes } MB
+error-too_large-upload = Sie können höchstens { $files } Dateien mit zusammen { $limit } MB auf einmal hochladen. Bitte wählen Sie weniger Dateien aus oder geben Sie größere an die IT.
+error-too_large-uploads = Für weitere Dateien fehlt der Speicherplatz. Bitte schließen Sie offene Vorschläge ab oder wenden Sie sich an die IT.
+
+error-unknown_command = Diesen Befehl gibt es nicht
+error-unknown_command-command = Unbekannter Befehl „{ $command }“
+
+error-unknown_field = Dieses Feld gibt es nicht
+error-unknown_field-field = unbekanntes Feld „{ $field }“; bekannt: { $known }
+
+error-usage = Der Befehl wurde nicht verstanden
+error-usage-address =
+    „{ $address }“ lässt sich nicht anwählen: { $why ->
+        [not_allowed] eine private Adresse, die network.private_ranges nicht erlaubt
+        [ourselves] die Adresse führt zu diesem Knoten selbst
+        [own_limit] dieser Knoten hat so viele Verbindungen, wie er haben darf
+        [no_address] es ist keine Adresse bekannt
+       *[other] { $why }
+    }
+error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
+error-usage-charter_address = „{ $value }“ ist keine Knotenadresse eines Treuhänders
+error-usage-charter_blocked = Ein gesperrter Herausgeber kann nicht Treuhänder werden
+error-usage-charter_few = Mindestens ein Treuhänder muss ein Kreis sein, damit weitere Mitglieder aufgenommen werden können
+error-usage-charter_first = Die erste Fassung einer Satzung wird nicht unterzeichnet
+error-usage-charter_identity = Eine Identität kann in diesem Netz nicht Treuhänder werden: { $why }
+error-usage-charter_invalid = Der Vorschlag ist ungültig: { $why }
+error-usage-charter_no_member = { $name } ist kein Mitglied
+error-usage-charter_no_start = { $name } ist kein Mitglied
+error-usage-charter_no_trustee = { $name } ist kein Treuhänder
+error-usage-charter_not_blocked = { $name } ist durch die Satzung nicht gesperrt
+error-usage-charter_permanent = Die Sperre eines Eintrags ist endgültig
+error-usage-charter_same = Es handelt sich um Fassungen derselben Satzung; eine Zusammenführung ist nicht nötig
+error-usage-charter_twice = Zwei Treuhänder hätten den AGS { $ags }: { $first } und { $second }
+error-usage-charter_unchanged = Der Vorschlag enthält keine Änderung
+error-usage-charter_unfounded = Eine Satzung ohne Treuhänder lässt sich weder übernehmen noch zusammenführen
+error-usage-choice =
+    „{ $value }“ ist kein gültiger Wert für { $flag ->
+        [KIND] die Art des Eintrags
+       *[other] { $flag }
+    }. Zur Auswahl stehen: { TERM($allowed, $vocabulary) }
+error-usage-compare_kinds = Einträge dieser Arten lassen sich nicht miteinander vergleichen: { TERM($kinds, of: "kind") }
+error-usage-compare_number = Vergleichen lassen sich 2 bis 6 Einträge, nicht { $number }
+error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }
+error-usage-conflict = { $flag } und { $other } schließen sich aus
+error-usage-connect_source = „{ $source }“ ist weder eine Einladung noch eine https://-Adresse noch eine vorhandene Datei
+error-usage-contact = „{ $value }“ ist keine gültige Adresse eines Funktionspostfachs. Die Adresse wird öffentlich und darf keine Person nennen; geeignet sind digital@…, it@… oder poststelle@…
+error-usage-dash = „-“ ist die Standardausgabe; hier ist der Name einer Datei nötig
+error-usage-doctor_target = „{ $value }“ ist weder eine Datei noch eine Adresse wie https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480
+error-usage-document = „{ $value }“ ist keine veröffentlichte Lösung Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Lösung
+error-usage-document_flags = --title, --type, --task und --licence gelten nur für Dokumente, --title nur für ein einzelnes
+error-usage-document_software = Ein Dokument ist keine Software
+error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht installiert
+error-usage-extra = Unerwartete Angabe „{ $value }“
+error-usage-flag = „{ $value }“ ist kein gültiger Wert für { $flag }
+error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
+error-usage-host = „{ $value }“ ist keine Adresse eines Knotens
+error-usage-invitation = Die Einladung ist unvollständig oder beschädigt
+error-usage-leave_trustee = Ein Treuhänder kann nicht austreten
+error-usage-licence = „{ $value }“ ist keine bekannte Lizenz
+error-usage-list = Eine Liste „{ $value }“ gibt es nicht
+error-usage-list_filter = „liste { $value }“ kennt nur die Optionen --all, --limit und --offset
+error-usage-mirror_source = --source erwartet einen Namen oder eine Adresse mit 1 bis { $limit } Zeichen
+error-usage-missing =
+    { $missing ->
+        [COMMAND] Ein Befehl
+        [REF] Der Eintrag (etwa uelzen/heidehelfer)
+        [COUNTY] Der Kreis
+        [FILE] Die Datei
+        [KEY] Der Name der Einstellung
+        [KIND] Die Art des Eintrags (etwa Lösung)
+        [SLUG] Der Name
+        [NAME] Der Name
+        [ID] Die Kennung
+        [SHELL] Die Shell (bash, zsh oder fish)
+        [VALUE] Der Wert
+        [WORD] Der Suchbegriff
+        [ADDR] Die Adresse
+        [IDENTITY] Die Identitätsdatei
+       *[other] { $missing }
+    } fehlt
+error-usage-name_alike = „{ $name }“ könnte für { $county } gehalten werden
+error-usage-name_invalid = „{ $value }“ ist kein gültiger Name für { $flag }
+error-usage-name_needless = Der Name eines Kreises ergibt sich aus dem amtlichen Verzeichnis; --name gilt nur für Gemeinden
+error-usage-new_kind = Diese Art von Eintrag wird nicht mit „neu“ angelegt
+error-usage-no_succession = --from gilt nur für Rechtsvorgänger und frühere Identitäten Ihres Kreises; { $name } ist keines von beiden
+error-usage-no_value = { $flag } verlangt einen Wert
+error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
+error-usage-not_editable = Dieser Eintrag lässt sich im Browser nicht auf diese Weise bearbeiten. Bitte wenden Sie sich an die IT.
+error-usage-not_successor = { $name } und Ihr Kreis nennen einander nicht als Rechtsvorgänger und Rechtsnachfolger, oder einer von beiden ist kein unbestrittenes Mitglied
+error-usage-offered = Dateien gibt es nur noch zu Version { $offered }, nicht zu { $version }; wechseln Sie mit --update zu dieser Version
+error-usage-one_input = Es lässt sich nur eine Tabelle oder Quelle auf einmal veröffentlichen
+error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie nur Einträge anderer Herausgeber
+error-usage-page_url = Diese Adresse ist nicht die Seite eines Eintrags: { $value }
+error-usage-paper_ending = Eine Vorlage wird als .docx oder .md geschrieben, nicht als { $value }
+error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) ist keine Lösung, die sich nachnutzen lässt
+error-usage-paper_number = In eine Vorlage passen 1 bis 4 Lösungen, nicht { $number }
+error-usage-personal_note = „{ $value }“ in { $flag } sieht nach einem Namen oder einer Telefonnummer aus. Die Angabe ist öffentlich; nennen Sie stattdessen die Stelle
+error-usage-personal_text = „{ $value }“ sieht nach einem Namen oder einer Telefonnummer aus. Der Text wird öffentlich; bitte nennen Sie stattdessen die Stelle.
+error-usage-product_ambiguous = Ihr Kreis nutzt mehrere Produkte, auf die das zutrifft; nennen Sie eines davon: { $refs }
+error-usage-product_url = „{ $value }“ ist keine Webadresse wie https://hersteller.example/produkt
+error-usage-product_version = Ein Produkt ohne Eintrag hat keine Versionen und keine Dateien; lassen Sie { $flag } weg
+error-usage-publiccode_contact = Weder { $ref } noch der Herausgeber nennt eine Kontaktstelle
+error-usage-publiccode_contractor = { $ref } wird vertraglich gepflegt, nennt aber keine Einrichtung oder kein Vertragsende
+error-usage-publiccode_description = { $ref } hat keine Beschreibung mit mindestens 150 Zeichen, die publiccode.yml verlangt
+error-usage-publiccode_language = { $ref } nennt seine Sprachen nicht mit Kürzeln wie de oder en
+error-usage-publiccode_mirrored = { $ref } ist nur gespiegelt und hat keine eigene publiccode.yml
+error-usage-publiccode_missing = In { $ref } fehlt die Angabe „{ $field }“, die publiccode.yml verlangt
+error-usage-publiccode_repository = { $ref } nennt keine Adresse des Quelltexts, die publiccode.yml verlangt
+error-usage-publiccode_software = { $ref } ist keine Software
+error-usage-query = Die Anfrage ist fehlerhaft
+error-usage-query_bytes = Die Anfrage hat { $number } Bytes; gesucht wird mit höchstens { $limit }
+error-usage-query_filters = Die Filter haben zusammen { $number } Werte; höchstens { $limit } sind möglich
+error-usage-query_offset = { $number } Treffer lassen sich nicht überspringen; höchstens { $limit }
+error-usage-query_value = „{ $value }“ ist kein gültiger Wert für { $field }
+error-usage-query_words = Die Anfrage hat { $number } Wörter; gesucht wird mit höchstens { $limit }
+error-usage-read_only = Hier sind nur GET und HEAD erlaubt
+error-usage-reason = { $reason }
+error-usage-recall_kind = { $ref } lässt sich nicht nachnutzen und daher nicht zurückrufen; ziehen Sie den Eintrag zurück: kreisnetz zurückziehen NAME
+error-usage-recall_text = Geben Sie entweder den Grund an (--reason TEXT) oder die Entwarnung (--all-clear TEXT)
+error-usage-recall_versions = { $ref } hat keine Versionen; lassen Sie --versions weg
+error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
+error-usage-repeated = { $flag } ist doppelt angegeben
+error-usage-row = Eine Zeile { $row } gibt es in der letzten Liste nicht
+error-usage-row_pipe = Zeilennummern gibt es nur am Terminal; nennen Sie den Eintrag
+error-usage-saved_search = Es lassen sich höchstens { $count } Suchen mit je { $limit } Zeichen speichern
+error-usage-sheet_in_home = { $file } liegt im Datenordner; dort ginge das Blatt mit dem Rechner verloren oder würde mit ihm gestohlen
+error-usage-show_output = -o speichert hier die Liste der Nutzer als .xlsx oder eine beiliegende Datei, die Sie mit --file nennen
+error-usage-slug = „{ $value }“ ist als Name nicht zulässig; erlaubt sind a bis z, Ziffern und Bindestriche, etwa rufbus-app
+error-usage-stage = Ein Wechsel von „{ TERM($before, of: "stage") }“ zu „{ TERM($stage, of: "stage") }“ ist nicht möglich
+error-usage-sync_dry_run = Für den Abgleich gibt es keine Vorschau
+error-usage-table_ending = Tabellen werden als .xlsx geschrieben, das auch LibreOffice öffnet
+error-usage-table_map = „{ $value }“ passt nicht zur Tabelle
+error-usage-task = { $flag }: Eine Aufgabe „{ $value }“ gibt es nicht
+error-usage-temporary_file = Dies ist eine versteckte oder temporäre Datei; bitte wählen Sie das Dokument selbst
+error-usage-terminal = Eine Datei wird nicht ans Terminal ausgegeben; leiten Sie sie weiter, oder nennen Sie mit -o eine Datei
+error-usage-unknown_flag = Unbekannte Option „{ $flag }“
+error-usage-value = „{ $value }“ ist kein gültiger Wert für { $flag }
+error-usage-values =
+    „{ $value }“ ist kein gültiger Wert für { $flag ->
+        [SLUG] den Namen
+       *[other] { $flag }
+    }; erlaubt: { $allowed }
+error-usage-vouch_class = Nur Kreise können bürgen, Gemeinden und Partner nicht
+error-usage-vouch_digits = Die Prüfziffern gehören nicht zu dieser Identität. Bitte vergleichen Sie sie noch einmal am Telefon. Weichen sie weiterhin ab, bürgen Sie nicht.
+error-usage-vouch_municipality = Für { $name } kann nur der eigene Kreis bürgen
+error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder bürgen noch eine Regel eintragen
+error-usage-wrong_proxy = --proxy { $value } ist keine Adresse eines Proxys
+
+error-vouch_limit = Die Höchstzahl an Bürgschaften ist erreicht
+error-vouch_limit-counties = Ein Kreis kann für höchstens { $limit } Kreise und Partner bürgen
+error-vouch_limit-municipalities = Ein Kreis kann für höchstens { $limit } Gemeinden bürgen
+
+error-withdrawn = Der Eintrag wurde zurückgezogen
+error-withdrawn-proposal = Der Eintrag wurde zurückgezogen und lässt sich nicht mehr ändern. Sie können einen neuen anlegen.
+error-withdrawn-reason = { $ref } wurde vom Herausgeber zurückgezogen: { TERM($reason, of: "withdraw-reason") }
+error-withdrawn-recall = { $ref } wurde vom Herausgeber zurückgerufen: { $text }
+error-withdrawn-ref = { $ref } wurde vom Herausgeber zurückgezogen

@@ -1,0 +1,458 @@
+### What helps after the error of the same name: one to three lines, each a command or an act.
+
+hint-address_in_use = das andere Programm beenden oder einen anderen Port wählen, etwa: kreisnetz config set network.listen /ip4/0.0.0.0/tcp/4481
+hint-address_in_use-listener = das andere Programm beenden oder einen anderen Port wählen: kreisnetz config set { $key } ADRESSE
+hint-address_in_use-socket = das andere Programm beenden oder mit { $key } einen anderen Pfad wählen
+
+hint-already_initialised =
+    kreisnetz status
+    für eine andere: --home ORDNER
+hint-already_initialised-address = die Adresse ändern: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    eine interne IP-Adresse muss außerdem in network.private_ranges stehen
+hint-already_initialised-member =
+    Einen verlorenen Rechner ersetzen Sie mit: kreisnetz recover --sheet DATEI
+    Nur wenn auch das Wiederherstellungsblatt verloren ist: kreisnetz init --new-identity
+hint-already_initialised-other_sheet = das passende Blatt verwenden oder mit --home ORDNER einen anderen Datenordner
+hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
+
+hint-ambiguous = nehmen Sie einen der genannten Namen oder die Kennung
+hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt kreisnetz pending
+
+hint-blocked = kreisnetz satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
+hint-blocked-policy = diese lokale Sperre aufheben: kreisnetz trust { $publisher } --forget
+
+hint-config_invalid =
+    kreisnetz config check
+    kreisnetz config show --origin
+hint-config_invalid-charter = charter.cbor aus einer Sicherung oder von einem Mitglied dorthin kopieren
+hint-config_invalid-file_system = ein lokales Linux-Dateisystem wie ext4 verwenden, das Rechte, Sperren und Sockets kennt; in WSL keinen Ordner unter /mnt/c
+hint-config_invalid-key_log = unset { $key }
+hint-config_invalid-no_socket = die Datei verschieben oder mit { $key } einen anderen Pfad wählen
+hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128; aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
+hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
+hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: kreisnetz config set { $key } URL
+hint-config_invalid-signing_key = { hint-key_missing }
+hint-config_invalid-socket_folder = den Ordner mit Schreibrecht für den Knoten anlegen; unter systemd in ReadWritePaths= eintragen
+hint-config_invalid-web_off =
+    kreisnetz config set web.enabled true
+    danach den Knoten neu starten: systemctl restart kreisnetz
+
+hint-config_unknown_key = kreisnetz config show
+hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
+
+hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
+
+hint-degraded = kreisnetz status
+
+hint-disk_full = Platz schaffen, dann wiederholen
+
+hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
+
+hint-encoding_invalid = aus anderer Quelle noch einmal holen
+hint-encoding_invalid-entry_files = die Gründe nennt: kreisnetz zeige { $ref }
+
+hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
+hint-exists-site = diese Datei stammt aus keinem früheren Export; verschieben Sie sie, oder nennen Sie einen anderen Ordner
+hint-exists-yes = mit --yes ersetzen
+
+hint-expectation_failed = kreisnetz veröffentlichen --dry-run
+hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: kreisnetz satzung vorschlagen
+hint-expectation_failed-recover = ist keine höhere Epoche möglich, besitzt jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
+hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
+
+hint-files_incomplete =
+    später wiederholen, wenn mehr Knoten erreichbar sind
+    kreisnetz nachnutzen EINTRAG --no-files
+hint-files_incomplete-not_held = abrufen mit: kreisnetz zeige EINTRAG --file PFAD -o DATEI
+
+hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
+hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
+hint-hash_mismatch-checksum = den Herausgeber bitten, die Dateien neu zu veröffentlichen
+hint-hash_mismatch-connect_bundle = ein Mitglied um ein neues Bündel oder eine Einladung bitten
+hint-hash_mismatch-invitation = prüfen Sie, ob die Einladung richtig kopiert wurde, oder bitten Sie um eine neue
+hint-hash_mismatch-site = den Betreiber der Website benachrichtigen oder ein Mitglied um eine Einladung bitten
+
+hint-home_in_use =
+    kreisnetz status
+    beenden Sie den anderen zuerst
+
+hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
+hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
+hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
+hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
+hint-import_invalid-bundle =
+    ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
+    eigene Software beschreiben: kreisnetz neu Dienst
+    eine Tabelle oder publiccode.yml einlesen: kreisnetz veroeffentlichen DATEI
+hint-import_invalid-bundle_charter = ein Mitglied um ein neues Bündel oder eine Einladung bitten
+hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
+hint-import_invalid-charter = ein Mitglied erstellt sie mit: kreisnetz satzung zeigen -o DATEI
+hint-import_invalid-charter_incomplete = nicht unterzeichnen, sondern einen neuen Vorschlag anfordern
+hint-import_invalid-charter_irregular = nicht unterzeichnen; kreisnetz aktualisieren oder einen neuen Vorschlag anfordern
+hint-import_invalid-collection_damaged = laden Sie es erneut herunter, oder entpacken Sie es und geben Sie den Ordner an
+hint-import_invalid-collection_empty = gelesen werden Dateien mit der Endung .yml oder .yaml, aber keine Verknüpfungen und keine versteckten Dateien
+hint-import_invalid-collection_format = legen Sie alle Dateien der Quelle in einen Ordner und geben Sie diesen an
+hint-import_invalid-document_link = geben Sie die Datei selbst an
+hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
+hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
+hint-import_invalid-file_format =
+    möglich sind Dokumente (.pdf, .docx, .odt, .md, .pptx, .odp), Softwarelisten (.xlsx, .ods, .csv), .toml und publiccode.yml
+    einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
+hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
+hint-import_invalid-invitation_download =
+    die Startseite des öffentlichen Katalogs im Browser öffnen und die Einladung von dort kopieren
+    hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
+hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen Katalogs an, oder kopieren Sie die Einladung von dort
+hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
+hint-import_invalid-no_drafts = um einen Ordner mit publiccode.yml-Dateien zu spiegeln, ergänzen Sie --source QUELLE
+hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
+hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
+hint-import_invalid-not_documents =
+    Tabellen werden auf diesem Weg nie als Datei veröffentlicht; nehmen Sie diese Dateien heraus
+    einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
+hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
+hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
+hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
+hint-import_invalid-table_format = öffnen Sie die Datei in Excel oder LibreOffice und speichern Sie sie ohne Kennwort als .xlsx, .ods oder .csv
+
+hint-internal = kreisnetz status
+
+hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
+
+hint-key_missing = bei angehaltenem Knoten, mit dem Wiederherstellungsblatt: kreisnetz recover
+hint-key_missing-credential = die Unit kreisnetz benötigt LoadCredentialEncrypted=; siehe docs/de/handbuch.md, „Den Signaturschlüssel verschlüsseln“
+hint-key_missing-renew = das Credential erneuern: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
+hint-key_missing-sheets = --sheet DATEI für jedes Blatt einmal angeben
+
+hint-missing_input = geben Sie den Wert mit seiner Option an
+hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER
+hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
+hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
+hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
+hint-missing_input-flag = geben Sie { $flag } an
+hint-missing_input-init =
+    zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
+    in einem Terminal fragt init diese Angaben ab
+hint-missing_input-licence = eine Lizenz wird nie ungefragt erteilt; ergänzen Sie etwa --licence CC-BY-4.0 oder --licence keine
+hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste andere uelzen
+hint-missing_input-mirror_source =
+    nennen Sie die Quelle, zum Beispiel: kreisnetz veröffentlichen { $file } --source openCode
+    für eigene Software geben Sie den Pfad der publiccode.yml an
+hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
+hint-missing_input-network =
+    für den Beitritt bei einem Mitglied eine Einladung anfordern, dann zuerst: kreisnetz verbinden EINLADUNG
+    stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
+    ein neues Netz gründen: kreisnetz init --found
+hint-missing_input-product_source = nennen Sie seine Webseite oder den Hersteller: kreisnetz nachnutzen ADRESSE --title NAME, oder --vendor HERSTELLER
+hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref } --title NAME
+hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
+
+hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
+
+hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
+hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern
+hint-network_mismatch-charter = eine Identität gehört dauerhaft zu einem Netz; für ein anderes einen neuen Datenordner anlegen: kreisnetz init --network DATEI --home ORDNER
+hint-network_mismatch-connect = um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
+
+hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
+hint-no_holder-site = später wiederholen, oder die Dateien auf der Website { $url } suchen
+
+hint-node_busy = in einigen Sekunden wiederholen
+
+hint-node_not_running =
+    sudo systemctl start kreisnetz
+    kreisnetz run
+hint-node_not_running-broken_off = kreisnetz status
+hint-node_not_running-peers =
+    wer teilnimmt: kreisnetz liste kreise
+    für die Verbindungen den Knoten starten: kreisnetz run
+    oder als Dienst: sudo systemctl start kreisnetz
+hint-node_not_running-web = neu starten, damit die Einstellungen gelten: systemctl restart kreisnetz
+
+hint-node_starting = kreisnetz status --wait
+
+hint-not_admitted = kreisnetz hilfe admission
+
+hint-not_found = kreisnetz suche WORT
+hint-not_found-compare_counties =
+    was ein Kreis anbietet: kreisnetz zeige KREIS
+    wer teilnimmt: kreisnetz liste kreise
+    Einträge vergleichen: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
+hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen, 03360, Uelzen
+hint-not_found-file = den Pfad prüfen; Ordner, die es nicht gibt, werden nicht angelegt
+hint-not_found-identity =
+    den Befehl aus der E-Mail verwenden; er enthält die Kennung
+    der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
+hint-not_found-instance =
+    die Instanzen auflisten: sudo kreisnetz status --all
+    die Instanz anlegen: sudo kreisnetz-instance add { $name }
+hint-not_found-invitation =
+    die öffentliche Adresse dieses Knotens angeben: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    eine interne IP-Adresse muss außerdem in network.private_ranges stehen
+    danach den Knoten neu starten; er veröffentlicht die Adresse nach wenigen Sekunden
+    ohne Verbindung eine Datei weitergeben: kreisnetz export bundle -o DATEI
+hint-not_found-key = kreisnetz config show
+hint-not_found-key_identity = die Datei des Blatts (--sheet DATEI), eine Sicherung (--from DATEI) oder eine neuere Satzung (--network DATEI) angeben
+hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: kreisnetz zeige NAME
+hint-not_found-nearest = meinten Sie „{ $nearest }“?
+hint-not_found-no_addresses =
+    die Satzung Ihres Netzes angeben: --network DATEI
+    den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+    mit einem leeren Katalog beginnen: --offline
+hint-not_found-no_backup = jetzt sichern: kreisnetz backup create
+hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
+hint-not_found-no_files = Links und Kontakt: kreisnetz zeige { $ref }
+hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
+hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
+hint-not_found-own_catalog =
+    später erneut versuchen oder ihn aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+    mit einem leeren Katalog beginnen: --offline
+hint-not_found-pattern = kreisnetz recover --dry-run listet die Einträge auf
+hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
+hint-not_found-topic = kreisnetz hilfe
+hint-not_found-unpublished = zuerst veröffentlichen: kreisnetz publish
+hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
+hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
+hint-not_found-words = danach suchen: kreisnetz suche { $words }
+
+hint-not_initialised =
+    zum Suchen und Lesen: kreisnetz verbinden EINLADUNG
+    zum Veröffentlichen: kreisnetz init
+    nach Verlust des Datenordners nicht init, sondern: kreisnetz hilfe recovery
+hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: kreisnetz init
+
+hint-not_ready = kreisnetz status
+
+hint-outcome_unknown = kreisnetz status
+hint-outcome_unknown-check =
+    zuerst prüfen: { $check }
+    fehlt die Änderung, wiederholen Sie den Befehl; es entsteht nichts doppelt
+
+hint-partial = noch einmal ausführen; Erledigtes bleibt erhalten
+
+hint-permission_denied = als Nutzer des Knotens ausführen: sudo -u kreisnetz kreisnetz …
+hint-permission_denied-mode = chmod 600 { $path }
+hint-permission_denied-owner =
+    sudo systemctl start kreisnetz
+    sudo -u { $owner } kreisnetz run
+hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner (chown { $runs_as }, bei einem FAT-Stick mount -o uid={ $runs_as }); /root ist dafür ungeeignet
+hint-permission_denied-site = die Website wird auch unter sudo mit Ihren eigenen Rechten geschrieben; zuvor ausführen: sudo install -d -o $USER { $path }
+hint-permission_denied-system = die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
+
+hint-quota = kreisnetz config show
+
+hint-recalled =
+    fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
+    trotzdem nachnutzen: --despite-recall
+
+hint-seq_exhausted = den Knoten anhalten, dann auf einem sauberen Rechner: kreisnetz recover
+
+hint-signature_invalid = aus anderer Quelle noch einmal holen
+hint-signature_invalid-charter_sheet = es unterzeichnen nur die Treuhänder der bisherigen Fassung: kreisnetz satzung zeigen DATEI
+hint-signature_invalid-sheet = das Blatt mit diesen Prüfziffern verwenden
+
+hint-signatures_missing = kreisnetz satzung zeigen DATEI
+hint-signatures_missing-charter_majority =
+    fehlende Unterschriften nennt: kreisnetz satzung zeigen DATEI
+    wirken diese Treuhänder nicht mehr mit: --without-majority; Knoten mit deren Fassung müssen sie dann ebenso übernehmen
+hint-signatures_missing-charter_proposal = die geltende Satzung bei einem Mitglied anfordern: kreisnetz satzung zeigen -o DATEI
+
+hint-store_damaged =
+    den Knoten anhalten und die neueste Sicherung prüfen: kreisnetz backup verify
+    sie einspielen; die beschädigten Daten bleiben erhalten: kreisnetz backup restore --replace DATEI
+    ohne Sicherung: kreisnetz hilfe backup
+hint-store_damaged-export = { hint-store_damaged-why }
+hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; ist sie verloren: kreisnetz backup restore --replace DATEI
+hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: kreisnetz recover
+hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: kreisnetz backup restore --replace DATEI
+
+hint-store_incompatible =
+    die bisherige Programmversion wieder installieren
+    oder store.redb aus dem Datenordner entfernen und den Katalog neu laden: kreisnetz recover
+
+hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten
+
+hint-timeout =
+    mehr Zeit geben: --timeout 2min
+    kreisnetz status
+hint-timeout-held_by = kreisnetz peers
+hint-timeout-held_catalog =
+    die Verbindung mit kreisnetz doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
+    mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
+hint-timeout-invitation =
+    hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
+    bei einer älteren Einladung um eine neue bitten
+    ohne Verbindung um ein Bündel bitten: kreisnetz verbinden DATEI
+hint-timeout-leave = Führen Sie kreisnetz leave erneut aus, wenn andere Mitglieder erreichbar sind
+hint-timeout-private =
+    dem Befehl Ihren Adressbereich voranstellen, etwa: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+    nach der Wiederherstellung dauerhaft eintragen: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-stuck = Datenträger und Protokoll prüfen; notfalls den Knoten neu starten
+hint-timeout-sync =
+    kreisnetz doctor zeigt, welche Verbindungen nach außen möglich sind
+    hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+hint-timeout-sync_incomplete = den Befehl später wiederholen
+hint-timeout-sync_private = private Adressen werden nur angewählt, wenn network.private_ranges sie erlaubt, etwa: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-sync_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten: kreisnetz doctor
+hint-timeout-unreachable =
+    hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    die Verbindung mit kreisnetz doctor --pre charter.cbor prüfen oder mit --network DATEI eine neuere angeben
+    den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+
+hint-too_large = kürzen; große Texte gehören in eine Datei einer Lösung
+hint-too_large-collection =
+    zulässig sind { $files } YAML-Dateien mit zusammen { $yaml } MiB, bei Archiven { $packed } MiB gepackt und { $unpacked } MiB entpackt
+    kopieren Sie nur die publiccode.yml-Dateien in einen Ordner und geben Sie diesen an
+hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
+hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
+hint-too_large-table = speichern Sie nur die Liste der Produkte als eigene Datei
+
+hint-unknown_command = kreisnetz hilfe
+hint-unknown_command-actions = kreisnetz hilfe { $parent }
+hint-unknown_command-approve =
+    wer auf Aufnahme wartet: kreisnetz aufnahme
+    für einen Kreis bürgen: kreisnetz bürgen KREIS
+hint-unknown_command-check =
+    den Knoten prüfen: kreisnetz diagnose
+    Ihre Dateien prüfen: kreisnetz veröffentlichen DATEI --dry-run
+    ein Bündel prüfen: kreisnetz importieren DATEI --dry-run
+hint-unknown_command-contact = der Eintrag nennt die zuständige Stelle: kreisnetz zeige EINTRAG
+hint-unknown_command-create =
+    einen Eintrag anlegen: kreisnetz neu ART
+    einen Eintrag ändern: kreisnetz bearbeiten NAME
+    Dateien oder eine Tabelle veröffentlichen: kreisnetz veröffentlichen DATEI
+hint-unknown_command-diff =
+    zwei Einträge nebeneinander: kreisnetz vergleiche EINTRAG EINTRAG
+    was ein Kreis anbietet und nutzt: kreisnetz zeige KREIS
+    was ähnliche Kreise nutzen: kreisnetz liste andere
+    Änderungen seit Ihrer Nachnutzung: kreisnetz zeige EINTRAG --diff
+    Ihre unveröffentlichten Änderungen: kreisnetz veröffentlichen --dry-run
+hint-unknown_command-fetch =
+    die Kataloge erstmals abrufen: kreisnetz verbinden EINLADUNG
+    die Dateien eines Eintrags speichern: kreisnetz herunterladen EINTRAG
+hint-unknown_command-follow =
+    die letzten Änderungen in den Katalogen: kreisnetz liste neueste
+    für Nachrichten zu einem Eintrag Interesse bekunden: kreisnetz nachnutzen EINTRAG
+hint-unknown_command-install =
+    die Dateien eines Eintrags speichern: kreisnetz herunterladen EINTRAG
+    die Nachnutzung durch Ihren Kreis melden: kreisnetz nachnutzen EINTRAG
+hint-unknown_command-join =
+    die Kataloge lesen, ohne Konto: kreisnetz verbinden EINLADUNG
+    mit Ihrem Kreis beitreten und veröffentlichen: kreisnetz einrichten
+hint-unknown_command-leave =
+    eine Anmeldung gibt es nicht; den Knoten anhalten: sudo systemctl stop kreisnetz
+    einen eigenen Eintrag entfernen: kreisnetz zurückziehen NAME
+    mit Ihrem Kreis aus dem Netz austreten: kreisnetz austreten
+hint-unknown_command-log =
+    die letzten Änderungen in den Katalogen: kreisnetz liste neueste
+    die Versionen eines Eintrags: kreisnetz zeige EINTRAG --versions
+    das Protokoll des Knotens, mit dem Paket: journalctl -u kreisnetz
+hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
+hint-unknown_command-push =
+    Dateien oder eine Tabelle signieren und veröffentlichen: kreisnetz veröffentlichen DATEI
+    einen Eintrag anlegen: kreisnetz neu ART
+hint-unknown_command-rate = Erfahrungen veröffentlichen Sie als Evaluation: kreisnetz neu Bericht
+hint-unknown_command-remove =
+    einen eigenen Eintrag zurückziehen: kreisnetz zurückziehen NAME
+    eine Nachnutzung beenden: kreisnetz nachnutzen EINTRAG --stage beendet
+hint-unknown_command-restart =
+    mit dem Paket: sudo systemctl restart kreisnetz
+    sonst Strg+C und erneut kreisnetz starten
+hint-unknown_command-restore =
+    aus einer Sicherung: kreisnetz sicherung zurückspielen DATEI
+    nach Verlust oder Diebstahl des Schlüssels: kreisnetz wiederherstellen
+hint-unknown_command-search =
+    danach suchen: kreisnetz suche { $command }
+    alle Befehle: kreisnetz hilfe
+hint-unknown_command-start =
+    den Knoten im Vordergrund starten: kreisnetz starten
+    mit dem Paket: sudo systemctl start kreisnetz
+    den Katalog im Browser öffnen: kreisnetz seite
+hint-unknown_command-stop =
+    mit dem Paket: sudo systemctl stop kreisnetz
+    Strg+C beendet einen Knoten im Vordergrund
+hint-unknown_command-update =
+    die Kataloge aktualisieren: kreisnetz abgleichen
+    zur neuen Version eines Eintrags wechseln: kreisnetz nachnutzen EINTRAG --update
+    Änderungen am eigenen Eintrag: kreisnetz bearbeiten NAME
+hint-unknown_command-upgrade =
+    neuere Versionen Ihrer Nachnutzungen: kreisnetz nachnutzungen --newer
+    zu einer davon wechseln: kreisnetz nachnutzen EINTRAG --update
+    das Programm selbst aktualisiert Ihre Paketverwaltung
+hint-unknown_command-use = verwenden Sie: kreisnetz { $instead }
+
+hint-unknown_field = wählen Sie aus den genannten Feldern
+
+hint-usage = kreisnetz hilfe
+hint-usage-charter_address = zum Beispiel --address uelzen=kreisnetz.example.de; ist noch keine Adresse des Knotens bekannt, mit Peer-ID: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
+hint-usage-charter_blocked = zusätzlich --unblock { $id } angeben
+hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee DATEI deren identity.cbor
+hint-usage-charter_first = die Prüfziffern abgleichen, dann: kreisnetz satzung übernehmen DATEI
+hint-usage-charter_identity = der Kreis benötigt eine Identität dieses Netzes: kreisnetz init --network DATEI
+hint-usage-charter_invalid = ein Name hat 1 bis 100 Byte; zulässig sind höchstens 32 Treuhänder mit je 8 Adressen
+hint-usage-charter_no_member = identity.cbor aus dessen Datenordner anfordern und mit --trustee DATEI angeben
+hint-usage-charter_no_start = kreisnetz list counties
+hint-usage-charter_no_trustee = kreisnetz satzung
+hint-usage-charter_not_blocked = die Kennungen gesperrter Herausgeber nennt: kreisnetz satzung --json
+hint-usage-charter_permanent = der Herausgeber kann ihn unter einem anderen Namen veröffentlichen
+hint-usage-charter_same = wenn die Datei neuer ist: kreisnetz satzung übernehmen DATEI
+hint-usage-charter_twice = einen davon weglassen oder mit --drop KENNUNG streichen
+hint-usage-charter_unchanged = kreisnetz hilfe charter
+hint-usage-charter_unfounded = zuerst ein Netz gründen: kreisnetz hilfe charter
+hint-usage-command = kreisnetz hilfe { $command }
+hint-usage-compare_drop = lassen Sie { $odd } weg: kreisnetz vergleiche { $refs }
+hint-usage-compare_number =
+    zum Beispiel: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
+    einen einzelnen Eintrag oder Kreis ansehen: kreisnetz zeige NAME
+hint-usage-compare_replace = nehmen Sie statt { $odd } einen Eintrag der Art { TERM($kind, of: "kind") }
+hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: kreisnetz vergleiche 1 2
+hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstellt sie mit dem Befehl „einladen“
+hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
+hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösung
+hint-usage-editor = setzen Sie EDITOR, oder öffnen Sie die Datei selbst: { $path }
+hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
+hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
+hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen
+hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Satzung ab: kreisnetz help charter
+hint-usage-licence = nennen Sie eine SPDX-Kennung wie CC-BY-4.0 oder DL-DE-BY-2.0, oder „keine“
+hint-usage-list =
+    möglich sind themen, kreise, nachbarn, aufgaben, andere, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
+    danach suchen: kreisnetz suche { $words }
+hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Stadt …, Zweckverband …, … GmbH
+hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
+hint-usage-nearest = meinten Sie „{ $nearest }“?
+hint-usage-new_kind = verwenden Sie kreisnetz bearbeiten county, kreisnetz bearbeiten node, kreisnetz bürgen oder kreisnetz rückruf
+hint-usage-no_succession =
+    um eine Lösung zu übernehmen, laden Sie ihre Dateien: kreisnetz herunterladen { $old }/NAME
+    veröffentlichen Sie sie als eigenen Eintrag: kreisnetz neu Lösung
+    danach trägt { $name } mit kreisnetz bearbeiten NAME ein: successor = "{ $own }/NAME"
+    alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
+hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
+hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
+hint-usage-paper_ending = Nehmen Sie -o vorlage.docx; Word und LibreOffice speichern sie auch als PDF
+hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Lösung,Dienst
+hint-usage-publiccode = das kann nur der Herausgeber ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
+hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
+hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
+hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
+hint-usage-saved_search = Kürzen Sie die Suchbegriffe oder entfernen Sie eine andere Suche.
+hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
+hint-usage-show_output =
+    ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.docx
+    die beiliegenden Dateien: kreisnetz zeige { $ref } --files
+hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: kreisnetz status
+hint-usage-table_ending = nehmen Sie -o tabelle.xlsx, oder --json für Programme; Excel und LibreOffice speichern die Tabelle auch als PDF
+hint-usage-table_map =
+    eine Spalte: C=FELD oder "ÜBERSCHRIFT=FELD", mit Name, Hersteller, Webseite, Quelltext, Kurzbeschreibung, Langbeschreibung, "Öffentliche Bemerkung", Aufgabe, Status, Dienstleister, Betriebsmodell, Beschaffung, Vertragsende, Eigenentwicklung, Veröffentlichen, Vertraulich oder - für keines
+    ein Betrag: C=jährlich, einmalig oder monatlich, bei Bedarf gefolgt von ,Tsd und ,netto
+    eine Zeile: 17=ja oder 17=nein; eine Zelle: C17=TEXT; die Datei: Blatt=NAME, Kopfzeile=3, Kodierung=cp850, vorschlagen=Aufgabe
+hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
+hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
+hint-usage-words = danach suchen: kreisnetz suche { $words }
+hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
+
+hint-vouch_limit =
+    bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie eine Bürgschaft
+    zurück: kreisnetz bürgen KREIS --withdraw
+
+hint-withdrawn = kreisnetz suche WORT

@@ -1,0 +1,48 @@
+inbox-about-own = zu { $ref }
+inbox-confirm-how = Ist { $ref } bei Ihnen noch in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz nachnutzen { $ref }
+inbox-count =
+    { $unread ->
+        [one] 1 Nachricht ist ungelesen
+       *[other] { $unread } Nachrichten sind ungelesen
+    }
+inbox-follow = Umstellen: { $command }
+inbox-held-back =
+    { $count ->
+        [one] Eine weitere Nachricht aus { $name } ist
+       *[other] { $count } weitere Nachrichten aus { $name } sind
+    } zurückgestellt, bis diese im Posteingang gelesen sind.
+inbox-next = Weiter: { $command }
+inbox-none =
+    Nichts Neues.{ $read ->
+        [0] {""}
+        [one] {" "}1 Nachricht wurde gelesen.
+       *[other] {" "}{ $read } Nachrichten wurden gelesen.
+    }
+inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
+inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer von der amtlichen Internetseite an und vergleichen Sie die Prüfziffern { $digits }
+inbox-what-adoption = Nachnutzung
+inbox-what-all_clear = Entwarnung
+inbox-what-answer = Antwort
+inbox-what-blocked = gesperrt
+inbox-what-confirm_due = Bestätigung fällig
+inbox-what-continued = fortgeführt
+inbox-what-contract_ending = Vertrag endet
+inbox-what-discontinued = eingestellt
+inbox-what-files_changed = Dateien geändert
+inbox-what-handed_over = Nachfolger benannt
+inbox-what-maintenance_ended = Wartung beendet
+inbox-what-maintenance_ending = Wartung endet
+inbox-what-new_identity = neue Identität
+inbox-what-new_version = neue Version
+inbox-what-offer = Hilfsangebot
+inbox-what-publisher_returned = Herausgeber nach langer Pause aktiv
+inbox-what-publisher_silent = Herausgeber inaktiv
+inbox-what-recall = RÜCKRUF
+inbox-what-recall_other = Rückruf anderer Versionen
+inbox-what-refused = nicht auffindbar
+inbox-what-report = Bericht
+inbox-what-request = Frage
+inbox-what-revised = überarbeitet
+inbox-what-unavailable = nicht verfügbar
+inbox-what-vouch_request = Bitte um Bürgschaft
+inbox-what-withdrawn = zurückgezogen

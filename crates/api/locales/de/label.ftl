@@ -1,0 +1,31 @@
+### The fields of entries. `crates/present/src/wording/fields.rs` explains the keys.
+
+label-about = Betrifft
+label-accessibility = Barrierefreiheit
+label-adoption-provider = Dienstleister
+label-ags = Gebiet
+label-asset-costs = Laut Herausgeber
+label-audience = Für
+label-class = Ebene
+label-confirmed_on = Bestätigt am
+label-costs = Kosten
+label-effort_days = Einführung
+label-export_url = Offene Daten
+label-licence = Lizenz
+label-maintenance = Wartung
+label-nodes = Knoten
+label-operating_model = Betrieb
+label-paid = Entgelt
+label-participants = Teilnahme
+label-privacy = Datenschutz
+label-programmes = Programme
+label-provider = Angeboten von
+label-publisher = Kennung
+label-recommendation = Fazit
+label-requirements = Voraussetzungen
+label-software = Technik
+label-source = Quelle
+label-text = Wortlaut
+label-type = Art
+label-url = Adresse
+label-uses = Läuft mit

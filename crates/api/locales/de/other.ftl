@@ -1,0 +1,535 @@
+### Messages whose first word has no file of its own.
+
+according-to = { $text } (laut { $name })
+
+acknowledge-done = Bestätigt.
+acknowledge-go-on = Bestätigen? [j/N]
+acknowledge-nothing = Es gibt nichts zu bestätigen.
+acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover --stolen` aus.
+
+admission-admitted = aufgenommen
+admission-blocked = gesperrt
+admission-disputed = AGS umstritten
+admission-founding = laut Satzung
+admission-pending = wartet auf Aufnahme
+admission-self = Ihr Kreis
+
+adoption-summary =
+    { $stage ->
+        [interest] { $adopter } interessiert sich für { $title } aus { $provider }.
+        [introduction] { $adopter } führt { $title } aus { $provider } ein.
+        [ended] { $adopter } verfolgt { $title } aus { $provider } nicht weiter.
+       *[other] { $adopter } nutzt { $title } aus { $provider }.
+    }
+adoption-title = { $title } in { $adopter }
+
+adoptions-count =
+    { $count ->
+        [one] 1 Nachnutzung
+       *[other] { $count } Nachnutzungen
+    }, { $newer } mit einer anderen Version beim Herausgeber
+adoptions-next = Weiter: kreisnetz zeige { $ref }
+adoptions-next-none = Weiter: kreisnetz suche WORT · kreisnetz veröffentlichen software.xlsx
+adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
+
+ago-days =
+    { $count ->
+        [one] vor { $count } Tag
+       *[other] vor { $count } Tagen
+    }
+ago-hours = vor { $count } h
+ago-minutes = vor { $count } min
+ago-months =
+    { $count ->
+        [one] vor { $count } Monat
+       *[other] vor { $count } Monaten
+    }
+ago-seconds = vor { $count } s
+ago-weeks =
+    { $count ->
+        [one] vor { $count } Woche
+       *[other] vor { $count } Wochen
+    }
+ago-years =
+    { $count ->
+        [one] vor { $count } Jahr
+       *[other] vor { $count } Jahren
+    }
+
+ask-adopter = { $name } (nutzt es): { $office }
+ask-closest = { $name } (uns am ähnlichsten): { $office }
+ask-maker = der Hersteller, über { $url }
+ask-office = { $office }
+ask-publisher = { $name }: { $office }
+
+badge-unfinished = noch nicht fertig
+
+change-added = { $label } ergänzt: { $value }
+change-files = Die Dateien haben sich geändert.
+change-removed = { $label } entfernt: { $value }
+
+choice-number = Auswahl [1]:
+# Localised name of a suggested command. Empty to keep the English name.
+command-name =
+    { $command ->
+        [edit] bearbeiten
+        [new] neu
+        [undo] rückgängig
+        [publish] veröffentlichen
+        [withdraw] zurückziehen
+        [recall] rückruf
+        [connect] verbinden
+        [sync] abgleichen
+        [invite] einladen
+        [download] herunterladen
+        [list] liste
+        [search] suche
+        [show] zeige
+        [compare] vergleiche
+        [paper] vorlage
+        [adopt] nachnutzen
+        [adoptions] nachnutzungen
+        [inbox] posteingang
+        [help] hilfe
+       *[other] {""}
+    }
+compare_equal =
+    { $count ->
+        [one] 1 weitere Zeile ist gleich.
+       *[other] { $count } weitere Zeilen sind gleich.
+    }
+
+compared-common = Bei allen gleich: { $facts }.
+compared-counties =
+    { $count ->
+        [0] kein Kreis
+        [one] 1 Kreis
+       *[other] { $count } Kreise
+    }
+compared-shortened = Gekürzt; alle Zeilen mit --all.
+
+config-ok = Die Einstellungen sind in Ordnung.
+config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config set { $key } { $before }
+config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
+config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload kreisnetz
+config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart kreisnetz
+config-would-set = Vorschau: { $key } wird auf { $value } gesetzt (bisher { $before }). Es wurde nichts gespeichert.
+
+connect-compare = Die Satzung ist nur so vertrauenswürdig wie die Seite oder Datei, aus der sie stammt. Gleichen Sie im Zweifel die Prüfziffern mit einem Mitglied ab.
+connect-counts =
+    { $catalogs ->
+        [one] 1 Katalog
+       *[other] { $catalogs } Kataloge
+    } mit { $entries ->
+        [one] 1 Eintrag
+       *[other] { $entries } Einträgen
+    }
+connect-digits = Prüfziffern der Satzung: { $digits }
+connect-done = Netz „{ $network }“: { $counts }, Signaturen geprüft
+connect-next = Weiter: kreisnetz suche WORT · kreisnetz liste · kreisnetz web
+connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Die Einladung führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
+connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
+connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der Satzung aus der Einladung folgen? [j/N]
+connect-would = Das Netz „{ $network }“ wurde gefunden; nichts wurde gespeichert
+
+counts-duplicate = nein: eine andere gilt diesem AGS
+counts-mismatch = nein: die Identität hat einen anderen AGS
+counts-not_eligible = nein: dafür nicht zuständig
+counts-over_limit = nein: Höchstzahl überschritten
+counts-unknown = noch nicht: Identität hier nicht bekannt
+counts-yes = ja
+
+course-on = { $stage } am { $day }
+course-running = in { $stage } seit { $day }
+course-since = { $stage } seit { $day }
+
+derived-done = { $file } geschrieben, { $size }
+derived-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
+
+document-again = Eine Datei dieses Namens ist bereits veröffentlicht. Unter demselben Titel ersetzt { $name } sie; mit einem anderen Titel entsteht ein weiterer Eintrag.
+document-licence = Was dürfen andere damit tun?
+document-new = Vier Fragen zu { $name }. Die Eingabetaste übernimmt jeweils den Vorschlag. Soll die Datei eine frühere Fassung ersetzen, geben Sie deren Titel an.
+document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
+document-title = Titel [{ $default }]:
+document-type = Um welche Art von Unterlage handelt es sich?
+
+download-done =
+    { $count ->
+        [one] 1 Datei
+       *[other] { $count } Dateien
+    }, { $size }: geprüft und in { $to } gespeichert
+download-next = Wenn Sie die Lösung einsetzen, melden Sie es bitte: kreisnetz nachnutzen { $ref }
+
+export-done =
+    { $file }: { $catalogs ->
+        [one] 1 Katalog
+       *[other] { $catalogs } Kataloge
+    }, { $entries ->
+        [one] 1 Eintrag
+       *[other] { $entries } Einträge
+    }, { $size }
+export-next = Weiter: kreisnetz import { $file }
+export-sha256 = SHA-256
+export-skipped = bisher ohne Katalog: { $names }
+export-would =
+    Vorschau: { $file } wird geschrieben: { $catalogs ->
+        [one] 1 Katalog
+       *[other] { $catalogs } Kataloge
+    }, { $entries ->
+        [one] 1 Eintrag
+       *[other] { $entries } Einträge
+    }, { $size }
+
+failure-code = [{ $slug }, Code { $exit }]
+failure-example = zum Beispiel: { $line }
+failure-first = Fehler: { $text }
+failure-help = Hilfe: kreisnetz hilfe { $topic }
+failure-hint = Tipp:  { $text }
+failure-more = {"        "}{ $text }
+failure-suggestions =
+    { $count ->
+        [one] meinten Sie { $refs }?
+       *[other] meinten Sie einen dieser Einträge? { $refs }
+    }
+
+file-next = Weiter: kreisnetz nachnutzen { $ref }
+file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.
+file-would-held = { $path }, { $size }: bereits vorhanden.
+file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
+
+finding-by-maker = { $kind } von { $name } (Herausgeber der Lösung)
+finding-limits = Grenzen: { $text }
+finding-more =
+    { $count ->
+        [one] Ein weiterer Bericht aus { $name } ist
+       *[other] { $count } weitere Berichte aus { $name } sind
+    } hier nicht aufgeführt.
+finding-participants = Teilgenommen haben { $count } Personen.
+finding-period = Gilt für die Zeit { $period }.
+
+first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: kreisnetz veröffentlichen konzept.pdf --starter
+found-address = Hostname, unter dem andere diesen Knoten erreichen (leer, wenn nicht erreichbar):
+
+freshness-current = aktuell
+freshness-expired = abgelaufen
+freshness-left = ausgetreten am { $day }
+freshness-recalled = zurückgerufen
+freshness-silent = Herausgeber inaktiv seit { $day }
+freshness-unchanged = unverändert seit { $day }
+freshness-withdrawn = zurückgezogen
+
+greeting =
+    Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
+
+    Die Kataloge abrufen, mit der Einladung eines Mitglieds:
+      kreisnetz verbinden EINLADUNG
+
+    Einen Überblick gewinnen:
+      kreisnetz liste
+
+    Eine Lösung finden, mit Ihren eigenen Worten:
+      kreisnetz suche Helfer für Vereine
+
+    Sehen, was der erste Treffer kostet und wer ihn nutzt:
+      kreisnetz zeige 1
+
+    Eine eigene Lösung anbieten:
+      kreisnetz neu Lösung
+
+    Weitere Befehle: kreisnetz hilfe
+handover-files-held = Die Dateien von { $slug } liegen bei: { $names }
+
+head-first = erster
+head-gap = Lücke
+head-linked = lückenlos
+head-oldest = ältester hier
+
+import-altered = die Datei wurde nachträglich verändert; übernommen wurden nur geprüfte Kataloge
+import-cut_off = die Datei ist abgeschnitten; kopieren Sie sie neu und wiederholen Sie den Befehl
+import-done =
+    { $stored ->
+        [one] 1 Katalog
+       *[other] { $stored } Kataloge
+    } mit { $entries ->
+        [one] 1 Eintrag
+       *[other] { $entries } Einträgen
+    } gespeichert, { $held } schon vorhanden
+import-next = Weiter: derselbe Befehl ohne --dry-run
+import-nobody = unbekannter Herausgeber
+import-nothing =
+    Nichts Neues: { $held ->
+        [one] 1 Katalog ist
+       *[other] { $held } Kataloge sind
+    } schon vorhanden ({ $stored } neu, Einträge: { $entries })
+import-refused =
+    { $count ->
+        [one] 1 Katalog wurde
+       *[other] { $count } Kataloge wurden
+    } nicht übernommen:
+import-would =
+    Vorschau: { $stored ->
+        [one] 1 Katalog
+       *[other] { $stored } Kataloge
+    } mit { $entries ->
+        [one] 1 Eintrag
+       *[other] { $entries } Einträgen
+    } zu übernehmen, { $held } schon vorhanden. Nichts wurde gespeichert.
+
+instant-day = { $day }, { $time }
+instant-today = heute, { $time }
+instant-yesterday = gestern, { $time }
+
+invite-note = Senden Sie diese Zeile an alle, die die Kataloge des Netzes „{ $network }“ lesen möchten. Sie enthält nichts Vertrauliches und wird beim Befehl „verbinden“ angegeben.
+
+join-ask =
+    { $count ->
+        [0] Derzeit kann kein Mitglied für Sie bürgen. Eine Gemeinde benötigt die Bürgschaft ihres Kreises; dieser muss zuerst beitreten.
+        [one] Bitten Sie dieses Mitglied um eine Bürgschaft:
+       *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern oder mehr als die Hälfte der Treuhänder; weitere geben Sicherheit:
+    }
+join-mail-closing =
+    Mit freundlichen Grüßen
+    { $name }
+    { $contact }
+join-mail-request =
+    Betreff: Bitte um Bürgschaft im Netz „{ $network }“: { $name }
+
+    Sehr geehrte Damen und Herren,
+
+    wir möchten dem Netz „{ $network }“ beitreten und bitten um Ihre Bürgschaft.
+    Sie bestätigen damit lediglich, dass diese Identität tatsächlich unsere ist:
+
+    Name: { $name }
+    Prüfziffern unserer Identität: { $digits }
+    Prüfziffern der Satzung: { $charter }
+
+    Da sich E-Mails fälschen lassen, rufen Sie uns bitte unter der Nummer aus
+    unserem offiziellen Internetauftritt an und gleichen Sie die Prüfziffern mit
+    uns ab. Der folgende Befehl zeigt sie an und fragt vor dem Signieren nach.
+    Bitte kopieren Sie alle Zeilen; beim Debian-Paket stellen Sie sudo voran.
+join-mail-to = An: { $addresses }
+join-no-mailbox = Postfach: siehe Internetseite
+join-not-notified = Knoten nicht erreicht; die E-Mail genügt
+join-notified = Ihre Anfrage liegt dem Knoten vor
+join-send = Versenden Sie diese E-Mail. Sie steht auch in { $file }
+
+lack-capacity = ein freier Platz: Das Netz hat die Höchstzahl an Mitgliedern erreicht
+lack-counties =
+    { $missing ->
+        [one] die Bürgschaft von 1 Kreis
+       *[other] die Bürgschaft von { $missing } Kreisen
+    } (vorhanden: { $have }, erforderlich: { $need })
+lack-laender =
+    { $missing ->
+        [one] eine Bürgschaft aus einem weiteren Land
+       *[other] eine Bürgschaft aus jedem von { $missing } Ländern
+    } (Länder bisher: { $have }, erforderlich: { $need })
+lack-own_county = die Bürgschaft des eigenen Kreises; sie genügt
+lack-trustees =
+    oder stattdessen { $missing ->
+        [one] die Bürgschaft eines Treuhänders
+       *[other] die Bürgschaft von { $missing } Treuhändern
+    } (vorhanden: { $have }, erforderlich: { $need })
+
+language-name =
+    { $tag ->
+        [de] Deutsch
+        [en] Englisch
+        [fr] Französisch
+        [it] Italienisch
+        [nl] Niederländisch
+        [pl] Polnisch
+       *[other] { $tag }
+    }
+lapsing =
+    { $count ->
+        [one] Dadurch verliert 1 Herausgeber die Mitgliedschaft; seine
+       *[other] Dadurch verlieren { $count } Herausgeber die Mitgliedschaft; ihre
+    } Einträge erscheinen dann in keiner Suche mehr:
+lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit kreisnetz pending.
+layout-names = 11
+layout-see = Siehe: { $command }
+
+leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit kreisnetz recover machen Sie den Austritt rückgängig.
+leave-go-on = Dies ist Ihre letzte Veröffentlichung. Ihre Einträge und Bürgschaften bleiben im Netz. Sobald sie bei anderen Mitgliedern vorliegen, werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/N]
+leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
+
+licence-proprietary = proprietär
+licence-unstated = Lizenz nicht angegeben
+
+like-closest = Vergleich für { $county }. Kein Mitglied ist nach Einwohnerzahl und Dichte ähnlich. Am nächsten kommen: { $names }.
+like-nobody = Vergleich für { $county }. Bisher hat kein vergleichbarer Kreis etwas eingetragen.
+like-similar = Vergleich für { $county }. Nach Einwohnerzahl und Dichte ähnlich sind: { $names }.
+
+mark-error = Fehler
+mark-note = Hinweis
+mark-warning = Warnung
+
+mirror-column = Herkunft
+mirror-mark = Angaben aus { $source }, ungeprüft
+money = { $amount }{"\u00A0"}€
+
+next-adopt = kreisnetz nachnutzen { $ref }
+next-all = kreisnetz zeige { $ref } --all
+next-compare = kreisnetz vergleiche { $ref } { $other }
+next-diff = kreisnetz zeige { $ref } --diff
+next-files = kreisnetz zeige { $ref } --files
+next-heading = Weiter:
+next-paper = kreisnetz vorlage { $ref } -o vorlage.docx
+next-subject = kreisnetz zeige { $other }
+
+no = nein
+not-stated = keine Angabe
+nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
+
+origin-by = { $kind } von { $name }
+origin-default = eingebaut
+origin-listed = { $kind }, eingetragen von { $name }
+origin-updated = Stand { $day }
+
+other-users = Weitere Nachnutzer: { $mailboxes }
+other-users-none = Postfächer weiterer Nachnutzer sind nicht bekannt.
+
+others-choose = Für einen Kreis Ihrer Wahl vergleichen
+others-column = Eingetragen von
+others-count =
+    { $value ->
+        [one] Zu einer Aufgabe haben vergleichbare Kreise etwas eingetragen, wir bisher nicht
+       *[other] Zu { $value } Aufgaben haben vergleichbare Kreise etwas eingetragen, wir bisher nicht
+    }
+others-lead = Zu diesen Aufgaben haben die genannten Kreise etwas eingetragen, { $county } bisher nicht.
+others-none = Zu jeder Aufgabe, zu der sie etwas eingetragen haben, ist auch für { $county } etwas eingetragen.
+others-title = Was andere Kreise haben
+
+path-direct = direkt
+path-proxy = Proxy
+
+peer-backoff = später erneut
+peer-banned = gesperrt
+peer-connected = verbunden
+peer-dialling = wird verbunden
+peer-unreachable = nicht erreichbar
+
+peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: kreisnetz einladen
+
+period-between = vom { $from } bis { $until }
+period-from = ab { $from }
+period-until = bis { $until }
+
+platform-name =
+    { $tag ->
+        [web] Webbrowser
+        [android] Android
+        [ios] iOS
+        [linux] Linux
+        [mac] macOS
+        [windows] Windows
+       *[other] „{ $tag }“
+    }
+prompt = ? { $text }
+provider-not_admitted = kein Mitglied mehr
+quotation = „{ $text }“
+
+ratio-density-less = { $percent }{"\u00A0"}% der Dichte
+ratio-density-more = { $times }-mal so dicht besiedelt
+ratio-density-same = fast gleich dicht besiedelt
+ratio-population-less = { $percent }{"\u00A0"}% der Einwohner
+ratio-population-more = { $times }-mal so viele Einwohner
+ratio-population-same = fast gleich viele Einwohner
+
+refused-bad_identity = seine Identität ist ungültig
+refused-cut_off = er ist in der Datei nur unvollständig enthalten
+refused-encoding_invalid = das Datenformat ist ungültig
+refused-hash_mismatch = die Einträge weichen von den signierten ab
+refused-internal = er ließ sich nicht mit Ihrem Katalog zusammenführen; der Grund steht im Protokoll des Knotens
+refused-network_mismatch = er gehört zu einem anderen Netz
+refused-not_admitted = sein Herausgeber ist nicht aufgenommen
+refused-signature_invalid = die Signatur stammt nicht vom Herausgeber
+refused-unknown_version = er erfordert eine neuere Version von kreisnetz
+
+report-about = Dieser Bericht enthält keine Schlüssel, keine Kennwörter und keine Adressen aus dem Netz des Kreises. Was so aussieht, ist durch (…) oder (address) ersetzt.
+report-checks = Prüfungen
+report-log = Protokoll, letzte { $count } Zeilen
+report-settings = Geänderte Einstellungen
+
+searches-lead = Neue Treffer zu diesen Suchbegriffen stehen in der Zusammenfassung, die unser Funktionspostfach per E-Mail erhält. Die Liste gilt für das ganze Haus; andere Kreise sehen sie nicht.
+searches-link = Neue Treffer per E-Mail erhalten
+searches-none = Es ist noch keine Suche gespeichert.
+searches-off = Der Versand von E-Mails ist noch nicht eingerichtet. Bitte wenden Sie sich an die IT.
+searches-remove = Entfernen
+searches-save = Suche speichern
+searches-title = Gespeicherte Suchen
+searches-words = Suchbegriffe
+
+service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }
+
+sign-error = Fehler
+sign-good = ok
+sign-warning = Warnung
+
+similar-uses = nutzt { $refs }
+site-done = Website nach { $folder } geschrieben: { $files } Dateien, { $size }
+site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordner auf einen beliebigen Webserver. Nach Änderungen exportieren Sie erneut.
+
+solution-last-activity = zuletzt geändert am { $day }
+solution-licence = Lizenz { $licence }
+solution-mirror = { $source }, übernommen von { $name }
+solution-product = Produkt
+solution-quoted-users = dort als Nutzer genannt: { $names }
+solution-used-by = genutzt von { $names }
+solution-vendor = Hersteller: { $vendor }
+
+sourcing-free = kostenfrei
+sourcing-more = und { $count } weitere
+sourcing-paid = gegen Entgelt
+sourcing-provider = Dienstleister: { $name }
+sourcing-until = Vertrag bis { $day }
+
+standing-blocked = hier durch die lokale Regel gesperrt
+standing-blocked_by_charter = durch die Satzung gesperrt
+standing-lapsed = kein Mitglied mehr; der Katalog ist ausgeblendet und bleibt bis zu einem Jahr gespeichert
+standing-pending = nicht aufgenommen
+standing-replaced = kein Mitglied mehr; eine andere Identität ist an seine Stelle getreten
+standing-unknown = eine Bürgschaft liegt vor; die Identität wird noch abgerufen
+
+starter-programme = Entstanden im Rahmen von „{ $programme }“.
+sync-done =
+    { $updated ->
+        [0] Keine Änderungen
+        [one] 1 Katalog aktualisiert
+       *[other] { $updated } Kataloge aktualisiert
+    }; Bestand: { $counts }
+
+tasks-all = Alle Aufgaben
+tasks-lead = Wählen Sie eine Aufgabe, um zu sehen, was Kreise dafür einsetzen. Die Zahl gibt an, wie viele Kreise etwas eingetragen haben.
+tasks-title = Aufgaben
+
+undo = Rückgängig: { $command }
+undo-each = Rückgängig, einzeln für jeden Eintrag: { $command }
+
+use-ended =
+    { $count ->
+        [one] 1 Kreis hat
+       *[other] { $count } Kreise haben
+    } die Nutzung beendet
+use-nobody = keine Meldung
+use-none = keine Nutzung durch andere Kreise gemeldet
+use-on-the-way =
+    { $count ->
+        [one] 1 Kreis prüft es oder führt
+       *[other] { $count } Kreise prüfen es oder führen
+    } es ein
+use-running =
+    { $count ->
+        [one] 1 Kreis nutzt es
+       *[other] { $count } Kreise nutzen es
+    }
+use-unconfirmed = { $count } davon seit über einem Jahr unbestätigt
+
+version-change = { $before } → { $after }
+version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
+version-revision = kreisnetz { $version } ({ $revision }, { $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
+
+withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/N]
+withdrawal-blocked = gesperrt
+yes = ja

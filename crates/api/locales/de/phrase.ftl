@@ -1,0 +1,38 @@
+### The values of fields within a sentence; see `label.ftl`.
+
+phrase-costs-estimate =
+    { $raw ->
+        [true] geschätzt
+       *[false] nicht geschätzt
+    }
+phrase-costs-once = { $value } einmalig
+phrase-costs-yearly = { $value } im Jahr
+phrase-effort_days =
+    { $value } { $raw ->
+        [one] Personentag
+       *[other] Personentage
+    }
+phrase-maintenance-by = durch { $value }
+phrase-maintenance-until = bis { $value }
+phrase-nodes-addresses = erreichbar unter { $value }
+phrase-nodes-storage_gib = mit { $value } GiB für Dateien anderer
+phrase-own_share = { $value }{"\u00A0"}%
+phrase-participants =
+    { $value } { $raw ->
+        [one] Person
+       *[other] Personen
+    }
+phrase-population-date = am { $value }
+phrase-product-vendor = von { $value }
+phrase-programmes-programme = in { $value }
+phrase-software-based_on = beruht auf { $value }
+phrase-software-categories = Einsatzgebiet { $value }
+phrase-software-depends_on = setzt { $value } voraus
+phrase-software-languages = auf { $value }
+phrase-software-localisation_ready =
+    { $raw ->
+        [true] übersetzbar
+       *[false] nicht für weitere Sprachen vorbereitet
+    }
+phrase-software-platforms = verfügbar für { $value }
+phrase-software-scopes = Aufgabenbereich { $value }

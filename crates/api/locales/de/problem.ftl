@@ -1,0 +1,293 @@
+### Problems in hand-written files. The position and the field are printed before the message.
+
+problem-ags_length = Zu dieser Ebene gehört ein AGS mit { $expected } Ziffern
+problem-alias = Anker und Verweise werden nicht angenommen
+problem-bad_address = „{ $actual }“ ist keine Adresse wie /ip4/203.0.113.10/tcp/4480 oder /dns/kreisnetz.landkreis-x.de/tcp/4480
+problem-bad_ags = „{ $actual }“ ist kein AGS: 5 Ziffern für einen Kreis, 8 für eine Gemeinde, in Anführungszeichen
+problem-bad_date = „{ $actual }“ ist kein Datum zwischen 1990 und 2099; schreiben Sie etwa "01.03.2026" oder 2026-03-01
+problem-bad_digest = „{ $actual }“ ist keine Kennung aus 64 Zeichen (0-9, a-f)
+problem-bad_email = „{ $actual }“ ist keine E-Mail-Adresse in Kleinbuchstaben
+problem-bad_euro = „{ $actual }“ ist kein eindeutiger Betrag; schreiben Sie etwa 1500 oder, mit Anführungszeichen, "1,50" oder "4.800,50"
+problem-bad_path = „{ $actual }“ ist kein relativer Pfad ohne ., .. und Zeichen, die manche Systeme ablehnen
+problem-bad_peer_id = „{ $actual }“ ist keine Knotenkennung wie 12D3KooW…
+problem-bad_phone = „{ $actual }“ ist keine Nummer wie +495811234
+problem-bad_ref = „{ $actual }“ ist kein Verweis wie uelzen/heidehelfer@2.1.0
+problem-bad_slug = „{ $actual }“ ist kein Kurzname: a bis z, 0 bis 9 und einzelne Bindestriche, höchstens 64
+problem-bad_spdx = „{ $actual }“ ist keine SPDX-Kennung wie EUPL-1.2; für gekaufte Software schreiben Sie „proprietär“
+problem-bad_spdx_nearest = „{ $actual }“ ist keine SPDX-Kennung; meinten Sie „{ $nearest }“?
+problem-bad_url = „{ $actual }“ ist keine einfache http- oder https-Adresse in ASCII mit höchstens 300 Bytes
+problem-bad_version = „{ $actual }“ ist keine Version: höchstens 40 Zeichen ohne Leerraum, @, # und /
+problem-bases_not_saved = Der Stand der Dateien ließ sich nicht vermerken ({ $detail }); holen Sie den Text vor der nächsten Änderung mit kreisnetz bearbeiten
+problem-category_to_keyword = Die Kategorie „{ $value }“ wurde als Schlagwort übernommen
+problem-characters_removed = { $count } unsichtbare oder Steuerzeichen wurden entfernt
+problem-config_path_too_long = „{ $key }“ ergibt einen Pfad von { $actual } Bytes; ein Socket hat höchstens { $limit }
+problem-config_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
+problem-config_unknown_key = unbekannter Name „{ $key }“
+problem-config_unknown_key_nearest = unbekannter Name „{ $key }“; meinten Sie „{ $nearest }“?
+problem-config_unknown_variable = unbekannte Variable „{ $key }“
+problem-config_unknown_variable_nearest = unbekannte Variable „{ $key }“; meinten Sie „{ $nearest }“?
+problem-config_wrong_address = „{ $key }“ ist { $value }; erlaubt: Adressen wie /ip4/0.0.0.0/tcp/4480
+problem-config_wrong_base_path = „{ $key }“ ist { $value }; erlaubt: ein Pfad wie /katalog
+problem-config_wrong_choice = „{ $key }“ ist { $value }; erlaubt: { $allowed }
+problem-config_wrong_count = „{ $key }“ ist { $value }; erlaubt: eine ganze Zahl von { $least } bis { $limit }
+problem-config_wrong_host_port = „{ $key }“ ist { $value }; erlaubt: eine Adresse mit Port, wie 127.0.0.1:8480
+problem-config_wrong_list = „{ $key }“ ist { $value }; erlaubt: eine Liste von Texten wie ["a", "b"]
+problem-config_wrong_listener = „{ $key }“ ist { $value }; erlaubt: eine IP-Adresse mit Port, wie 127.0.0.1:8482, oder der absolute Pfad eines Sockets
+problem-config_wrong_mailbox = „{ $key }“ ist { $value }; erlaubt: eine E-Mail-Adresse oder ""
+problem-config_wrong_origin = „{ $key }“ ist { $value }; erlaubt: Adressen ohne Pfad, wie https://intranet.kreis.example
+problem-config_wrong_peer = „{ $key }“ ist { $value }; erlaubt: Adressen mit der Kennung des Knotens, wie /ip4/203.0.113.10/tcp/4480/p2p/12D3Koo…
+problem-config_wrong_proxy = „{ $key }“ ist { $value }; erlaubt: env, none oder eine Adresse wie http://proxy.intern:3128. Aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
+problem-config_wrong_range = „{ $key }“ ist { $value }; erlaubt: Bereiche wie 10.0.0.0/8 oder fd00::/8
+problem-config_wrong_rate = „{ $key }“ ist { $value }; erlaubt: none oder eine Größe je Sekunde wie 2MiB
+problem-config_wrong_relay = „{ $key }“ ist { $value }; erlaubt: Name und Port wie mail.kreis.example:587, der absolute Pfad von sendmail oder ""
+problem-config_wrong_role_mailbox = „{ $key }“ ist { $value }; erlaubt: Funktionspostfächer wie digitalisierung@kreis.example, keine persönlichen Adressen
+problem-config_wrong_site = „{ $key }“ ist { $value }; erlaubt: eine Internetadresse ohne Parameter, wie https://www.kreis.example/katalog/
+problem-config_wrong_size = „{ $key }“ ist { $value }; erlaubt: eine Größe mit Einheit wie 64MiB oder 2GiB
+problem-config_wrong_switch = „{ $key }“ ist { $value }; erlaubt: true oder false
+problem-config_wrong_text = „{ $key }“ ist { $value }; erlaubt: ein Text in Anführungszeichen
+problem-config_wrong_url = „{ $key }“ ist { $value }; erlaubt: eine vollständige Internetadresse, wie https://www.kreis.example/impressum
+problem-contacts_dropped = Weggelassene Kontakte: { $count }; stattdessen gilt das Funktionspostfach des Herausgebers
+problem-contractor_unclear = Der Auftragnehmer ist möglicherweise eine Person; weggelassen oder auf die Organisation gekürzt
+problem-contractor_until_missing = Zum Auftragnehmer fehlt das Vertragsende (until)
+problem-contractors_missing = Zum Vertrag fehlt der Auftragnehmer
+problem-date_in_future = { $actual } liegt in der Zukunft; zulässig ist spätestens { $limit }
+problem-date_invalid = „{ $value }“ ist kein Datum und wurde weggelassen
+problem-dates_out_of_order =
+    { $after ->
+        [until] Der Beginn muss vor dem Ende liegen
+        [closes] Der Beginn muss vor dem Ende liegen
+        [confirmed_on] Die Bestätigung darf nicht vor dem Beginn des Betriebs liegen
+       *[stage] Die Stufe „{ TERM($before, of: "stage") }“ muss vor der Stufe „{ TERM($after, of: "stage") }“ beginnen
+    }
+problem-draft_differs = veröffentlicht ist { $published }; in der Datei steht { $ours }
+problem-draft_outdated = { $slug } wurde inzwischen an anderer Stelle geändert. Holen Sie den aktuellen Text mit `kreisnetz bearbeiten { $slug } > DATEI` und wiederholen Sie Ihre Änderung dort
+problem-draft_recalled = { $slug } wurde zurückgerufen oder aus Rechts- oder Datenschutzgründen zurückgezogen und wird hiermit erneut veröffentlicht
+problem-draft_too_large = Die Datei hat { $actual } Bytes; erlaubt sind höchstens { $limit }
+problem-draft_twice = { $other } beschreibt ebenfalls den Eintrag { $slug }; nennen Sie nur eine der Dateien
+problem-draft_withdrawn = übersprungen, weil { $slug } zurückgezogen wurde; zum erneuten Veröffentlichen nennen Sie diese Datei einzeln
+problem-empty = Das Feld ist leer; füllen Sie es aus oder entfernen Sie die Zeile
+problem-empty_value = Der Wert fehlt
+problem-entry_too_large = { $actual } Bytes; höchstens { $limit }. Die größten Felder: { $largest }
+problem-features_missing = Es sind keine Funktionen genannt
+problem-features_unpaired = Die Sprachfassungen nennen unterschiedlich viele Funktionen; übernommen wurde nur { $language }
+problem-field_left_out = diese Angabe wird nicht übernommen
+problem-file_metadata = Mit { $path } werden auch diese Angaben aus den Dateieigenschaften öffentlich: { $detail }
+problem-file_missing = Eine Datei oder einen Ordner { $path } gibt es nicht
+problem-file_name = „{ $actual }“ ist kein Kurzname: a bis z, 0 bis 9 und einzelne Bindestriche, höchstens 64
+problem-file_not_beside = „{ $value }“ liegt nicht neben der Datei
+problem-file_not_fetched = „{ $value }“ liegt im Netz und wird nicht geladen
+problem-file_not_taken = „{ $value }“ wurde nicht übernommen: Übernommen werden nur zulässige Bilder, die nicht versteckt sind
+problem-file_password = { $path } enthält anscheinend ein Kennwort; veröffentlichen Sie die Datei nur, wenn es sich um ein Beispiel handelt
+problem-file_path_invalid = „{ $value }“ ist kein zulässiger Dateipfad
+problem-file_person = { $path } nennt eine Person und wird nicht veröffentlicht
+problem-file_picture = Das Bild { $path } ist beschädigt oder größer als 50 Megapixel; speichern Sie es verkleinert neu
+problem-file_secret = { $path } enthält vermutlich Zugangsdaten (Kennwort, Schlüssel oder Zugangstoken) und wird nicht veröffentlicht; nehmen Sie die Datei aus dem Ordner
+problem-file_too_large = { $path } hat { $actual } Bytes; höchstens { $limit }
+problem-file_twice = Manche Systeme verwechseln { $path } mit einer anderen Datei der Lösung
+problem-file_unchecked = Die Dateieigenschaften von { $path } ließen sich nicht lesen; prüfen Sie, ob sie Personen oder Orte nennen
+problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
+problem-file_windows = Den Namen { $path } lässt Windows nicht zu; bitte benennen Sie die Datei ohne ? " < > | und ohne Punkt oder Leerzeichen am Ende
+problem-file_workbook = { $path } enthält eine eingebettete Excel-Arbeitsmappe, etwa hinter einem Diagramm. Alle ihre Blätter werden öffentlich; eine PDF-Datei enthält sie nicht
+problem-files_left_out = Versteckte und temporäre Dateien sowie Verknüpfungen werden nicht veröffentlicht: { $names }
+problem-files_same_version = die Dateien sind geändert, die Version ist aber weiterhin { $actual }; vergeben Sie eine neue, sonst erhalten die Nutzer eine Warnung
+problem-files_too_large = Die Dateien haben zusammen { $actual } Bytes; höchstens { $limit }
+problem-files_too_many = Es sind { $actual } Dateien; erlaubt sind höchstens { $limit }
+problem-files_unnamed = Im Ordner des Eintrags, aber nicht aufgeführt und daher nicht veröffentlicht: { $names }
+problem-findings_more = Weitere Bemerkungen: { $count }
+problem-foreign_recall = zurückrufen lassen sich nur eigene Einträge; zu fremden können Sie eine Rückmeldung veröffentlichen
+problem-fork = Die Software ist eine Abspaltung (Fork): Die Datei liegt unter { $place } und nennt { $url }
+problem-funded_by = Weggelassene Förderer: { $count }
+problem-image_too_large = { $path } hat { $actual } Bytes; ein Bild hat höchstens { $limit }
+problem-issued_after_modified = Die Erstveröffentlichung ist später datiert als die letzte Änderung
+problem-kept_addresses = Wo dieser Knoten erreichbar ist, trägt das Programm selbst ein, aus network.external; entfernen Sie die Zeile
+problem-key_dropped = Dafür gibt es kein Feld; die Angabe wurde weggelassen
+problem-key_not_text = Der Schlüssel ist kein Text
+problem-key_repeated = Der Schlüssel kommt doppelt vor; der erste gilt
+problem-key_unknown = Unbekannter Schlüssel; er wurde weggelassen
+problem-kind_changed = Der Eintrag wurde als { TERM($before, of: "kind") } veröffentlicht; die Art lässt sich nicht mehr ändern
+problem-kind_not_for_class =
+    { $actual ->
+        [county] Ein Kreis
+        [municipality] Eine Gemeinde
+       *[other] Ein Partner
+    } darf Einträge dieser Art nicht schreiben
+problem-language_dropped = Die Sprache { $language } wird nicht unterstützt; diese Texte wurden weggelassen
+problem-language_invalid = „{ $value }“ ist keine Sprache und wurde weggelassen
+problem-language_repeated = Es gibt mehrere Texte in { $language }; es gilt der genau passende, sonst der erste
+problem-licence_alias = „{ $value }“ wurde als { $used } gelesen
+problem-licence_confirm = „{ $value }“ wurde als { $used } gelesen; bitte bestätigen
+problem-licence_deprecated = „{ $value }“ lässt offen, ob spätere Versionen gelten
+problem-licence_file_needed = Für „{ $value }“ ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
+problem-licence_unknown = „{ $value }“ ist keine bekannte Lizenz; offen gelassen
+problem-list_cut = { $count } Einträge; bei { $limit } gekürzt
+problem-list_duplicate = Diese Angabe steht bereits an Position { $first }
+problem-list_too_long = Die Liste enthält { $actual } Angaben; erlaubt sind höchstens { $limit }
+problem-maintenance_renamed = „{ $value }“ wurde als „{ TERM($used, of: "maintenance") }“ übernommen
+problem-maintenance_unknown = Die Art der Wartung „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "maintenance") }“
+problem-manifest_mismatch = Dateien und Liste der Dateien passen nicht zusammen
+problem-manifest_too_large = Die Liste der Dateien hat { $actual } Bytes; höchstens { $limit }
+problem-markup_removed = HTML oder Bilder wurden entfernt
+problem-mirror_ambiguous = nennt denselben Quelltext (url) wie { $other }; welche Datei das Original ist, lässt sich nicht erkennen. Entfernen Sie die Kopie
+problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernommene Datei { $other }
+problem-mirror_incomplete = { $lacking ->
+        [name] der Name der Software fehlt (name)
+        [url] die Webadresse des Quelltexts fehlt (url)
+       *[description] eine Beschreibung in einer europäischen Sprache fehlt (shortDescription)
+    }
+problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
+problem-mirror_unreadable = { $reason ->
+        [too_large] die Datei ist größer als { $detail } KiB
+        [not_utf8] die Datei ist kein Text in UTF-8
+        [too_deep] die Datei ist tiefer als { $detail } Ebenen verschachtelt
+        [alias] YAML-Anker und -Aliasse sind nicht zulässig
+        [several_documents] die Datei enthält mehrere YAML-Dokumente
+        [not_mapping] die Datei ist leer oder keine publiccode.yml
+       *[not_yaml] kein gültiges YAML ({ $detail })
+    }
+problem-mirror_withdrawn = übersprungen, weil { $slug } zurückgezogen oder gesperrt wurde
+problem-missing = Diese Pflichtangabe fehlt
+problem-name_in_text = „{ $actual }“ sieht nach dem Namen einer Person aus; Einträge sind öffentlich, nennen Sie stattdessen die Stelle
+problem-name_missing = Die Software hat keinen Namen
+problem-no_german = Der deutsche Text (de) ist Pflicht
+problem-no_licence_file = Für eine eigene Lizenz ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
+problem-not_boolean = „{ $value }“ ist weder ja noch nein
+problem-not_list = Eine Liste wurde erwartet
+problem-not_mapping = Schlüssel mit Werten wurden erwartet
+problem-not_text = Ein Text wurde erwartet
+problem-not_utf8 = kein UTF-8; speichern Sie die Datei in der Codierung „UTF-8“
+problem-not_yaml = Die Datei ist kein gültiges YAML: { $detail }
+problem-notes_unchanged = dies sind noch die Neuerungen der Version { $before }; bitte anpassen oder löschen
+problem-number_range = { $actual } liegt nicht zwischen { $least } und { $limit }
+problem-one_of = Genau eines davon ist nötig: { $allowed }
+problem-organisation_agrees = Die Organisation ist der Herausgeber
+problem-organisation_contradicts = „{ $value }“ ist eine andere Organisation als der Herausgeber ({ $ags })
+problem-organisation_silent = Es ist keine Organisation genannt
+problem-organisation_uri_missing = Zur Organisation fehlt die Kennung (uri)
+problem-own_entry = Eigene Einträge lassen sich nicht nachnutzen
+problem-owner_unclear = Der Rechteinhaber ist möglicherweise eine Person und wurde weggelassen
+problem-peer_twice = „{ $actual }“ steht hier zweimal
+problem-person_domain = „{ $actual }“ liegt bei einem Anbieter privater Postfächer; nennen Sie ein Funktionspostfach der Organisation
+problem-person_mailbox = „{ $actual }“ sieht nach dem Postfach einer Person aus; nennen Sie ein Funktionspostfach wie digitalisierung@…
+problem-person_removed = Ersetzte Namen, Adressen oder Nummern von Personen: { $count }
+problem-person_role = „{ $actual }“ nennt eine Person; nennen Sie die Funktion
+problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus; nennen Sie sie nur beim Kontakt
+problem-placeholder = „{ $value }“ ist ein Platzhalter und wurde weggelassen
+problem-product_internal_url = „{ $actual }“ sieht nach einer internen Adresse oder Ihrer eigenen Installation aus; nennen Sie die Produktseite des Herstellers
+problem-product_name_version = Die eingesetzte Version wird nicht öffentlich; das Produkt heißt „{ $actual }“
+problem-product_url_shortened = Die Adresse enthielt Parameter, eine Version oder eine Kennung; öffentlich wird nur { $actual }
+problem-ref_ambiguous = „{ $actual }“ steht für mehrere Herausgeber: { $allowed }
+problem-ref_circle = Diese neuen Einträge verweisen gegenseitig aufeinander: { $slugs }
+problem-ref_kind = Der Verweis führt zu einem Eintrag der Art { TERM($actual, of: "kind") }; erlaubt: { TERM($allowed, of: "kind") }
+problem-ref_nearest = Einen Eintrag „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
+problem-ref_not_found = Einen Eintrag „{ $actual }“ gibt es hier nicht
+problem-ref_part = „{ $actual }“ hat keinen solchen Teil
+problem-ref_publisher = Einen Herausgeber von „{ $actual }“ gibt es hier nicht
+problem-ref_version = „{ $actual }“ gibt es nicht in dieser Version
+problem-ref_withdrawn = „{ $actual }“ wurde zurückgezogen
+problem-release_invalid = „{ $value }“ ist keine Version und wurde weggelassen
+problem-scope_unknown = Zu „{ $value }“ gehört kein Handlungsfeld
+problem-set_by_file_name = Dieses Feld ergibt sich aus dem Dateinamen; entfernen Sie die Zeile
+problem-set_by_publish = Dieses Feld wird beim Veröffentlichen ausgefüllt; entfernen Sie die Zeile
+problem-several_documents = Die Datei enthält mehr als ein Dokument
+problem-slug_fixed = Ein Eintrag dieser Art heißt { $expected }
+problem-slug_reserved = Dieser Kurzname ist für die Art { TERM($expected, of: "kind") } reserviert
+problem-software_type_unknown = Unbekannter Typ „{ $value }“; offen gelassen
+problem-spdx_case = „{ $actual }“ schreibt man „{ $nearest }“
+problem-standard_too_long = „{ $value }“ hat mehr als { $limit } Zeichen und wurde weggelassen
+problem-state_unknown = Der Zustand „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "state") }“
+problem-table_amount = „{ $actual }“ ist kein eindeutiger Betrag in Euro und wird nicht übernommen; schreiben Sie etwa 4.800 oder ca. 5.000
+problem-table_choice = „{ $actual }“ ist unbekannt; möglich sind: { TERM($allowed, $vocabulary) }
+problem-table_colours = Farben, etwa in Zeile { $actual }, werden nicht ausgewertet. Stehen sie für einen Status oder für Vertrauliches, berichtigen Sie die Zeilen oder lassen Sie sie weg
+problem-table_continued = „{ $actual }“ wird nicht übernommen, weil die nächste Zeile einen Betrag ohne Namen enthält; tragen Sie die Summe ein
+problem-table_cost_heading = Unklar ist, ob dies Euro brutto sind und ob sie einmalig oder jährlich anfallen; bitte legen Sie das fest
+problem-table_date = „{ $actual }“ ist kein Datum; schreiben Sie etwa 31.12.2027
+problem-table_declined = Auf Ihren Wunsch weggelassen
+problem-table_duplicate = Weggelassen: Dasselbe Produkt steht schon in Zeile { $actual }
+problem-table_encoding = Die Zeichenkodierung der Datei ist unklar, daher fehlen Zeilen mit Umlauten; bitte wählen Sie windows-1252, cp850, macintosh oder utf-8
+problem-table_ended = Weggelassen: Das Produkt ist nicht mehr im Einsatz
+problem-table_formula = die Zelle enthält einen Fehler oder eine Formel ohne Ergebnis; tragen Sie den Wert ein
+problem-table_garbled = Weggelassen: Die Umlaute in „{ $actual }“ könnten falsch sein
+problem-table_group = Über dieser Überschrift steht „{ $actual }“; bitte legen Sie fest, was die Spalte enthält
+problem-table_hidden_column = Die Spalte ist ausgeblendet und wird nur gelesen, wenn Sie das festlegen
+problem-table_hidden_row = Weggelassen: Die Zeile ist ausgeblendet oder weggefiltert
+problem-table_no_name = Zeilen werden erst gelesen, wenn Sie die Spalte mit dem Namen des Produkts festlegen
+problem-table_no_stage = Keine Spalte wird als Status gelesen; neue Produkte gelten daher als in Betrieb
+problem-table_no_task = Bei einigen Produkten ist keine Aufgabe aus der Liste angegeben, daher stehen sie auf keiner Aufgabenseite. Vorschläge in dieser Vorschau erhalten Sie mit: --map vorschlagen=Aufgabe
+problem-table_not_in_use = Weggelassen: „{ $actual }“ deutet darauf hin, dass das Produkt nicht in Betrieb ist
+problem-table_only_name = Die Zeile enthält nur einen Namen; lassen Sie sie weg, falls es eine Zwischenüberschrift ist
+problem-table_other_headings = Weggelassen: Zeile { $actual } hat andere Überschriften. Lesen Sie diese Zeilen gesondert ein, mit jener Zeile als Kopfzeile
+problem-table_person = Weggelassen: „{ $actual }“ sieht nach einer Person aus
+problem-table_private = Weggelassen: laut „{ $actual }“ nicht zum Veröffentlichen freigegeben
+problem-table_remark = Der Betrag wird nicht übernommen, weil in der Zeile „{ $actual }“ steht; tragen Sie ihn in Euro brutto ein
+problem-table_rivals = Mehrere Spalten könnten dasselbe meinen ({ $actual }); bitte legen Sie fest, welche gilt. Gleichartige Beträge werden addiert
+problem-table_secret_text = „{ $actual }“ erwähnt Vertrauliches; bitte prüfen Sie, ob der Text öffentlich werden darf
+problem-table_shared_amount = Der Betrag gilt für mehrere Zellen und wird nicht übernommen
+problem-table_sheet = Das Blatt „{ $actual }“ wird nicht gelesen
+problem-table_shifted = Weggelassen: Die Zeile hat überzählige Trennzeichen oder Anführungszeichen
+problem-table_stage = „{ $actual }“ ist unbekannt; ein neues Produkt gilt daher als in Betrieb. Möglich sind: Interesse, Einführung, in Betrieb, beendet
+problem-table_struck_cell = „{ $actual }“ ist durchgestrichen und wird nicht übernommen
+problem-table_struck_row = Weggelassen: Die Zeile ist durchgestrichen
+problem-table_suspect = „{ $actual }“ wird weggelassen, weil es ein Name, ein Kontakt, eine interne Adresse oder eine Version sein könnte
+problem-table_text = Weggelassen: „{ $actual }“ ist vermutlich eine Zwischenüberschrift, Summe oder Anmerkung
+problem-table_title = Der Text „{ $actual }“ über den Überschriften wird nicht veröffentlicht
+problem-table_unit = Der Text „{ $actual }“ könnte die Einheit dieser Beträge ändern; bitte legen Sie sie fest
+problem-table_url = „{ $actual }“ ist keine Adresse; schreiben Sie etwa www.beispiel.de/produkt
+problem-table_withdrawn = Weggelassen: Diese Nutzung wurde früher zurückgezogen ({ $actual })
+problem-text_character = Das Zeichen { $character } ist nicht erlaubt: keine Steuer-, unsichtbaren oder privaten Zeichen
+problem-text_cut = { $length } Zeichen; bei { $limit } gekürzt
+problem-text_html = Der Text darf kein HTML enthalten
+problem-text_image = Der Text darf keine Bilder enthalten
+problem-text_line_break = Der Text darf keinen Zeilenumbruch enthalten
+problem-text_not_normalised = Der Text liegt nicht in der Unicode-Form NFC vor
+problem-text_not_trimmed = Entfernen Sie die Leerzeichen am Anfang und am Ende
+problem-text_short = { $length } Zeichen; mindestens { $limit } sind nötig
+problem-text_too_long = Der Text hat { $actual } Zeichen; erlaubt sind höchstens { $limit }
+problem-text_too_many_bytes = Der Text hat { $actual } Bytes; erlaubt sind höchstens { $limit }
+problem-toml_backslash = Ein umgekehrter Schrägstrich (\) hat hier eine eigene Bedeutung; schreiben Sie Pfade mit /
+problem-toml_quotes = Hier stehen Anführungszeichen aus der Textverarbeitung („…“); nötig sind gerade: "…"
+problem-toml_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
+problem-toml_unquoted = Setzen Sie die Angabe in Anführungszeichen: "{ $actual }"
+problem-too_deep = Listen und Schlüssel sind zu tief verschachtelt
+problem-too_large = Die Datei ist zu groß: { $bytes } Bytes
+problem-undo_changed = bleibt unverändert, weil der Eintrag inzwischen geändert wurde
+problem-unknown_ags = Zum AGS „{ $actual }“ gibt es keinen Kreis
+problem-unknown_key = Unbekanntes Feld; erlaubt: { $allowed }
+problem-unknown_key_nearest = Unbekanntes Feld; meinten Sie „{ $nearest }“?
+problem-unknown_kind = Eine Art „{ $actual }“ gibt es nicht; erlaubt: { TERM($allowed, of: "kind") }
+problem-unknown_kind_nearest = Eine Art „{ $actual }“ gibt es nicht; meinten Sie „{ $nearest }“?
+problem-unknown_language = Unbekannte Sprache; erlaubt: { $allowed }
+problem-unknown_task = eine Aufgabe „{ $actual }“ gibt es nicht; die Liste: kreisnetz hilfe aufgaben
+problem-unknown_value = „{ $actual }“ ist nicht erlaubt; erlaubt: { $allowed }
+problem-unknown_value_nearest = „{ $actual }“ ist nicht erlaubt; meinten Sie „{ $nearest }“?
+problem-url_invalid = „{ $value }“ ist keine vollständige http(s)-Adresse und wurde weggelassen
+problem-url_missing = Die Adresse des Quelltexts fehlt
+problem-use_exists = Diese Nutzung ist bereits eingetragen ({ $actual }); ändern Sie stattdessen diesen Eintrag
+problem-used_by = Nutzer laut Herausgeber: { $count }; das ist keine Nachnutzung
+problem-variant = Eine Variante anderer Software ({ $count } genannt)
+problem-version_in_text = „{ $actual }“ sieht nach der eingesetzten Version aus, die Angreifern hilft; lassen Sie die Angabe besser weg
+problem-version_missing = publiccodeYmlVersion fehlt
+problem-version_newer = Version { $value } ist neuer als { $known }, die neueste hier bekannte
+problem-version_public = damit wird die eingesetzte Version öffentlich, und nach einem Rückruf sehen alle, ob Sie betroffen sind; lassen Sie die Version weg
+problem-version_unknown = „{ $value }“ ist keine Version des Standards
+problem-wrong_type =
+    Erwartet ist { $expected ->
+        [integer] eine ganze Zahl
+        [number] eine Zahl
+        [date] ein Datum
+        [boolean] true oder false
+        [digest] eine Prüfsumme
+        [list] eine Liste
+        [table] eine Tabelle
+        [text] ein Text
+       *[other] { $expected }
+    }, angegeben ist { $actual ->
+        [integer] eine ganze Zahl
+        [number] eine Zahl
+        [date] ein Datum
+        [boolean] true oder false
+        [digest] eine Prüfsumme
+        [list] eine Liste
+        [table] eine Tabelle
+        [text] ein Text
+       *[other] { $actual }
+    }

@@ -1,0 +1,12 @@
+progress-check = Prüfen
+progress-compare = Abgleich mit anderen Knoten
+progress-done = { $phase }: fertig nach { $seconds } s
+progress-export = Ausgeben
+progress-fetch = Laden
+progress-figures = { $share } %  { $done }/{ $total }  { $rate }/s  noch { $seconds } s
+progress-figures-open = { $done }  { $rate }/s
+progress-handover = Übergeben
+progress-import = Übernehmen
+progress-line = { $phase }: { $figures }
+progress-sync = Kataloge werden abgerufen
+progress-write = Schreiben

@@ -1,0 +1,38 @@
+publish-add = neu
+publish-change = geändert
+publish-confirms = Damit bestätigen Sie, dass alle Ihre veröffentlichten Einträge noch zutreffen. Es ändert sich nur das Datum in Ihrem Eintrag county.
+publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):
+publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
+publish-files =
+    { $count ->
+        [one] Mit { $slug } wird 1 Datei veröffentlicht:
+       *[other] Mit { $slug } werden { $count } Dateien veröffentlicht:
+    }
+publish-files-folder =
+    { $folder }  { $count ->
+        [one] 1 Datei
+       *[other] { $count } Dateien
+    }, { $size }
+publish-files-held =
+    { $count ->
+        [0] Die Dateien von { $slug } hat bisher nur dieser Knoten. Lassen Sie ihn laufen, bis andere sie geholt haben.
+        [one] Die Dateien von { $slug } hat auch 1 anderer Knoten.
+       *[other] Die Dateien von { $slug } haben auch { $count } andere Knoten.
+    }
+publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
+publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Kopien bei anderen lassen sich nicht zurückholen. Signieren? [j/N]
+publish-held =
+    Bei { $count ->
+        [one] 1 anderen Knoten
+       *[other] { $count } anderen Knoten
+    } vorhanden: { $names }
+publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
+publish-next-alone = Weiter: kreisnetz web · kreisnetz exportieren site ORDNER · kreisnetz einladen
+publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
+publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
+publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
+publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
+publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen konzept.pdf. Einen Eintrag schreiben: kreisnetz neu ART
+publish-withdraw = zurückgezogen
+publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):
+publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name }, Nr. { $after }:

@@ -1,0 +1,35 @@
+recover-added = hinzugefügt
+recover-answered = Antworten: { $answered } von { $asked }
+recover-changed = geändert
+recover-check = Nach einem Diebstahl des Schlüssels kann diese Liste fremde Änderungen enthalten. Lassen Sie Einträge mit --drop NAME weg oder verwenden Sie mit --from DATEI eine Sicherung von vor dem Diebstahl.
+recover-digits = Prüfziffern { $digits }
+recover-done = Mit neuen Schlüsseln signiert, Epoche { $epoch } (der Zeitpunkt der Wiederherstellung in Unix-Sekunden). Andere Kreise erfahren davon, sobald der Knoten läuft.
+recover-dropped = Weggelassen: { $slugs }
+recover-entries =
+    { $count ->
+        [one] 1 Eintrag wird veröffentlicht:
+       *[other] { $count } Einträge werden veröffentlicht:
+    }
+recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/N]
+recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen:
+recover-key =
+    { $number ->
+        [one] Wiederherstellungsschlüssel (8 Gruppen):
+       *[other] Schlüssel eines weiteren Blatts (8 Gruppen):
+    }
+recover-more = und { $count } weitere; --dry-run --json nennt alle
+recover-network = Satzung
+recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen
+recover-peer-id = Peer-ID
+recover-peers = Andere Knoten
+recover-removed = entfernt
+recover-source = Katalog
+recover-source-file = aus der Datei, signiert am { $day }
+recover-source-home = von diesem Rechner, signiert am { $day }
+recover-source-network = von anderen Knoten, signiert am { $day }
+recover-source-none = nicht gefunden; er beginnt leer
+recover-source-trusted = von diesem Rechner, ohne die anderswo signierten Änderungen
+recover-stolen = Im Netz stehen unter Ihrem Namen Änderungen, die nicht von diesem Rechner stammen. Wurde der Signaturschlüssel entwendet? Dann werden sie verworfen und ihre Dateien zurückgerufen. [j/N]
+recover-title = Wiederherstellung für { $name }
+recover-vouches = Ihre Bürgschaften für diese Herausgeber enden: { $names }
+recover-withdrawn = zurückgezogen ({ $reason })

@@ -1,0 +1,35 @@
+show-also-county = „{ $name }“ ist auch ein Herausgeber: kreisnetz zeige { $county }/
+show-also-entry = „{ $name }“ ist auch ein Eintrag: kreisnetz zeige { $ref }
+show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
+show-command = kreisnetz zeige { $ref }
+show-copies =
+    { $count ->
+        [0] keine bestätigte Kopie
+        [one] 1 bestätigte Kopie
+       *[other] { $count } bestätigte Kopien
+    } ({ $day })
+show-copies-unknown = Kopien noch nicht geprüft
+show-diff =
+    Geändert seit der nachgenutzten Version: { $count ->
+        [one] 1 Feld
+       *[other] { $count } Felder
+    }
+show-diff-none = Seit der nachgenutzten Version hat sich nichts geändert.
+show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
+show-files = Dateien
+show-files-known =
+    { $count ->
+        [one] 1 Datei
+       *[other] { $count } Dateien
+    }, { $size }
+show-files-not-listed = Die Dateiliste liegt hier nicht vor. Ein laufender Knoten ruft sie ab, wenn er einen Knoten mit einer Kopie erreicht.
+show-link = Verweis
+show-no-files = Dieser Eintrag hat keine Dateien.
+show-recalled = Vom Herausgeber ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Herausgeber nach.
+show-signature = { $name }, Nr. { $seq }, { $day }
+show-signed = Signiert
+show-silent = Herausgeber inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
+show-version-current = aktuell
+show-version-ours = bei Ihnen im Einsatz
+show-versions-note = Weitere frühere Versionen verzeichnet der Katalog nicht.
+show-withdrawn = vom Herausgeber zurückgezogen

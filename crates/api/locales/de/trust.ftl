@@ -1,0 +1,11 @@
+trust-how = Rufen Sie den Kreis an und vergleichen Sie beide Ziffernreihen. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus diesem Netz. Ein automatischer Abgleich findet nicht statt.
+trust-ignored = wird nicht mehr gezeigt
+trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/N]
+trust-local = Lokale Regel
+trust-local-allowed = ohne Bürgschaften zugelassen
+trust-local-blocked = gesperrt
+trust-local-none = keine; es gelten die Regeln des Netzes
+trust-regard = Status
+trust-request = Anfrage
+trust-would = Vorschau: Die Regel wird in { $file } eingetragen. Es wurde nichts gespeichert.
+trust-written = In { $file } geschrieben; andere Knoten erfahren davon nichts.

@@ -1,0 +1,13 @@
+vouch-compare = Rufen Sie den Kreis an. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus diesem Netz. Lesen Sie sich gegenseitig die Prüfziffern vor.
+vouch-done = Für { $name } gebürgt; Katalog Nr. { $seq }. Die Bürgschaft gilt, bis Sie sie zurücknehmen.
+vouch-entry = Eintrag
+vouch-go-on = Wurden beide Ziffernreihen verglichen, und stimmen sie überein? Bürgen? [j/N]
+vouch-next = Weiter: kreisnetz zeige { $name }/
+vouch-ours = Ihre Ziffern
+vouch-plan = Sie bestätigen öffentlich die Identität von { $name }
+vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Identität dieses AGS: { $id }
+vouch-theirs = Ziffern der Gegenseite
+vouch-unchanged = Sie bürgen bereits für { $name }; nichts wurde signiert.
+vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Herausgebers in keiner Suche mehr.
+vouch-withdraw-go-on = Bürgschaft zurücknehmen? [j/N]
+vouch-would = Vorschau: Die Bürgschaft wird mit Katalog Nr. { $seq } signiert. Es wurde nichts gespeichert.

@@ -1,0 +1,30 @@
+adopt-files =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size } verified; this node now holds them for others
+adopt-files-local =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size } verified and stored on this machine
+adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/N]
+adopt-licence = Licence
+adopt-needs = Needs
+adopt-next = Next: kreisnetz adoptions
+adopt-note = Note
+adopt-offered = Offered
+adopt-offered-what = version { $version }; its files are not fetched
+adopt-recorded = Version { $version } recorded on this machine; nothing was published
+adopt-version = Version
+adopt-version-private = stays on this machine and in its backups
+adopt-would-fetch =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size }: would fetch { $missing }, from: { $holders }
+adopt-would-held =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size }: here already.

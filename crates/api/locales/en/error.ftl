@@ -1,0 +1,445 @@
+### What went wrong: `error-<slug>`, and `error-<slug>-<variant>` for a more specific case.
+
+error-address_in_use = the address is taken
+error-address_in_use-address = { $address } is taken
+
+error-already_initialised = the home holds an identity already
+error-already_initialised-home = { $home } holds the identity of { $publisher } already
+error-already_initialised-member = { $name } is already a member of this network
+error-already_initialised-other_sheet = the sheet belongs to { $sheet_name } (check digits { $sheet_digits }), but { $home } belongs to { $name } (check digits { $digits })
+error-already_initialised-restore = { $home } is not empty
+
+error-ambiguous = the name is ambiguous
+error-ambiguous-candidates = "{ $name }" stands for { $candidates }
+error-ambiguous-county = "{ $county }" stands for { $slugs }
+
+error-blocked = the entry or its publisher is blocked
+error-blocked-charter = { $publisher } was blocked by the trustees of the network
+error-blocked-entry = { $ref } was blocked by the trustees of the network and is no longer shown
+error-blocked-publisher = { $publisher } is blocked here
+
+error-config_invalid = a setting is not accepted
+error-config_invalid-charter = the charter { $path } cannot be read: { $why }
+error-config_invalid-counties = { $path } is not a list of counties: { $why }
+error-config_invalid-faults = settings that are not accepted: { $faults }
+error-config_invalid-file = { $file } cannot be read
+error-config_invalid-file_system = { $home } is on a { $name } file system, which is unsuitable for the data folder ({ $why })
+error-config_invalid-key_file = { $file } is not a key of this node: { $why }
+error-config_invalid-key_log = { $key } is set: the secrets of connections would be written to a file
+error-config_invalid-listen = the node cannot listen: { $why }
+error-config_invalid-no_socket = { $key }: something else exists at { $path }; it was not touched
+error-config_invalid-policy_file = the local policy { $path } is not accepted: { $why }
+error-config_invalid-proxy = { $key } names no proxy that the node can use
+error-config_invalid-proxy_password = { $path }: the first line must be name:password
+error-config_invalid-public_links = the public page (web.public) needs the setting { $key }
+error-config_invalid-reason = { $reason }
+error-config_invalid-socket = { $key }: cannot create a socket at { $path }
+error-config_invalid-value = { $key } cannot be { $value }
+error-config_invalid-web_off = the page is switched off
+error-config_invalid-why = { $why }
+
+error-config_unknown_key = there is no such setting
+error-config_unknown_key-faults = settings that are not known or not accepted: { $faults }
+error-config_unknown_key-key = unknown key "{ $key }"
+
+error-declined = declined; nothing was done
+
+error-degraded = the node works, with warnings
+
+error-disk_full = the disk is full
+error-disk_full-others = there is not enough disk space for catalogs of other counties
+error-disk_full-path = the disk is full: { $path }
+
+error-draft_invalid = the input has errors; nothing was published
+error-draft_invalid-errors = errors in the input: { $errors }; nothing was published
+error-draft_invalid-file = { $path }: { $why }; nothing was signed
+error-draft_invalid-proposal = The proposal cannot be submitted yet. Please check the preview.
+error-draft_invalid-reason = { $reason }; nothing was written
+
+error-encoding_invalid = the bytes are not in the permitted encoding
+error-encoding_invalid-entry_files = { $ref } breaks the rules for entries; its files are neither fetched nor served
+error-encoding_invalid-manifest = the list of files breaks a rule: { $why } ({ $reason })
+
+error-exists = it exists already
+error-exists-entry = the catalog has another entry { $ref } already
+error-exists-file = { $file } exists already
+error-exists-foreign = { $path } already exists and is not from an earlier export; nothing was overwritten
+error-exists-link = { $path } is a link or not a regular file; it is not followed
+error-exists-path = { $path } exists already
+error-exists-ref = { $ref } exists already
+
+error-expectation_failed = the catalog has changed meanwhile
+error-expectation_failed-alarm = the list of heads that this machine did not sign has changed; nothing was acknowledged
+error-expectation_failed-charter_changed = the charter of this node has changed meanwhile
+error-expectation_failed-charter_outdated = this proposal succeeds an earlier version than the one in force, and would split the network
+error-expectation_failed-expected = the catalog is at seq { $actual }, not { $expected }
+error-expectation_failed-preview = The proposal or the entry has changed since your preview. Nothing was published. Please check the new preview.
+error-expectation_failed-recover = the new catalog was not signed: { $why }
+error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
+
+error-files_incomplete = not all files are here; nothing was signed
+error-files_incomplete-held_bytes = { $held_bytes } of { $total_bytes } bytes are here and are kept; nothing was signed
+error-files_incomplete-not_held = this node does not have the complete file
+
+error-hash_mismatch = the bytes are not those that were signed
+error-hash_mismatch-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
+error-hash_mismatch-backup = { $path }: { $why }
+error-hash_mismatch-catalog = the catalog in { $file } fails verification
+error-hash_mismatch-checksum = the publisher's list of files has an incorrect SHA-256; the files are refused
+error-hash_mismatch-connect_bundle = { $file } contains no valid catalog; nothing was stored
+error-hash_mismatch-invitation = the nodes that answered do not have the charter that the invitation names; nothing was stored
+error-hash_mismatch-path = { $path }: the bytes are not those that were signed
+error-hash_mismatch-site = the catalogs at { $url } are damaged or were changed after they were signed; nothing was stored
+
+error-home_in_use = another process is using this home
+error-home_in_use-home = another process is using { $home }
+
+error-import_invalid = the file cannot be imported
+error-import_invalid-absent_entries = the catalog lists entries whose content is missing and that the charter does not block ({ $missing }): { $slugs }
+error-import_invalid-application = the request for a vouch is incomplete, altered, or meant for another network
+error-import_invalid-backup = { $file } is not a backup: { $why }
+error-import_invalid-bundle = the file is not a bundle
+error-import_invalid-bundle_charter = { $file } contains no charter that this version can read
+error-import_invalid-bundle_newer = the bundle was written by a newer version
+error-import_invalid-charter = { $file } is not a charter file: { $why }
+error-import_invalid-charter_incomplete = the file lacks a version that it succeeds, so not all of its changes can be shown
+error-import_invalid-charter_irregular = the proposal has content that cannot be shown or is not allowed
+error-import_invalid-collection_damaged = the archive { $file } cannot be read completely ({ $why }); nothing was changed
+error-import_invalid-collection_empty = { $file } holds no usable publiccode.yml; nothing was changed
+error-import_invalid-collection_format = { $file } is neither a folder nor a tar, tar.gz or zip archive
+error-import_invalid-document_link = { $file } is a symbolic link
+error-import_invalid-document_unreadable = { $file } cannot be read ({ $why })
+error-import_invalid-download = { $url } cannot be fetched: { $why }
+error-import_invalid-file = { $file } cannot be imported
+error-import_invalid-file_format = this kind of file cannot be published by itself: { $file }
+error-import_invalid-group = group { $group } of the recovery key is mistyped
+error-import_invalid-groups = the recovery key has 8 groups, not { $groups }
+error-import_invalid-identity = { $file } is not an identity: { $why }
+error-import_invalid-invitation_download = { $url } cannot be fetched: { $why }
+error-import_invalid-invitation_page = there is no invitation at { $url }
+error-import_invalid-line = { $file }:{ $line }:{ $column }: { $reason }
+error-import_invalid-no_drafts = { $file } contains neither documents nor a .toml file
+error-import_invalid-no_sheet = { $file } is not a recovery sheet
+error-import_invalid-not_a_file = { $file } is not an ordinary file
+error-import_invalid-not_documents = empty, or neither a text document nor a presentation: { $names }. Nothing was published
+error-import_invalid-not_text = { $file }, line { $line }: not valid UTF-8
+error-import_invalid-proposal = the proposal { $file } is damaged
+error-import_invalid-sheet_data = the data at the end of { $file } is damaged: { $why }
+error-import_invalid-source_file = { $file } cannot be read: { $why }
+error-import_invalid-table_format = { $file } is not a readable table
+
+error-internal = something in the program went wrong
+error-internal-what = something in the program went wrong: { $what }
+
+error-interrupted = Interrupted. What was already done is kept.
+error-interrupted-connect = Interrupted. Nothing was stored.
+
+error-key_missing = a key is missing
+error-key_missing-credential = the signing key is a credential of systemd, and this process was not given it
+error-key_missing-file = the key { $file } is missing
+error-key_missing-path = the key { $path } is missing or cannot be read
+error-key_missing-sheets = { $needed } different recovery sheets are needed, not { $found }
+error-key_missing-undelegated = the signing key { $key } does not match { $path }: { $why }
+
+error-missing_input = a value is missing
+error-missing_input-flag = { $flag } is missing
+error-missing_input-like = this data folder belongs to no county, so "others" needs one
+error-missing_input-mirror_source = archives are mirrored, and that needs the name of the source
+error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
+error-missing_input-network = this machine is not connected to a network yet
+error-missing_input-product_source = a name alone does not identify a product
+error-missing_input-product_title = the name of the product at { $ref } is missing
+
+error-moved = the county has moved to another machine; this one signs nothing
+error-moved-epoch = the county has moved to another machine (epoch { $epoch }); this one signs nothing
+
+error-network_mismatch = the home belongs to another network
+error-network_mismatch-bundle = the bundle is of the network { $bundle }, this node of { $expected }
+error-network_mismatch-connect = { $home } does not belong to the network "{ $name }"; nothing was changed
+error-network_mismatch-event = the event belongs to the network { $found }, the home to { $expected }
+error-network_mismatch-file = { $file } is the file of another network
+error-network_mismatch-found = the charter has the id { $found }, the home belongs to { $expected }
+
+error-no_holder = no connected node holds the file
+
+error-node_busy = the node is too busy
+error-node_busy-index = the search index cannot be used; the node rebuilds it
+
+error-node_not_running = the node is not running
+error-node_not_running-broken_off = the connection to the node was lost before it had answered
+error-node_not_running-socket = the node is not running (no socket at { $socket })
+error-node_not_running-web = the node does not serve the page at { $address } yet
+
+error-node_starting = the node is starting or stopping
+error-node_starting-stopping = the node is stopping
+
+error-not_admitted = the publisher is not admitted
+error-not_admitted-publisher = { $publisher } is not admitted
+
+error-not_found = nothing was found by this name
+error-not_found-adopted_version = the version of { $ref } that was adopted was never held by this node
+error-not_found-adoption = this county does not use { $ref }
+error-not_found-bare = your catalog has no entry "{ $typed }"; entries of other counties are written county/name
+error-not_found-catalogs = there is no catalog to export yet
+error-not_found-county = there is no county or publisher "{ $county }"
+error-not_found-file = there is no file { $file }
+error-not_found-host = this listener does not answer to { $host }; web.allowed_hosts adds names
+error-not_found-identity = no identity is known here by the name "{ $county }"
+error-not_found-instance = this machine has no instance "{ $name }"
+error-not_found-invitation = no address of a member is known, so there is nothing to invite to
+error-not_found-key = there is no setting "{ $key }"
+error-not_found-key_identity = no member with this recovery key was found
+error-not_found-message = there is no message { $message }
+error-not_found-mirror = no published entry is mirrored from { $source }
+error-not_found-no_addresses = there is no catalog here, and no address of another node is known
+error-not_found-no_backup = there is no backup in { $folder }
+error-not_found-no_catalog = there is no catalog of { $county } here yet
+error-not_found-no_files = { $ref } has no files
+error-not_found-no_folder = there is no folder { $parent }
+error-not_found-not_in_file = { $file } has no catalog of { $name }
+error-not_found-old_catalog = this node holds no catalog of an earlier identity of { $name }
+error-not_found-open_recall = { $ref } has no such recall; to see those in force: kreisnetz show { $ref }
+error-not_found-own_catalog = neither this machine nor the nodes that answered have your catalog
+error-not_found-paper_task = no county has listed what it uses for "{ $task }", so there is nothing to propose
+error-not_found-path = the node does not serve { $path }
+error-not_found-pattern = no entry matches "{ $pattern }"
+error-not_found-proposal = This proposal no longer exists. It has been published or discarded.
+error-not_found-ref = there is no entry { $ref }
+error-not_found-route = the control API has no { $route }
+error-not_found-task = there is no task "{ $task }"; kreisnetz list tasks --all shows them
+error-not_found-task_words = no task fits "{ $words }"
+error-not_found-topic = there is no help topic "{ $topic }"
+error-not_found-undo = there is nothing to undo; only the last publication can be undone
+error-not_found-unknown_version = this machine has no record of the version of { $ref } that you use; to record it: kreisnetz adopt { $ref }@VERSION
+error-not_found-unpublished = there is no catalog to back up yet
+error-not_found-unqualified = "{ $typed }" is published by { $publishers }; name the publisher too
+error-not_found-unresolved = the host name in "{ $value }" cannot be resolved: { $why }
+error-not_found-version = { $ref } has no version { $version } here
+error-not_found-vouch = you do not vouch for { $county }
+
+error-not_initialised = kreisnetz is not set up here yet
+error-not_initialised-home = kreisnetz is not set up in { $home } yet
+error-not_initialised-reader = this needs an identity, and this machine only reads the catalogs
+
+error-not_ready = the node cannot do its work
+
+error-outcome_unknown = the connection to the node was lost; it is unknown whether the request was carried out
+error-outcome_unknown-seconds = no response within { $seconds } s; it is unknown whether the request was carried out, or still will be
+error-outcome_unknown-stuck = the node has stopped making progress; it is unknown whether the request was carried out, or still will be
+
+error-partial = only partly completed
+
+error-permission_denied = not permitted
+error-permission_denied-approver = Only approvers may do this.
+error-permission_denied-four_eyes = You have worked on this proposal, so another person must approve it.
+error-permission_denied-key_file = the key { $file } may not be read
+error-permission_denied-mode = others can read { $path } (mode { $mode })
+error-permission_denied-not_submitted = This proposal is still being edited. It can be approved once it has been submitted.
+error-permission_denied-owner = { $home } belongs to { $owner }; { $user } must not run its node
+error-permission_denied-path = not permitted: { $path }
+error-permission_denied-socket = not permitted: { $socket }
+
+error-quota = the quota is used up
+error-quota-publisher = a node keeps at most { $limit } bytes of the files of one publisher
+error-quota-total = the copies for others have reached { $limit } bytes (assets.total)
+
+error-recalled = the entry was recalled by its publisher
+error-recalled-proposal = The publisher has recalled this solution. Please read the recall, and confirm in the form that you use it nevertheless.
+error-recalled-ref = { $ref } was recalled by its publisher
+
+error-seq_exhausted = the catalog has reached the highest possible number; the signing key was stolen and can sign nothing more
+
+error-signature_invalid = a signature is not its publisher's
+error-signature_invalid-charter_sheet = this recovery key is not a trustee's
+error-signature_invalid-publisher = a signature is not that of { $publisher }
+error-signature_invalid-sheet = this is not a recovery key of { $name } (check digits { $digits })
+
+error-signatures_missing = too few trustees have signed
+error-signatures_missing-charter_majority = this proposal lacks signatures of the trustees of version { $version } of { $name }: it has { $have } and needs { $need }
+error-signatures_missing-charter_proposal = { $file } is a proposal that lacks signatures
+
+error-store_damaged = the store is damaged
+error-store_damaged-export = the bundle broke off; the node's log says why
+error-store_damaged-lost = { $path } was removed or replaced; anything signed now would be lost at the next start
+error-store_damaged-missing = the store { $path } is missing, though there is an identity here
+error-store_damaged-path = the store { $path } is damaged
+error-store_damaged-ref = the store does not hold { $ref } as it was signed
+error-store_damaged-why = the store is damaged: { $why }
+
+error-store_incompatible = the store was written by another version of the program
+error-store_incompatible-found = the store { $path } has format { $found }, but this version reads only format { $known }
+
+error-terminated = ended by the system
+
+error-timeout = the answer did not come in time
+error-timeout-held_by = it is published: the head is signed and kept; { $held_by } of { $wait } nodes hold it so far
+error-timeout-invitation =
+    no node of the invitation was reached ({ $reason ->
+        [proxy_password] { unreached-proxy_password }
+        [certificate] { unreached-certificate }
+        [certificate_date] { unreached-certificate_date }
+        [certificate_name] { unreached-certificate_name }
+        [no_node] { unreached-no_node }
+        [proxy_refused] { unreached-proxy_refused }
+        [proxy_unreachable] { unreached-proxy_unreachable }
+        [unknown_name] { unreached-unknown_name }
+        [refused] { unreached-refused }
+        [unreachable] { unreached-unreachable }
+        [timed_out] { unreached-timed_out }
+        [no_ipv6] { unreached-no_ipv6 }
+        [not_allowed] { unreached-not_allowed }
+       *[broken] { unreached-broken }
+    }); nothing was stored. Addresses: { $addresses }
+error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
+error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed
+error-timeout-seconds = no answer within { $seconds } s
+error-timeout-stuck = the node has stopped making progress
+error-timeout-sync = no other node could be reached
+error-timeout-sync_incomplete = other nodes announced newer data but did not deliver all of it (catalogs missing: { $missing })
+error-timeout-unreachable = no other node answered ({ $asked } tried), so your newest catalog is unknown; nothing was changed
+
+error-too_large = it is over its limit
+error-too_large-catalog = the catalog would have more than { $limit } entries or { $kib } KiB; withdraw entries that are no longer needed
+error-too_large-collection = { $file } is too large to be mirrored, or its list of files is; nothing was changed
+error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have
+error-too_large-file = { $file } has more than { $limit } bytes
+error-too_large-limit = it is larger than { $limit } bytes
+error-too_large-proposal = The proposal is too long. Please shorten the texts.
+error-too_large-proposals = { $limit } proposals are already open. Please finish or discard some of them, then save again.
+error-too_large-response = the node's response is larger than { $mib } MiB
+error-too_large-table = { $file } is too large; the limits are { $rows } products and { $megabytes } MB
+error-too_large-upload = At most { $files } files with { $limit } MB in total can be uploaded at once. Please upload fewer files, or give larger ones to the IT department.
+error-too_large-uploads = There is no room for more files. Please finish or discard open proposals, or tell the IT department.
+
+error-unknown_command = there is no such command
+error-unknown_command-command = unknown command "{ $command }"
+
+error-unknown_field = there is no such field
+error-unknown_field-field = unknown field "{ $field }"; known: { $known }
+
+error-usage = the command was not understood
+error-usage-address =
+    "{ $address }" cannot be dialled: { $why ->
+        [not_allowed] a private address, which network.private_ranges does not allow
+        [ourselves] the address leads to this node itself
+        [own_limit] this node has as many connections as it may have
+        [no_address] no address is known
+       *[other] { $why }
+    }
+error-usage-body = the body of the request is not accepted: { $what }
+error-usage-charter_address = "{ $value }" is not the address of a trustee's node
+error-usage-charter_blocked = a blocked publisher cannot be a trustee
+error-usage-charter_few = at least one trustee must be a county, so that it can admit others
+error-usage-charter_first = the first version of a charter is not signed
+error-usage-charter_identity = an identity cannot be a trustee of this network: { $why }
+error-usage-charter_invalid = the proposal is invalid: { $why }
+error-usage-charter_no_member = { $name } is not a member
+error-usage-charter_no_start = { $name } is not a member
+error-usage-charter_no_trustee = { $name } is not a trustee
+error-usage-charter_not_blocked = the charter does not block { $name }
+error-usage-charter_permanent = the block of an entry is permanent
+error-usage-charter_same = these are versions of one charter, so there is nothing to merge
+error-usage-charter_twice = two trustees would have the AGS { $ags }: { $first } and { $second }
+error-usage-charter_unchanged = the proposal changes nothing
+error-usage-charter_unfounded = a charter without trustees cannot be taken or merged
+error-usage-choice = "{ $value }" is not a valid value for { $flag }; choose from: { TERM($allowed, $vocabulary) }
+error-usage-compare_kinds = these cannot be compared with each other: { TERM($kinds, of: "kind") }
+error-usage-compare_number = 2 to 6 entries can be compared, not { $number }
+error-usage-compare_same = the same entry is named each time: { $ref }
+error-usage-conflict = { $flag } and { $other } cannot be used together
+error-usage-connect_source = "{ $source }" is not an invitation, an https:// address or an existing file
+error-usage-contact = "{ $value }" is not a valid address of a shared mailbox. The address becomes public and must name no person; use digital@…, it@… or poststelle@…
+error-usage-dash = "-" means standard output; this needs the name of a file
+error-usage-doctor_target = "{ $value }" is neither a file nor an address such as https://kreisnetz.landkreis-x.de or 203.0.113.10:4480
+error-usage-document = "{ $value }" is not a published asset of your county with files; publish the papers as an asset first
+error-usage-document_flags = --title, --type, --task and --licence apply only to documents, and --title only to a single one
+error-usage-document_software = a document is not software
+error-usage-editor = the editor failed or is not installed
+error-usage-extra = unexpected argument "{ $value }"
+error-usage-flag = "{ $value }" is not a valid value for { $flag }
+error-usage-found_connected = this home already belongs to the network "{ $name }"
+error-usage-host = "{ $value }" is not an address of a node
+error-usage-invitation = the invitation is incomplete or damaged
+error-usage-leave_trustee = a trustee cannot leave
+error-usage-licence = "{ $value }" is not a known licence
+error-usage-list = there is no list "{ $value }"
+error-usage-list_filter = "list { $value }" takes only --all, --limit and --offset
+error-usage-mirror_source = --source takes a name or an address of 1 to { $limit } characters
+error-usage-missing =
+    { $missing ->
+        [COMMAND] a command
+       *[other] { $missing }
+    } is missing
+error-usage-name_alike = "{ $name }" could be mistaken for { $county }
+error-usage-name_invalid = "{ $value }" is not a valid name for { $flag }
+error-usage-name_needless = counties use their name from the official list; --name is only for municipalities
+error-usage-new_kind = this kind of entry is not written with new
+error-usage-no_succession = --from is only for a legal predecessor or an earlier identity of your county, and { $name } is neither
+error-usage-no_value = { $flag } needs a value
+error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
+error-usage-not_editable = This entry cannot be edited this way in the browser. Please ask the IT department.
+error-usage-not_successor = { $name } and your county do not name each other as predecessor and successor, or one of them is not an undisputed member
+error-usage-offered = files are offered for version { $offered } only, not for { $version }; add --update to adopt that version
+error-usage-one_input = only one table or software directory can be published at a time
+error-usage-own_entry = { $ref } is your own; you can only adopt entries of others
+error-usage-page_url = this URL is not the page of an entry: { $value }
+error-usage-paper_ending = a paper is written as .docx or .md, not as { $value }
+error-usage-paper_kind = { $ref } ({ TERM($kind, of: "kind") }) is not a solution that can be adopted
+error-usage-paper_number = a paper holds 1 to 4 solutions, not { $number }
+error-usage-personal_note = "{ $value }" in { $flag } looks like a name or a telephone number; the text is public, so name the office instead
+error-usage-personal_text = "{ $value }" looks like a name or a telephone number. The text will be public, so please name an office instead.
+error-usage-product_ambiguous = your county uses several products that match; name one of them: { $refs }
+error-usage-product_url = "{ $value }" is not a web address such as https://vendor.example/product
+error-usage-product_version = a product without an entry has no versions and no files; leave out { $flag }
+error-usage-publiccode_contact = neither { $ref } nor its publisher names a contact
+error-usage-publiccode_contractor = { $ref } is maintained under contract, but lacks the organisation or the end date
+error-usage-publiccode_description = { $ref } has no description of at least 150 characters, which publiccode.yml requires
+error-usage-publiccode_language = { $ref } does not name its languages in the form de or en
+error-usage-publiccode_mirrored = { $ref } is only mirrored and has no publiccode.yml of its own
+error-usage-publiccode_missing = { $ref } lacks the field "{ $field }", which publiccode.yml requires
+error-usage-publiccode_repository = { $ref } names no repository, which publiccode.yml requires
+error-usage-publiccode_software = { $ref } is not software
+error-usage-query = the query string is malformed
+error-usage-query_bytes = the query has { $number } bytes; the limit is { $limit }
+error-usage-query_filters = the filters have { $number } values in total; the limit is { $limit }
+error-usage-query_offset = cannot skip { $number } hits; the limit is { $limit }
+error-usage-query_value = "{ $value }" is not a valid value for { $field }
+error-usage-query_words = the query has { $number } words; the limit is { $limit }
+error-usage-read_only = only GET and HEAD are allowed here
+error-usage-reason = { $reason }
+error-usage-recall_kind = { $ref } cannot be adopted, so it cannot be recalled; withdraw it: kreisnetz withdraw SLUG
+error-usage-recall_text = give either the reason (--reason TEXT) or the all-clear (--all-clear TEXT)
+error-usage-recall_versions = { $ref } has no versions; leave out --versions
+error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
+error-usage-repeated = { $flag } was given twice
+error-usage-row = there is no row { $row } in the last list
+error-usage-row_pipe = row numbers are for terminals; give the reference
+error-usage-saved_search = at most { $count } searches of { $limit } characters each can be saved
+error-usage-sheet_in_home = { $file } is inside the home, where the sheet would be lost or stolen with the machine
+error-usage-show_output = here -o saves the list of users as .xlsx, or a file that comes with the entry, named by --file
+error-usage-slug = "{ $value }" is not a valid name; use a to z, digits and hyphens, such as rufbus-app
+error-usage-stage = { TERM($stage, of: "stage") } does not follow { TERM($before, of: "stage") }
+error-usage-sync_dry_run = sync has no dry run
+error-usage-table_ending = Tables are written as .xlsx, which LibreOffice opens too
+error-usage-table_map = "{ $value }" does not fit the table
+error-usage-task = { $flag }: there is no task “{ $value }”
+error-usage-temporary_file = this is a hidden or temporary file; please choose the document itself
+error-usage-terminal = a file is not written to a terminal; redirect it, or name a file with -o
+error-usage-unknown_flag = unknown flag "{ $flag }"
+error-usage-value = "{ $value }" is not a valid value for { $flag }
+error-usage-values = "{ $value }" is not a valid value for { $flag }; allowed: { $allowed }
+error-usage-vouch_class = only counties can vouch, municipalities and partners cannot
+error-usage-vouch_digits = The check digits do not belong to this identity. Please compare them again by telephone. If they still differ, do not vouch.
+error-usage-vouch_municipality = only its own county can vouch for { $name }
+error-usage-vouch_self = you cannot vouch or set a rule for yourself or your own AGS
+error-usage-wrong_proxy = --proxy { $value } is not an address of a proxy
+
+error-vouch_limit = the limit of vouches is reached
+error-vouch_limit-counties = a county can vouch for at most { $limit } counties and partners
+error-vouch_limit-municipalities = a county can vouch for at most { $limit } municipalities
+
+error-withdrawn = the entry was withdrawn
+error-withdrawn-proposal = The entry has been withdrawn and can no longer be changed. You can create a new one.
+error-withdrawn-reason = { $ref } was withdrawn by its publisher: { TERM($reason, of: "withdraw-reason") }
+error-withdrawn-recall = { $ref } was recalled by its publisher: { $text }
+error-withdrawn-ref = { $ref } was withdrawn by its publisher

@@ -1,0 +1,48 @@
+inbox-about-own = for { $ref }
+inbox-confirm-how = Is { $ref } still in operation here? Confirm that once a year: kreisnetz adopt { $ref }
+inbox-count =
+    { $unread ->
+        [one] 1 message is unread
+       *[other] { $unread } messages are unread
+    }
+inbox-follow = To follow: { $command }
+inbox-held-back =
+    { $count ->
+        [one] One more message from { $name } is
+       *[other] { $count } more messages from { $name } are
+    } held back until these are read in the inbox.
+inbox-next = Next: { $command }
+inbox-none =
+    Nothing new.{ $read ->
+        [0] {""}
+        [one] {" "}1 message was read.
+       *[other] {" "}{ $read } messages were read.
+    }
+inbox-read = Read: kreisnetz inbox read { $id }
+inbox-vouch-request = An identity with the name { $name } asks for your vouch. Anybody can claim a name: call the number on its official website and compare the check digits { $digits }
+inbox-what-adoption = adoption
+inbox-what-all_clear = all-clear
+inbox-what-answer = answer
+inbox-what-blocked = blocked
+inbox-what-confirm_due = confirmation due
+inbox-what-continued = continued
+inbox-what-contract_ending = contract ends
+inbox-what-discontinued = discontinued
+inbox-what-files_changed = files changed
+inbox-what-handed_over = handed over
+inbox-what-maintenance_ended = maintenance ended
+inbox-what-maintenance_ending = maintenance ending
+inbox-what-new_identity = new identity
+inbox-what-new_version = new version
+inbox-what-offer = offer of help
+inbox-what-publisher_returned = publisher back after a long silence
+inbox-what-publisher_silent = publisher silent
+inbox-what-recall = RECALLED
+inbox-what-recall_other = other versions recalled
+inbox-what-refused = not searched
+inbox-what-report = report
+inbox-what-request = question
+inbox-what-revised = revised
+inbox-what-unavailable = unavailable
+inbox-what-vouch_request = asks for a vouch
+inbox-what-withdrawn = withdrawn

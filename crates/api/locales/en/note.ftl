@@ -1,0 +1,10 @@
+note-line = note: { $text }
+note-not-compared = Could not compare with another node: { $why }. Continuing with the stored data, which may be outdated.
+note-old = note: data as of { $as_of }; to refresh it: kreisnetz sync
+note-row = row { $row } of "{ $list }" is { $ref }
+note-store = note: the node is not running; data as of { $as_of }
+note-web-edit = The link works once, within an hour, and ends any earlier session. Whoever opens it can publish for your county. From another computer, run first: ssh -L { $port }:127.0.0.1:{ $port } THIS_MACHINE
+note-web-edit-foreground = Keep this command running while you edit. After a change, wait until another county has confirmed it here, then press Ctrl-C.
+note-web-foreground = The page is available on this machine until you press Ctrl-C.
+note-web-no-browser = No browser could be opened. Please enter the address yourself.
+note-web-socket = The page is served to your web server at { $socket }; the address for the staff is set there.

@@ -1,0 +1,23 @@
+notice-answer = { $name } has answered: { $text }
+notice-blocked =
+    { $source ->
+        [policy] This node's local policy blocks the publisher of { $ref }.
+       *[charter] The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
+    } No recall of it will reach you. The node hides the entry and its files. Check whether they may still be used; if not, end the adoption, and delete the copies that were saved or installed elsewhere.
+notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
+notice-contract-alternatives = Also in use for the task: { $list }.
+notice-contract-others = These contracts for it end within a year of ours: { $list }.
+notice-contract-price = Other counties pay { $list }.
+notice-contract_ending = Our contract for { $entry } ends on { $day }.
+notice-discontinued = { $name } has discontinued { $entry }.
+notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node hides the files, and deletes them when you end the adoption. Delete the copies that you saved or passed on too, such as folders written by adopt --to.
+notice-files_changed = The files of { $entry } have changed, but its version is still { $version }. Please ask the publisher before you install them.
+notice-handed_over = { $name } has handed { $entry } over to a successor: { $successor }.
+notice-maintenance_ended = The maintenance of { $entry } ended on { $day }.
+notice-maintenance_ending = The maintenance of { $entry } ends on { $day }.
+notice-new_identity = { $name } now publishes { $entry } under a new identity. Our adoption now counts there.
+notice-publisher_returned = { $name }, the publisher of { $entry }, has signed again. Before that, its last signature known here was from { $day }. Ask there whether new versions are genuine before you use them.
+notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
+notice-release = { $name } has released version { $version } of { $entry }. New: { $notes }
+notice-request = { $name } asks: { $text }
+notice-unavailable = { $entry } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over. No recall from it will reach you. The files that you adopted stay yours.

@@ -1,0 +1,517 @@
+### Messages whose first word has no file of its own.
+
+according-to = { $text } (according to { $name })
+
+acknowledge-done = Acknowledged.
+acknowledge-go-on = Acknowledge them? [y/N]
+acknowledge-nothing = There is nothing to acknowledge.
+acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `kreisnetz recover --stolen` instead.
+
+admission-admitted = admitted
+admission-blocked = blocked
+admission-disputed = AGS disputed
+admission-founding = by charter
+admission-pending = pending
+admission-self = own
+
+adoption-summary =
+    { $stage ->
+        [interest] { $adopter } is interested in { $title } from { $provider }.
+        [introduction] { $adopter } is introducing { $title } from { $provider }.
+        [ended] { $adopter } does not use { $title } from { $provider } any more.
+       *[other] { $adopter } uses { $title } from { $provider }.
+    }
+adoption-title = { $title } in { $adopter }
+
+adoptions-count =
+    { $count ->
+        [one] 1 adoption
+       *[other] { $count } adoptions
+    }, { $newer } with another version at the publisher
+adoptions-next = Next: kreisnetz show { $ref }
+adoptions-next-none = Next: kreisnetz search WORD · kreisnetz publish software.xlsx
+adoptions-none = This county has adopted nothing yet.
+
+ago-days =
+    { $count ->
+        [one] { $count } day ago
+       *[other] { $count } days ago
+    }
+ago-hours = { $count } h ago
+ago-minutes = { $count } min ago
+ago-months =
+    { $count ->
+        [one] { $count } month ago
+       *[other] { $count } months ago
+    }
+ago-seconds = { $count } s ago
+ago-weeks =
+    { $count ->
+        [one] { $count } week ago
+       *[other] { $count } weeks ago
+    }
+ago-years =
+    { $count ->
+        [one] { $count } year ago
+       *[other] { $count } years ago
+    }
+
+ask-adopter = { $name } (user): { $office }
+ask-closest = { $name } (adopter most like us): { $office }
+ask-maker = its maker, through { $url }
+ask-office = { $office }
+ask-publisher = { $name }: { $office }
+
+badge-unfinished = unfinished
+
+change-added = { $label } added: { $value }
+change-files = The files have changed.
+change-removed = { $label } removed: { $value }
+
+choice-number = Your choice [1]:
+# Localised name of a suggested command. Empty to keep the English name.
+command-name =
+    { $command ->
+       *[other] {""}
+    }
+compare_equal =
+    { $count ->
+        [one] 1 more row is equal.
+       *[other] { $count } more rows are equal.
+    }
+
+compared-common = The same everywhere: { $facts }.
+compared-counties =
+    { $count ->
+        [0] no county
+        [one] 1 county
+       *[other] { $count } counties
+    }
+compared-shortened = Shortened; --all shows every row.
+
+config-ok = The settings are valid.
+config-set = { $key } is now { $value }. Undo: kreisnetz config set { $key } { $before }
+config-set-but = note: the node will not start with these settings: { $why }
+config-set-reload = To apply it, reload the node: sudo systemctl reload kreisnetz
+config-set-restart = To apply it, restart the node: sudo systemctl restart kreisnetz
+config-would-set = Would set { $key } to { $value } (now { $before }). Nothing was written.
+
+connect-compare = The charter is only as trustworthy as the page or file it came from. To be sure, compare the check digits with a member.
+connect-counts =
+    { $catalogs ->
+        [one] 1 catalog
+       *[other] { $catalogs } catalogs
+    } with { $entries ->
+        [one] 1 entry
+       *[other] { $entries } entries
+    }
+connect-digits = Check digits of the charter: { $digits }
+connect-done = Network "{ $network }": { $counts }, signatures verified
+connect-next = Next: kreisnetz search WORD · kreisnetz list · kreisnetz web
+connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). The invitation leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
+connect-private = The invitation names internal addresses, which Kreisnetz does not normally connect to. These are now allowed: { $ranges } (setting network.private_ranges)
+connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the charter of the invitation? [y/N]
+connect-would = Found the network "{ $network }"; nothing was stored
+
+counts-duplicate = no: another has this AGS
+counts-mismatch = no: the identity has another key
+counts-not_eligible = no: not yours to give
+counts-over_limit = no: over the limit
+counts-unknown = not yet: identity not known here
+counts-yes = yes
+
+course-on = { $stage } on { $day }
+course-running = in { $stage } since { $day }
+course-since = { $stage } since { $day }
+
+derived-done = { $file } written, { $size }
+derived-would = Would write { $file }, { $size }; nothing was written
+
+document-again = A file of this name is already shared. Under the same title, { $name } replaces it; another title makes another entry.
+document-licence = What may others do with it?
+document-new = Four questions about { $name }. Enter accepts each suggestion. To replace an earlier version, give its title.
+document-task = Which task is it for? Type a German keyword to find others.
+document-title = Title [{ $default }]:
+document-type = What type of document is it?
+
+download-done =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size }: verified and saved in { $to }
+download-next = If you use it, let others know: kreisnetz adopt { $ref }
+
+export-done =
+    { $file }: { $catalogs ->
+        [one] 1 catalog
+       *[other] { $catalogs } catalogs
+    }, { $entries ->
+        [one] 1 entry
+       *[other] { $entries } entries
+    }, { $size }
+export-next = Next: kreisnetz import { $file }
+export-sha256 = SHA-256
+export-skipped = without a catalog so far: { $names }
+export-would =
+    Would write { $file }: { $catalogs ->
+        [one] 1 catalog
+       *[other] { $catalogs } catalogs
+    }, { $entries ->
+        [one] 1 entry
+       *[other] { $entries } entries
+    }, { $size }
+
+failure-code = [{ $slug }, exit { $exit }]
+failure-example = for example: { $line }
+failure-first = error: { $text }
+failure-help = help: kreisnetz help { $topic }
+failure-hint = hint: { $text }
+failure-more = {"       "}{ $text }
+failure-suggestions =
+    { $count ->
+        [one] did you mean { $refs }?
+       *[other] did you mean one of these? { $refs }
+    }
+
+file-next = Next: kreisnetz adopt { $ref }
+file-would-fetch = { $path }, { $size }, of which { $missing } to fetch from { $holders }.
+file-would-held = { $path }, { $size }: here already.
+file-written = { $path }, { $size }: verified and written to { $to }
+
+finding-by-maker = { $kind } by { $name }, which offers it
+finding-limits = Limits: { $text }
+finding-more =
+    { $count ->
+        [one] One more report from { $name } is
+       *[other] { $count } more reports from { $name } are
+    } not listed here.
+finding-participants = { $count } people took part.
+finding-period = Covers the time { $period }.
+
+first-step = Share a first document, with the starter content: kreisnetz publish konzept.pdf --starter
+found-address = Host name at which others reach this node (empty if they cannot):
+
+freshness-current = current
+freshness-expired = expired
+freshness-left = left the network on { $day }
+freshness-recalled = recalled
+freshness-silent = publisher silent since { $day }
+freshness-unchanged = unchanged since { $day }
+freshness-withdrawn = withdrawn
+
+greeting =
+    Welcome to kreisnetz, where German counties share their digital solutions.
+
+    Get the catalogs, with an invitation from any member:
+      kreisnetz connect INVITATION
+
+    See what there is:
+      kreisnetz list
+
+    Find a solution, in your own words:
+      kreisnetz search volunteers
+
+    See what the first hit costs and who uses it:
+      kreisnetz show 1
+
+    Offer a solution of your own:
+      kreisnetz new asset
+
+    More commands: kreisnetz help
+    Auf Deutsch: kreisnetz --lang de
+handover-files-held = The files of { $slug } are held by: { $names }
+
+head-first = first
+head-gap = gap
+head-linked = linked
+head-oldest = oldest held
+
+import-altered = the file was modified or damaged; the imported catalogs are still verified
+import-cut_off = the file is cut off; copy it again and run the command again
+import-done =
+    { $stored ->
+        [one] 1 catalog
+       *[other] { $stored } catalogs
+    } with { $entries ->
+        [one] 1 entry
+       *[other] { $entries } entries
+    } stored, { $held } held already
+import-next = Next: the same command without --dry-run
+import-nobody = unknown publisher
+import-nothing =
+    Nothing new: { $held ->
+        [one] 1 catalog is
+       *[other] { $held } catalogs are
+    } held already ({ $stored } new, entries: { $entries })
+import-refused =
+    { $count ->
+        [one] 1 catalog was
+       *[other] { $count } catalogs were
+    } not taken:
+import-would =
+    Would store { $stored ->
+        [one] 1 catalog
+       *[other] { $stored } catalogs
+    } with { $entries ->
+        [one] 1 entry
+       *[other] { $entries } entries
+    }, { $held } held already. Nothing was stored.
+
+instant-day = { $day }, { $time }
+instant-today = today, { $time }
+instant-yesterday = yesterday, { $time }
+
+invite-note = Send this line to anybody who wants to read the catalogs of "{ $network }". It contains no secret. They pass it to the command "connect".
+
+join-ask =
+    { $count ->
+        [0] No member can vouch for you at present. A municipality needs the vouch of its own county, which must join first.
+        [one] Ask this member for a vouch:
+       *[other] Ask these members for a vouch. You need three from two Länder, or more than half of the trustees; more are better:
+    }
+join-mail-closing =
+    Yours faithfully
+    { $name }
+    { $contact }
+join-mail-request =
+    Subject: Request for a vouch in the network "{ $network }": { $name }
+
+    Dear colleagues,
+
+    we would like to join the network "{ $network }" and ask for your vouch.
+    With it you only confirm that this identity is really ours:
+
+    Name: { $name }
+    Check digits of our identity: { $digits }
+    Check digits of the charter: { $charter }
+
+    Anybody can forge an e-mail. Please call us on the number from our official
+    website and compare the check digits with us. The following command shows
+    them and asks before it signs. Copy all of its lines; with the Debian
+    package, put sudo before it.
+join-mail-to = To: { $addresses }
+join-no-mailbox = mailbox: see its website
+join-not-notified = its node was not reached; the e-mail is enough
+join-notified = its node has your request
+join-send = Send this e-mail. It is also in { $file }
+
+lack-capacity = a free place: the network has its maximum number of members
+lack-counties =
+    { $missing ->
+        [one] the vouch of 1 county
+       *[other] the vouches of { $missing } counties
+    } (has { $have }, needs { $need })
+lack-laender =
+    { $missing ->
+        [one] a vouch from another Land
+       *[other] vouches from { $missing } different Länder
+    } (Länder so far: { $have }, needs { $need })
+lack-own_county = the vouch of its own county, which is enough
+lack-trustees =
+    or instead { $missing ->
+        [one] the vouch of 1 trustee
+       *[other] the vouches of { $missing } trustees
+    } (has { $have }, needs { $need })
+
+language-name =
+    { $tag ->
+        [de] German
+        [en] English
+        [fr] French
+        [it] Italian
+        [nl] Dutch
+        [pl] Polish
+       *[other] { $tag }
+    }
+lapsing =
+    { $count ->
+        [one] This ends the membership of 1 publisher, whose
+       *[other] This ends the membership of { $count } publishers, whose
+    } entries then leave every search:
+lapsing-unknown = Who lapses as a result cannot be computed without the other catalogs. Check with kreisnetz pending once the node runs.
+layout-names = 10
+layout-see = See: { $command }
+
+leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: kreisnetz recover undoes this.
+leave-go-on = This is your last publication. Your entries and vouches stay in the network. Once other members hold them, the keys on this machine are destroyed. Leave? [y/N]
+leave-title = { $name } leaves the network; its entries and vouches stay
+
+licence-proprietary = proprietary
+licence-unstated = licence not stated
+
+like-closest = No member resembles { $county } in population and density. The closest are: { $names }.
+like-nobody = No county that can be compared with { $county } has listed anything yet.
+like-similar = These counties resemble { $county } in population and density: { $names }.
+
+mark-error = error
+mark-note = note
+mark-warning = warning
+
+mirror-column = Origin
+mirror-mark = copied from { $source }, unverified
+money = €{ $amount }
+
+next-adopt = kreisnetz adopt { $ref }
+next-all = kreisnetz show { $ref } --all
+next-compare = kreisnetz compare { $ref } { $other }
+next-diff = kreisnetz show { $ref } --diff
+next-files = kreisnetz show { $ref } --files
+next-heading = Next:
+next-paper = kreisnetz paper { $ref } -o paper.docx
+next-subject = kreisnetz show { $other }
+
+no = no
+not-stated = not stated
+nothing-written = Nothing was written. To do it, run the command without --dry-run.
+
+origin-by = { $kind } by { $name }
+origin-default = built in
+origin-listed = { $kind }, listed by { $name }
+origin-updated = as of { $day }
+
+other-users = Other users: { $mailboxes }
+other-users-none = No mailbox of another user is known.
+
+others-choose = Compare for a county of your choice
+others-column = Listed by
+others-count =
+    { $value ->
+        [one] Similar counties list something for one task for which we do not
+       *[other] Similar counties list something for { $value } tasks for which we do not
+    }
+others-lead = They list something for the following tasks; { $county } lists nothing.
+others-none = { $county } lists something for every task for which they do.
+others-title = What others have
+
+path-direct = direct
+path-proxy = proxy
+
+peer-backoff = retried later
+peer-banned = banned
+peer-connected = connected
+peer-dialling = dialling
+peer-unreachable = unreachable
+
+peers-none = No other node is known yet. To invite a county: kreisnetz invite
+
+period-between = from { $from } to { $until }
+period-from = from { $from }
+period-until = until { $until }
+
+platform-name =
+    { $tag ->
+        [web] web browsers
+        [android] Android
+        [ios] iOS
+        [linux] Linux
+        [mac] macOS
+        [windows] Windows
+       *[other] “{ $tag }”
+    }
+prompt = ? { $text }
+provider-not_admitted = no longer a member
+quotation = “{ $text }”
+
+ratio-density-less = { $percent }% of the density
+ratio-density-more = { $times } times the density
+ratio-density-same = almost the same density
+ratio-population-less = { $percent }% of the population
+ratio-population-more = { $times } times the population
+ratio-population-same = almost the same population
+
+refused-bad_identity = its identity is invalid
+refused-cut_off = the file ends in the middle of it
+refused-encoding_invalid = its bytes are not in the permitted encoding
+refused-hash_mismatch = its entries are not those that were signed
+refused-internal = it could not be merged with your own catalog; the node's log says why
+refused-network_mismatch = it belongs to another network
+refused-not_admitted = its publisher is not admitted
+refused-signature_invalid = the signature of its head is not its publisher's
+refused-unknown_version = it needs a newer kreisnetz
+
+report-about = This report has no keys, no passwords and no addresses of the county's network. What looked like one is replaced by (…) or (address).
+report-checks = Checks
+report-log = Log, the last { $count } lines
+report-settings = Changed settings
+
+searches-lead = New hits for these words appear in the digest that our role mailbox receives by e-mail. The list is shared by all our staff; other counties do not see it.
+searches-link = Get new hits by e-mail
+searches-none = No search has been saved yet.
+searches-off = E-mail has not been set up yet. Please ask your IT department.
+searches-remove = Remove
+searches-save = Save search
+searches-title = Saved searches
+searches-words = Search words
+
+service-status = { $state }: { $county }, connected nodes: { $peers }, entries: { $entries }
+
+sign-error = error
+sign-good = ok
+sign-warning = warning
+
+similar-uses = uses { $refs }
+site-done = Wrote the site to { $folder }: { $files } files, { $size }
+site-next = Open index.html in that folder, or copy the folder to any web server. Export again after changes.
+
+solution-last-activity = last changed on { $day }
+solution-licence = licence { $licence }
+solution-mirror = { $source }, copied by { $name }
+solution-product = product
+solution-quoted-users = which names as users: { $names }
+solution-used-by = used by { $names }
+solution-vendor = Vendor: { $vendor }
+
+sourcing-free = free of charge
+sourcing-more = and { $count } more
+sourcing-paid = paid
+sourcing-provider = provider: { $name }
+sourcing-until = contract until { $day }
+
+standing-blocked = blocked here by the local policy
+standing-blocked_by_charter = blocked by the charter
+standing-lapsed = no longer a member; its catalog is hidden, and stored for up to a year
+standing-pending = not admitted
+standing-replaced = no longer a member; another identity has taken its place
+standing-unknown = vouched for; its identity is being requested
+
+starter-programme = Developed as part of "{ $programme }".
+sync-done =
+    { $updated ->
+        [0] Nothing new
+        [one] 1 catalog updated
+       *[other] { $updated } catalogs updated
+    }; you have { $counts }
+
+tasks-all = All tasks
+tasks-lead = Choose a task to see what counties use for it. The number says how many counties have listed something.
+tasks-title = Tasks
+
+undo = Undo: { $command }
+undo-each = Undo, one entry at a time: { $command }
+
+use-ended =
+    { $count ->
+        [one] 1 county has
+       *[other] { $count } counties have
+    } stopped
+use-nobody = none reported
+use-none = no use reported by other counties
+use-on-the-way =
+    { $count ->
+        [one] 1 county is
+       *[other] { $count } counties are
+    } on the way
+use-running =
+    { $count ->
+        [one] 1 county uses it
+       *[other] { $count } counties use it
+    }
+use-unconfirmed = { $count } of them unconfirmed for over a year
+
+version-change = { $before } → { $after }
+version-plain = kreisnetz { $version } ({ $target }), format { $format }, counties as of { $counties }, { $licence }
+version-revision = kreisnetz { $version } ({ $revision }, { $target }), format { $format }, counties as of { $counties }, { $licence }
+
+withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/N]
+withdrawal-blocked = blocked
+yes = yes

@@ -1,0 +1,38 @@
+### The values of fields within a sentence; see `label.ftl`.
+
+phrase-costs-estimate =
+    { $raw ->
+        [true] estimated
+       *[false] not estimated
+    }
+phrase-costs-once = { $value } once
+phrase-costs-yearly = { $value } a year
+phrase-effort_days =
+    { $value } { $raw ->
+        [one] person day
+       *[other] person days
+    }
+phrase-maintenance-by = by { $value }
+phrase-maintenance-until = until { $value }
+phrase-nodes-addresses = reachable at { $value }
+phrase-nodes-storage_gib = with { $value } GiB for others' files
+phrase-own_share = { $value }%
+phrase-participants =
+    { $value } { $raw ->
+        [one] person
+       *[other] people
+    }
+phrase-population-date = on { $value }
+phrase-product-vendor = by { $value }
+phrase-programmes-programme = in { $value }
+phrase-software-based_on = based on { $value }
+phrase-software-categories = in the field of { $value }
+phrase-software-depends_on = needs { $value }
+phrase-software-languages = in { $value }
+phrase-software-localisation_ready =
+    { $raw ->
+        [true] ready
+       *[false] not ready
+    } for further languages
+phrase-software-platforms = available for { $value }
+phrase-software-scopes = for { $value }

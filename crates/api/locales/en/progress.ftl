@@ -1,0 +1,12 @@
+progress-check = Checking
+progress-compare = Comparing with other nodes
+progress-done = { $phase }: done after { $seconds } s
+progress-export = Exporting
+progress-fetch = Fetching
+progress-figures = { $share } %  { $done }/{ $total }  { $rate }/s  { $seconds } s left
+progress-figures-open = { $done }  { $rate }/s
+progress-handover = Handing over
+progress-import = Importing
+progress-line = { $phase }: { $figures }
+progress-sync = Fetching catalogs
+progress-write = Writing

@@ -1,0 +1,38 @@
+publish-add = new
+publish-change = changed
+publish-confirms = This states that all your published entries are still accurate. It changes only the date in your entry county.
+publish-done = Published the catalog of { $name }, seq { $after } (before { $before }):
+publish-done-first = Published the catalog of { $name }, seq { $after } (the first):
+publish-files =
+    { $count ->
+        [one] With { $slug } comes 1 file, which everybody can read:
+       *[other] With { $slug } come { $count } files, which everybody can read:
+    }
+publish-files-folder =
+    { $folder }  { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size }
+publish-files-held =
+    { $count ->
+        [0] Only this node has the files of { $slug } so far. Leave it running until others have fetched them.
+        [one] 1 other node has the files of { $slug }, too.
+       *[other] { $count } other nodes have the files of { $slug }, too.
+    }
+publish-files-more = … and { $count } more, all of them with: --dry-run --json
+publish-go-on = This will be signed and published on behalf of your county. Copies held by others cannot be retracted. Sign it? [y/N]
+publish-held =
+    Held by { $count ->
+        [one] 1 other node
+       *[other] { $count } other nodes
+    }: { $names }
+publish-mirrors = { $count } entries from public lists, each with its source
+publish-next-alone = Next: kreisnetz web · kreisnetz export site FOLDER · kreisnetz invite
+publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
+publish-nothing = Nothing to publish; the catalog of { $name } stays at seq { $before }.
+publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
+publish-profile-contact = Public contact (from your profile): { $contact }
+publish-what = Name what to publish, such as: kreisnetz publish konzept.pdf. To write an entry: kreisnetz new KIND
+publish-withdraw = withdrawn
+publish-would = Would publish the catalog of { $name }, seq { $after } (now { $before }):
+publish-would-first = Would publish the catalog of { $name }, seq { $after } (the first):

@@ -1,0 +1,35 @@
+recover-added = added
+recover-answered = { $answered } of { $asked } answered
+recover-changed = changed
+recover-check = If your key was stolen, this list may contain the thief's work. Leave entries out with --drop SLUG, or start from a backup from before the theft with --from FILE.
+recover-digits = check digits { $digits }
+recover-done = Signed with new keys, in epoch { $epoch } (the time of the recovery in Unix seconds). Other counties learn of it once the node runs.
+recover-dropped = Left out: { $slugs }
+recover-entries =
+    { $count ->
+        [one] 1 entry to publish:
+       *[other] { $count } entries to publish:
+    }
+recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/N]
+recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG:
+recover-key =
+    { $number ->
+        [one] Recovery key (8 groups):
+       *[other] Recovery key of another sheet (8 groups):
+    }
+recover-more = and { $count } more; --dry-run --json lists all
+recover-network = Charter
+recover-next = Next: { $command } · put the sheet back in the safe
+recover-peer-id = Peer id
+recover-peers = Other nodes
+recover-removed = removed
+recover-source = Catalog
+recover-source-file = from the file, signed { $day }
+recover-source-home = from this machine, signed { $day }
+recover-source-network = from other nodes, signed { $day }
+recover-source-none = none was found; it starts empty
+recover-source-trusted = from this machine, without the changes that it did not sign
+recover-stolen = The network has changes in your name that this machine did not make. Was the signing key stolen? If so, they are discarded and their files are recalled. [y/N]
+recover-title = Recovery of { $name }
+recover-vouches = Your vouches for these publishers end: { $names }
+recover-withdrawn = withdrawn ({ $reason })

@@ -1,0 +1,35 @@
+show-also-county = "{ $name }" is also a publisher: kreisnetz show { $county }/
+show-also-entry = "{ $name }" is also an entry: kreisnetz show { $ref }
+show-altered = invisible characters were removed from its texts; --json has them
+show-command = kreisnetz show { $ref }
+show-copies =
+    { $count ->
+        [0] no confirmed copy
+        [one] 1 confirmed copy
+       *[other] { $count } confirmed copies
+    } ({ $day })
+show-copies-unknown = copies not checked yet
+show-diff =
+    Changed since the version that was adopted: { $count ->
+        [one] 1 field
+       *[other] { $count } fields
+    }
+show-diff-none = Nothing has changed since the version that was adopted.
+show-expired = expired: its deadline or last day has passed
+show-files = Files
+show-files-known =
+    { $count ->
+        [one] 1 file
+       *[other] { $count } files
+    }, { $size }
+show-files-not-listed = The list of files is not available here. A running node fetches it once it reaches a node that has a copy.
+show-link = Link
+show-no-files = This entry has no files.
+show-recalled = RECALLED by its publisher. This is the version that this county adopted. Ask its publisher before you continue.
+show-signature = { $name }, seq { $seq }, { $day }
+show-signed = Signed
+show-silent = publisher silent since { $day }: no sign of life has arrived since. The entry may be out of date.
+show-version-current = current
+show-version-ours = in use here
+show-versions-note = The catalog does not record other earlier versions.
+show-withdrawn = withdrawn by its publisher

@@ -1,0 +1,11 @@
+trust-how = Call the county on a number from its official website, never on one from this network, and compare both rows. The node cannot do this for you.
+trust-ignored = is not shown any more
+trust-lapse-go-on = Write the rule anyway? It applies to this node only. [y/N]
+trust-local = Local policy
+trust-local-allowed = admitted without vouches
+trust-local-blocked = blocked
+trust-local-none = none; the rules of the network apply
+trust-regard = Here
+trust-request = Request
+trust-would = Would write it to { $file }. Nothing was written.
+trust-written = Written to { $file }; other nodes do not learn of it.

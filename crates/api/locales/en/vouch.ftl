@@ -1,0 +1,13 @@
+vouch-compare = Call the county on a number from its official website, never on one from this network. Let them read their digits to you, and read yours to them.
+vouch-done = Vouched for { $name }; catalog seq { $seq }. The vouch holds until you withdraw it.
+vouch-entry = Entry
+vouch-go-on = Were both rows of digits compared, and are they equal? Vouch for it? [y/N]
+vouch-next = Next: kreisnetz show { $name }/
+vouch-ours = Your digits
+vouch-plan = You publicly confirm that this identity is genuine: { $name }
+vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
+vouch-theirs = Their digits
+vouch-unchanged = You already vouch for { $name }; nothing was signed.
+vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
+vouch-withdraw-go-on = Take the vouch back? [y/N]
+vouch-would = Would sign it with catalog seq { $seq }. Nothing was written.
