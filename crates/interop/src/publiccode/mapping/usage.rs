@@ -8,9 +8,9 @@ use kreisnetz_entries::schema::mirror::USED_BY_MAX;
 
 /// Returns the names in `usedBy` that are not those of persons, and records the count as a finding.
 pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String> {
-    count_items(reader, entry, slug::USED_BY);
-
     let items = reader.items(entry);
+    count_items(reader, entry, &items, slug::USED_BY);
+
     let names = items
         .iter()
         .filter_map(|item| item.node.text())
@@ -28,13 +28,17 @@ pub(crate) fn used_by(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Vec<String>
 
 /// Counts the funders listed in `entry` and reports the count in a note.
 pub(crate) fn funded_by(reader: &mut Reader<'_>, entry: &Entry<'_>) {
-    count_items(reader, entry, slug::FUNDED_BY);
+    let items = reader.items(entry);
+    count_items(reader, entry, &items, slug::FUNDED_BY);
 }
 
-fn count_items(reader: &mut Reader<'_>, entry: &Entry<'_>, finding: &'static str) {
-    let items = reader.items(entry);
-
-    for item in &items {
+fn count_items(
+    reader: &mut Reader<'_>,
+    entry: &Entry<'_>,
+    items: &[Entry<'_>],
+    finding: &'static str,
+) {
+    for item in items {
         if let Some(text) = item.node.text()
             && is_placeholder(text)
         {
