@@ -70,7 +70,7 @@ fn admit_others(story: &mut Story) -> Result<String, StepError> {
     Ok(story
         .text(
             "Each county has a copy of all catalogs. Any two of the three trustees can admit and block.",
-            "Jeder Kreis hat eine Kopie aller Kataloge. Je zwei der drei Treuhänder können aufnehmen und sperren.",
+            "Jeder Kreis hat eine Kopie aller Kataloge. Zwei der drei Treuhänder können aufnehmen und sperren.",
         )
         .to_owned())
 }

@@ -20,7 +20,7 @@ const FOREIGN: [&str; 5] = [
     "sudo systemctl start ",
 ];
 /// The file and folder names in the samples. They become paths in the test's folder.
-const PATHS: [&str; 3] = ["konzept.pdf", "website", "heidehelfer"];
+const PATHS: [&str; 2] = ["konzept.pdf", "website"];
 /// Accepts every suggestion about a document, and signs.
 const ACCEPT: &str = "\n\n\n\nyes\n";
 
@@ -140,7 +140,11 @@ impl Stage {
             panic!("`{command}` is not checked")
         };
 
-        let mut words: Vec<String> = line.split(' ').map(|word| self.expand(word)).collect();
+        let mut words: Vec<String> = Vec::new();
+        for word in line.split(' ') {
+            let is_path = PATHS.contains(&word) || words.last().is_some_and(|flag| flag == "--to");
+            words.push(self.expand(word, is_path));
+        }
         if ["init", "einrichten"].contains(&words[0].as_str()) {
             // The sheet is shown only on a real terminal, so these flags answer the questions.
             let flags = format!(
@@ -168,10 +172,10 @@ impl Stage {
         }
     }
 
-    fn expand(&self, word: &str) -> String {
+    fn expand(&self, word: &str, is_path: bool) -> String {
         match word {
             "INVITATION" | "EINLADUNG" => self.invitation.clone(),
-            _ if PATHS.contains(&word) => self.town.folder().join(word).display().to_string(),
+            _ if is_path => self.town.folder().join(word).display().to_string(),
             _ => word.to_owned(),
         }
     }
