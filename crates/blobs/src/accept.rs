@@ -94,15 +94,23 @@ pub fn accept_manifest(
         });
     }
 
+    check_sizes(&manifest)?;
+    Ok(manifest)
+}
+
+/// Checks that files with the same hash have the same size, and that empty files have the hash of
+/// empty input.
+fn check_sizes(manifest: &Manifest) -> Result<(), InvalidManifest> {
     let empty_hash = *blake3::hash(&[]).as_bytes();
     let mut sizes = BTreeMap::from([(empty_hash, 0)]);
     for file in manifest.files() {
-        let size = *sizes.entry(*file.blake3()).or_insert(file.size());
-        if size != file.size() || (size == 0) != (*file.blake3() == empty_hash) {
+        let first_size = *sizes.entry(*file.blake3()).or_insert(file.size());
+        let is_falsely_empty = file.size() == 0 && *file.blake3() != empty_hash;
+        if file.size() != first_size || is_falsely_empty {
             return Err(InvalidManifest::Size {
                 path: file.path().to_string(),
             });
         }
     }
-    Ok(manifest)
+    Ok(())
 }

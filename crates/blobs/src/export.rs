@@ -155,12 +155,32 @@ impl<'m> Export<'m> {
     }
 
     fn is_missing(&self, file: &ManifestFile) -> Result<bool, ExportError> {
-        let path = file.path().as_str();
-        let Some((folder, name)) = self.open_parent(file.path())? else {
+        let Some(digest) = self.existing_digest(file)? else {
             return Ok(true);
         };
+        if digest == *file.sha256() {
+            return Ok(false);
+        }
+
+        let path = file.path().as_str();
+        let is_from_earlier_export = self.previous_checksums.get(path) == Some(&digest);
+        if is_from_earlier_export {
+            Ok(true)
+        } else {
+            Err(ExportError::Exists {
+                path: path.to_owned(),
+            })
+        }
+    }
+
+    /// Returns the SHA-256 of the regular file that is already at the path of `file`, if any.
+    fn existing_digest(&self, file: &ManifestFile) -> Result<Option<[u8; 32]>, ExportError> {
+        let path = file.path().as_str();
+        let Some((folder, name)) = self.open_parent(file.path())? else {
+            return Ok(None);
+        };
         match statat(&folder, name, AtFlags::SYMLINK_NOFOLLOW) {
-            Err(Errno::NOENT) => return Ok(true),
+            Err(Errno::NOENT) => return Ok(None),
             Err(error) => return Err(ExportError::at(path, error)),
             Ok(found) if FileType::from_raw_mode(found.st_mode) != FileType::RegularFile => {
                 return Err(ExportError::UnsafePath {
@@ -170,27 +190,12 @@ impl<'m> Export<'m> {
             Ok(_) => {}
         }
 
-        let found = openat(
-            &folder,
-            name,
-            OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC,
-            Mode::empty(),
-        );
-        let found = found.map_err(|error| ExportError::at(path, error))?;
-        let digest = hash::hash(File::from(found), u64::MAX - 1, |_| {})
-            .map_err(|error| ExportError::at(path, error))?
-            .sha256;
-
-        if digest == *file.sha256() {
-            return Ok(false);
-        }
-        if self.previous_checksums.get(path) == Some(&digest) {
-            Ok(true)
-        } else {
-            Err(ExportError::Exists {
-                path: path.to_owned(),
-            })
-        }
+        let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;
+        let existing = openat(&folder, name, flags, Mode::empty())
+            .map_err(|error| ExportError::at(path, error))?;
+        let digests = hash::hash(File::from(existing), u64::MAX - 1, |_| {})
+            .map_err(|error| ExportError::at(path, error))?;
+        Ok(Some(digests.sha256))
     }
 
     /// Opens the parent folder of a file, creating missing folders.

@@ -153,6 +153,7 @@ impl BlobStore {
 
     /// Syncs `blobs`, and marks the fully received ones as complete.
     pub fn finish(&self, blobs: &[Blob]) -> Result<(), WriteError> {
+        let syncs_individually = blobs.len() <= INDIVIDUAL_SYNCS_MAX;
         let mut finished = Vec::new();
         for blob in blobs.iter().filter(|blob| !self.is_complete(blob)) {
             let partial = self.partial(blob)?;
@@ -160,25 +161,19 @@ impl BlobStore {
             if partial.stored_groups() == blob.groups().end {
                 finished.push(*blob);
             }
-            if blobs.len() <= INDIVIDUAL_SYNCS_MAX {
+            if syncs_individually {
                 partial.sync()?;
             }
         }
 
-        if blobs.len() > INDIVIDUAL_SYNCS_MAX && !finished.is_empty() {
+        if !syncs_individually && !finished.is_empty() {
             self.sync_all()?;
         }
 
         let _guard = lock(&self.rename_lock);
         // Another thread may have finished the same file in the meantime.
         for blob in finished.iter().filter(|blob| !self.is_complete(blob)) {
-            let from = self.partial_path(blob);
-            let to = self.complete_path(blob);
-            if OutboardFile::size(blob) > 0 {
-                rename(&outboard_path(&from), &outboard_path(&to))?;
-            }
-            rename(&from, &to)?;
-            lock(&self.partials).remove(blob);
+            self.promote(blob)?;
         }
 
         if finished.is_empty() {
@@ -225,6 +220,18 @@ impl BlobStore {
         } else {
             Err(ImportError::Changed)
         }
+    }
+
+    /// Moves a synced partial file to the complete ones. The caller must hold `rename_lock`.
+    fn promote(&self, blob: &Blob) -> Result<(), WriteError> {
+        let from = self.partial_path(blob);
+        let to = self.complete_path(blob);
+        if OutboardFile::size(blob) > 0 {
+            rename(&outboard_path(&from), &outboard_path(&to))?;
+        }
+        rename(&from, &to)?;
+        lock(&self.partials).remove(blob);
+        Ok(())
     }
 
     /// Syncs the entire file system, which is faster than syncing many files. Write errors are

@@ -120,10 +120,7 @@ impl LeafTree {
         let mut pending = Vec::new();
 
         for block in self.blocks.iter() {
-            let last = block.leaves.get(BLOCK_LEAVES - 1);
-            let is_untouched = last
-                .is_some_and(|last| changed.peek().is_none_or(|next| next.slug() > last.slug()))
-                && block.oldest_tombstone.is_none_or(|rev| rev > purge_floor);
+            let is_untouched = block.is_untouched(changed.peek().copied(), purge_floor);
             // A block can be shared only if the leaves before it fill whole blocks.
             if is_untouched && pending.len().is_multiple_of(BLOCK_LEAVES) {
                 blocks.extend(Block::split(&std::mem::take(&mut pending)));
@@ -132,13 +129,15 @@ impl LeafTree {
             }
 
             for existing in &block.leaves {
-                let before =
-                    std::iter::from_fn(|| changed.next_if(|leaf| leaf.slug() < existing.slug()));
-                pending.extend(before.filter(is_retained).cloned());
+                while let Some(added) = changed.next_if(|leaf| leaf.slug() < existing.slug()) {
+                    if is_retained(&added) {
+                        pending.push(added.clone());
+                    }
+                }
                 let newest = changed
                     .next_if(|leaf| leaf.slug() == existing.slug())
                     .unwrap_or(existing);
-                if !newest.is_purged(purge_floor) {
+                if is_retained(&newest) {
                     pending.push(newest.clone());
                 }
             }
@@ -151,6 +150,15 @@ impl LeafTree {
 }
 
 impl Block {
+    /// Whether the block is full, ends before the `next_change` and has no tombstone to purge.
+    fn is_untouched(&self, next_change: Option<&Leaf>, purge_floor: u64) -> bool {
+        let Some(last) = self.leaves.get(BLOCK_LEAVES - 1) else {
+            return false;
+        };
+        next_change.is_none_or(|next| next.slug() > last.slug())
+            && self.oldest_tombstone.is_none_or(|rev| rev > purge_floor)
+    }
+
     fn split(leaves: &[Leaf]) -> impl Iterator<Item = Arc<Self>> {
         leaves.chunks(BLOCK_LEAVES).map(|leaves| {
             let lengths = leaves

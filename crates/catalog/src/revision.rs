@@ -106,12 +106,7 @@ impl Revision {
                     let Some(old) = newest.get(&slug).or_else(|| find(&slug)) else {
                         return Err(RevisionError::NotFound(slug));
                     };
-                    let leaf = Leaf::withdrawn(slug.clone(), old.kind().to_owned(), seq, reason);
-                    let changes_reason = leaf.is_permanent() && leaf.content() != old.content();
-                    if old.entry().is_none() && !changes_reason {
-                        return Err(RevisionError::NotFound(slug));
-                    }
-                    leaf
+                    tombstone(old, seq, reason)?
                 }
             };
             newest.insert(leaf.slug().clone(), leaf);
@@ -235,6 +230,18 @@ impl Revision {
             &self.blocked,
             lookup_entry,
         )?)
+    }
+}
+
+/// Returns the leaf that withdraws `old`. Only a new, permanent reason replaces a tombstone.
+fn tombstone(old: &Leaf, seq: u64, reason: String) -> Result<Leaf, RevisionError> {
+    let leaf = Leaf::withdrawn(old.slug().clone(), old.kind().to_owned(), seq, reason);
+    let is_live = old.entry().is_some();
+    let changes_reason = leaf.is_permanent() && leaf.content() != old.content();
+    if is_live || changes_reason {
+        Ok(leaf)
+    } else {
+        Err(RevisionError::NotFound(old.slug().clone()))
     }
 }
 

@@ -75,39 +75,68 @@ fn choose(
     members: impl IntoIterator<Item = Candidate>,
     count: usize,
 ) -> Vec<Candidate> {
-    let mut scored: Vec<(u64, Ags, Candidate)> = members
-        .into_iter()
-        .filter(|member| member.publisher != *publisher && member.gib > 0 && !member.is_silent)
-        .filter_map(|member| Some((score(manifest, &member.publisher), member.county?, member)))
-        .collect();
+    let mut chosen = spread_over_laender(&rank_counties(manifest, publisher, members));
+    let first_https = chosen.iter().copied().find(|member| member.serves_https);
 
-    let weight = |member: &Candidate| member.gib.min(STEWARD_WEIGHT_MAX);
+    chosen.truncate(count);
+    if !chosen.iter().any(|member| member.serves_https) {
+        chosen.extend(first_https);
+    }
+    chosen
+}
+
+/// A county that may be chosen, with its [`score`] for one asset.
+struct Scored {
+    member: Candidate,
+    county: Ags,
+    score: u64,
+}
+
+/// Returns the best member of each eligible county, sorted by address and then by weighted score.
+fn rank_counties(
+    manifest: &Digest,
+    publisher: &PublisherId,
+    members: impl IntoIterator<Item = Candidate>,
+) -> Vec<Scored> {
+    let mut ranked = Vec::new();
+    for member in members {
+        let is_eligible = member.publisher != *publisher && member.gib > 0 && !member.is_silent;
+        if is_eligible && let Some(county) = member.county {
+            ranked.push(Scored {
+                member,
+                county,
+                score: score(manifest, &member.publisher),
+            });
+        }
+    }
+
+    let weight = |scored: &Scored| scored.member.gib.min(STEWARD_WEIGHT_MAX);
     // Cross-multiply: a/v < b/w iff a·w < b·v. Products are at most 2^38 · 2^10, so they cannot
     // overflow.
-    scored.sort_by(|(score_a, _, a), (score_b, _, b)| {
-        b.has_address
-            .cmp(&a.has_address)
-            .then_with(|| (score_a * weight(b)).cmp(&(score_b * weight(a))))
-            .then_with(|| a.publisher.cmp(&b.publisher))
+    ranked.sort_by(|a: &Scored, b: &Scored| {
+        b.member
+            .has_address
+            .cmp(&a.member.has_address)
+            .then_with(|| (a.score * weight(b)).cmp(&(b.score * weight(a))))
+            .then_with(|| a.member.publisher.cmp(&b.member.publisher))
     });
 
     let mut counties = BTreeSet::new();
-    scored.retain(|(_, ags, _)| counties.insert(*ags));
-
-    let mut laender = BTreeSet::new();
-    let mut ranked: Vec<(bool, Candidate)> = scored
-        .iter()
-        .map(|(_, ags, member)| (!laender.insert(ags.land()), *member))
-        .collect();
-    ranked.sort_by_key(|(repeats_land, member)| (!member.has_address, *repeats_land));
-
-    let first_https = ranked.iter().position(|(_, member)| member.serves_https);
+    ranked.retain(|scored| counties.insert(scored.county));
     ranked
-        .into_iter()
-        .enumerate()
-        .filter(|(rank, _)| *rank < count || Some(*rank) == first_https)
-        .map(|(_, (_, member))| member)
-        .collect()
+}
+
+/// Moves each county that repeats a Land to the end of its group: with or without an address.
+fn spread_over_laender(ranked: &[Scored]) -> Vec<Candidate> {
+    let mut laender = BTreeSet::new();
+    let mut marked = Vec::with_capacity(ranked.len());
+    for scored in ranked {
+        let repeats_land = !laender.insert(scored.county.land());
+        marked.push((scored.member, repeats_land));
+    }
+
+    marked.sort_by_key(|(member, repeats_land)| (!member.has_address, *repeats_land));
+    marked.into_iter().map(|(member, _)| member).collect()
 }
 
 /// Returns a member's pseudorandom score for an asset, from 1 to 2³⁸. Lower is better.

@@ -194,35 +194,32 @@ impl Draft {
         let unchanged = previous.filter(|previous| is_unchanged(&checked.root, previous));
         let changed = unchanged.is_none();
         let entry = match unchanged {
-            Some(previous) => Ok(previous),
-            None => Entry::parse(&Tree::Map(checked.root).encode()),
+            Some(previous) => previous,
+            None => self.build_entry(checked.root)?,
         };
 
-        // The check passed, so parsing should succeed. If it does not, report that instead of
-        // signing invalid bytes.
-        let to_problems = |error: crate::entry::EntryParseError| {
-            vec![self.source.problem(&Issue::new(
-                Path::default(),
-                slug::TOML_SYNTAX,
-                [("detail", error.to_string())],
-            ))]
-        };
         Ok(Resolved {
-            entry: entry.map_err(to_problems)?,
+            entry,
             manifest: checked.manifest,
             changed,
             warnings: checked.problems,
         })
     }
 
+    /// Encodes a `root` that passed the check.
+    fn build_entry(&self, root: TreeMap) -> Result<Entry, Vec<Problem>> {
+        // Parsing should succeed. If it does not, report that instead of signing invalid bytes.
+        Entry::parse(&Tree::Map(root).encode()).map_err(|error| {
+            let args = [("detail", error.to_string())];
+            let issue = Issue::new(Path::default(), slug::TOML_SYNTAX, args);
+            vec![self.source.problem(&issue)]
+        })
+    }
+
     fn check(&self, context: &dyn Context) -> Checked {
-        let label = self.source.text("kind");
-        let kind = match label.map(Kind::by_label) {
-            Some(Ok(kind)) => kind,
-            other => {
-                let issue = kind_issue(label, other.and_then(Result::err));
-                return Checked::from_problem(self.source.problem(&issue));
-            }
+        let kind = match parse_kind(self.source.text("kind")) {
+            Ok(kind) => kind,
+            Err(issue) => return Checked::from_problem(self.source.problem(&issue)),
         };
         let schema = schema::of(kind);
         let Lowered {
@@ -246,93 +243,36 @@ impl Draft {
         }
         let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
 
-        let author = context.author();
-        let context_info = ValidationContext::default()
-            .with_author(&author)
-            .with_predecessors(context.predecessors());
-        let schema_faults = schema::check(schema, &root, context_info);
-        issues.extend(
-            schema_faults
-                .into_iter()
-                .filter(|issue| !failed.iter().any(|path| issue.path().is_within(path))),
-        );
-
+        issues.extend(check_schema(schema, &root, context, &failed));
         if let Some(previous) = previous {
-            issues.extend(check_same_kind(schema, &previous));
-            let empty = TreeMap::default();
-            let body = root.map("body").unwrap_or(&empty);
-            let before = previous.body().unwrap_or(&empty);
-            issues.extend((schema.change_rules)(body, before));
+            issues.extend(check_changes(schema, &root, &previous));
         }
         issues.extend(check_size(&root));
 
-        let mut problems: Vec<Problem> = issues
-            .iter()
-            .map(|issue| self.source.problem(issue))
-            .collect();
-        problems.sort_by(|a, b| (a.line, a.column, &a.key).cmp(&(b.line, b.column, &b.key)));
         Checked {
             root,
             manifest,
-            problems,
+            problems: self.source.sorted_problems(&issues),
         }
     }
 
     /// Converts the draft's values and resolves its references. Warns about each value that reveals
     /// which version the author runs.
     fn lower(&self, kind: Kind, context: &dyn Context) -> Lowered {
-        let mut older_version = None;
-        let mut disclosures = Vec::new();
-        let stated_version = self.source.text("version");
-        let published = context
-            .previous(&self.slug)
-            .map(|previous| previous.about())
-            .unwrap_or_default();
-
+        let mut resolver = Resolver::new(self, kind, context);
         let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
-            let found = context
-                .resolve_ref(reference, kinds)
-                .map(|found| with_published_product(found, &published));
-            if reference.pin().is_some() && STATES_USE.contains(&kind) {
-                disclosures.push(path.clone());
-            }
-
-            let is_adopted = kind == Kind::Adoption && *path == Path::from_key("about");
-            match (found, reference.pin()) {
-                // A county may run a version that is no longer offered. The `version` field then
-                // names it, and the reference is not pinned.
-                (Err(RefError::Version), Some(pin))
-                    if is_adopted
-                        && pin.seq().is_none()
-                        && stated_version.is_none_or(|stated| stated == pin.version()) =>
-                {
-                    older_version = Some(Tree::from(pin.version()));
-                    let current = Reference::new(
-                        reference.publisher().map(str::to_owned),
-                        reference.slug().clone(),
-                    );
-                    let found = context.resolve_ref(&current, kinds);
-                    found.map(|found| found.with_pin(None))
-                }
-                // The target of `continues` may have been withdrawn or deleted. Fall back to the
-                // reference in this entry's previous version.
-                (Err(error), _) if *path == Path::from_key("continues") => context
-                    .previous(&self.slug)
-                    .and_then(|previous| previous.continues())
-                    .filter(|continued| continued.slug() == reference.slug())
-                    .ok_or(error),
-                (found, _) => found,
-            }
+            resolver.resolve(path, reference, kinds)
         };
         let mut lowered = Lowering::new(&mut resolve).entry(&self.source, schema::of(kind));
 
-        if let Some(version) = older_version
+        if let Some(version) = resolver.older_version
             && let Some(Tree::Map(body)) = lowered.root.get_mut("body")
         {
             body.insert("version", version);
         }
 
-        if kind == Kind::Adoption && stated_version.is_some() {
+        let mut disclosures = resolver.disclosures;
+        if kind == Kind::Adoption && resolver.stated_version.is_some() {
             disclosures.push(Path::from_key("version"));
         }
         for path in disclosures {
@@ -341,6 +281,97 @@ impl Draft {
                 .push(Issue::new(path, slug::VERSION_PUBLIC, []));
         }
         lowered
+    }
+}
+
+/// Resolves the references of one draft, and records what they say about the author's version.
+struct Resolver<'a> {
+    context: &'a dyn Context,
+    slug: &'a Slug,
+    kind: Kind,
+    /// The draft's `version` field.
+    stated_version: Option<&'a str>,
+    /// The references in `about` of the entry's previous version.
+    published: Vec<EntryRef>,
+    /// The adopted version, if it is no longer offered.
+    older_version: Option<Tree>,
+    /// The references that reveal which version the author runs.
+    disclosures: Vec<Path>,
+}
+
+impl<'a> Resolver<'a> {
+    fn new(draft: &'a Draft, kind: Kind, context: &'a dyn Context) -> Self {
+        let published = context
+            .previous(&draft.slug)
+            .map(|previous| previous.about())
+            .unwrap_or_default();
+        Self {
+            context,
+            slug: &draft.slug,
+            kind,
+            stated_version: draft.source.text("version"),
+            published,
+            older_version: None,
+            disclosures: Vec::new(),
+        }
+    }
+
+    fn resolve(
+        &mut self,
+        path: &Path,
+        reference: &Reference,
+        kinds: &[&str],
+    ) -> Result<EntryRef, RefError> {
+        if reference.pin().is_some() && STATES_USE.contains(&self.kind) {
+            self.disclosures.push(path.clone());
+        }
+
+        let error = match self.context.resolve_ref(reference, kinds) {
+            Ok(found) => return Ok(with_published_product(found, &self.published)),
+            Err(error) => error,
+        };
+
+        // A county may run a version that is no longer offered. The `version` field then names it,
+        // and the reference is not pinned.
+        if error == RefError::Version
+            && let Some(version) = self.adopted_version(path, reference)
+        {
+            self.older_version = Some(Tree::from(version));
+            return self.resolve_unpinned(reference, kinds);
+        }
+
+        // The target of `continues` may have been withdrawn or deleted.
+        if *path == Path::from_key("continues") {
+            return self.continued_before(reference).ok_or(error);
+        }
+        Err(error)
+    }
+
+    /// Returns the version that an adoption names in `about`, unless its `version` field differs.
+    fn adopted_version<'r>(&self, path: &Path, reference: &'r Reference) -> Option<&'r str> {
+        let pin = reference.pin()?;
+        let is_adopted = self.kind == Kind::Adoption && *path == Path::from_key("about");
+        let is_name = pin.seq().is_none();
+        let agrees = self
+            .stated_version
+            .is_none_or(|stated| stated == pin.version());
+        (is_adopted && is_name && agrees).then_some(pin.version())
+    }
+
+    fn resolve_unpinned(
+        &self,
+        reference: &Reference,
+        kinds: &[&str],
+    ) -> Result<EntryRef, RefError> {
+        let publisher = reference.publisher().map(str::to_owned);
+        let current = Reference::new(publisher, reference.slug().clone());
+        Ok(self.context.resolve_ref(&current, kinds)?.with_pin(None))
+    }
+
+    /// Returns what the entry's previous version continues, if that has the slug of `reference`.
+    fn continued_before(&self, reference: &Reference) -> Option<EntryRef> {
+        let continued = self.context.previous(self.slug)?.continues();
+        continued.filter(|continued| continued.slug() == reference.slug())
     }
 }
 
@@ -365,28 +396,32 @@ fn with_published_product(found: EntryRef, published: &[EntryRef]) -> EntryRef {
     }
 }
 
-fn kind_issue(given: Option<&str>, error: Option<KindError>) -> Issue {
-    let allowed = || {
-        Kind::ALL
-            .iter()
-            .map(|kind| kind.name())
-            .collect::<Vec<_>>()
-            .join(", ")
+fn parse_kind(label: Option<&str>) -> Result<Kind, Issue> {
+    let Some(label) = label else {
+        return Err(Issue::new(Path::from_key("kind"), slug::MISSING, []));
     };
-    let actual = ("actual", given.unwrap_or_default().to_owned());
+    Kind::by_label(label).map_err(|error| unknown_kind(label, error))
+}
+
+fn unknown_kind(label: &str, error: KindError) -> Issue {
+    let actual = ("actual", label.to_owned());
     let path = Path::from_key("kind");
 
     match error {
-        None => Issue::new(path, slug::MISSING, []),
-        Some(KindError::Unknown {
+        KindError::Unknown {
             nearest: Some(nearest),
-        }) => Issue::new(
+        } => Issue::new(
             path,
             slug::UNKNOWN_KIND_NEAREST,
             [("nearest", nearest.to_owned()), actual],
         ),
-        Some(KindError::Unknown { nearest: None }) => {
-            Issue::new(path, slug::UNKNOWN_KIND, [("allowed", allowed()), actual])
+        KindError::Unknown { nearest: None } => {
+            let names: Vec<_> = Kind::ALL.iter().map(|kind| kind.name()).collect();
+            Issue::new(
+                path,
+                slug::UNKNOWN_KIND,
+                [("allowed", names.join(", ")), actual],
+            )
         }
     }
 }
@@ -447,6 +482,35 @@ fn is_unchanged(root: &TreeMap, previous: &Entry) -> bool {
     root == *previous.root()
 }
 
+/// Checks `root` against its schema, except for the values whose conversion has `failed`.
+fn check_schema(
+    schema: &Schema,
+    root: &TreeMap,
+    context: &dyn Context,
+    failed: &[Path],
+) -> Vec<Issue> {
+    let author = context.author();
+    let validation = ValidationContext::default()
+        .with_author(&author)
+        .with_predecessors(context.predecessors());
+
+    let mut issues = schema::check(schema, root, validation);
+    issues.retain(|issue| !failed.iter().any(|path| issue.path().is_within(path)));
+    issues
+}
+
+/// Checks that `root` may replace the `previous` version.
+fn check_changes(schema: &Schema, root: &TreeMap, previous: &Entry) -> Vec<Issue> {
+    let empty = TreeMap::default();
+    let body = root.map("body").unwrap_or(&empty);
+    let before = previous.body().unwrap_or(&empty);
+
+    let mut issues = Vec::new();
+    issues.extend(check_same_kind(schema, previous));
+    issues.extend((schema.change_rules)(body, before));
+    issues
+}
+
 fn check_same_kind(schema: &Schema, previous: &Entry) -> Option<Issue> {
     let args = [("before", previous.kind_name().to_owned())];
     (previous.kind_name() != schema.name)
@@ -485,6 +549,13 @@ fn check_size(root: &TreeMap) -> Option<Issue> {
 }
 
 impl Source {
+    /// Locates `issues` in the file, and sorts them by position.
+    fn sorted_problems(&self, issues: &[Issue]) -> Vec<Problem> {
+        let mut problems: Vec<Problem> = issues.iter().map(|issue| self.problem(issue)).collect();
+        problems.sort_by(|a, b| (a.line, a.column, &a.key).cmp(&(b.line, b.column, &b.key)));
+        problems
+    }
+
     fn problem(&self, issue: &Issue) -> Problem {
         let at_key = issue.slug().starts_with("unknown_key") || issue.slug().starts_with("set_by");
         let SourcePosition { line, column } = self.position(issue.path(), at_key);

@@ -194,10 +194,11 @@ impl Manifest {
         if !files.is_sorted_by(|a, b| a.path < b.path) {
             return Err(ManifestDecodeError::Unsorted);
         }
-        let bytes = check(&files)?;
+
+        let total_bytes = check(&files)?;
         Ok(Self {
             files,
-            bytes,
+            bytes: total_bytes,
             extended,
         })
     }

@@ -126,11 +126,7 @@ impl FromStr for Reference {
         if publisher.is_some_and(|publisher| !is_publisher(publisher)) {
             return Err(ReferenceError::Publisher);
         }
-        if part.is_some_and(|part| {
-            part.is_empty()
-                || part.len() > PART_BYTES_MAX
-                || part.chars().any(crate::text::is_forbidden)
-        }) {
+        if part.is_some_and(|part| !is_part(part)) {
             return Err(ReferenceError::Part);
         }
         let slug = slug.parse().map_err(|_| ReferenceError::Slug)?;
@@ -146,6 +142,10 @@ impl FromStr for Reference {
             part: part.map(str::to_owned),
         })
     }
+}
+
+fn is_part(text: &str) -> bool {
+    (1..=PART_BYTES_MAX).contains(&text.len()) && !text.chars().any(crate::text::is_forbidden)
 }
 
 fn split_suffix(text: &str, separator: char) -> (&str, Option<&str>) {

@@ -130,34 +130,30 @@ const ADDRESS_BYTES_MAX: usize = 128;
 /// - An address that starts with `/ip4/…` or `/ip6/…`, followed by `/tcp/PORT`.
 /// - `/dns/NAME/tcp/443/https`, for a node behind a web server.
 pub(crate) fn is_address(text: &str) -> bool {
+    if text.len() > ADDRESS_BYTES_MAX {
+        return false;
+    }
     if text.ends_with("/https") && !text.ends_with("/tcp/443/https") {
         return false;
     }
 
-    let mut parts = text.split('/');
-    let root = parts.next();
-    let family = parts.next();
-    let address = parts.next().unwrap_or_default();
-    let host = match family {
-        Some("dns") => is_host(address) && !address.starts_with('['),
-        Some("ip4") => address.parse::<Ipv4Addr>().is_ok(),
-        Some("ip6") => address.parse::<Ipv6Addr>().is_ok(),
-        _ => false,
-    };
-    let transport = parts.next() == Some("tcp");
-    let port = parts.next().is_some_and(|port| {
-        is_digits(port, port.len()) && port.parse::<u16>().is_ok_and(|port| port > 0)
-    });
-
+    let is_port =
+        |port: &str| is_digits(port, port.len()) && port.parse::<u16>().is_ok_and(|port| port > 0);
     let is_word = |word: &str| {
         !word.is_empty() && word.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-')
     };
-    text.len() <= ADDRESS_BYTES_MAX
-        && root == Some("")
-        && host
-        && transport
-        && port
-        && parts.all(is_word)
+
+    let parts: Vec<&str> = text.split('/').collect();
+    let ["", family, host, "tcp", port, ref rest @ ..] = parts[..] else {
+        return false;
+    };
+    let is_valid_host = match family {
+        "dns" => is_host(host) && !host.starts_with('['),
+        "ip4" => host.parse::<Ipv4Addr>().is_ok(),
+        "ip6" => host.parse::<Ipv6Addr>().is_ok(),
+        _ => false,
+    };
+    is_valid_host && is_port(port) && rest.iter().copied().all(is_word)
 }
 
 #[cfg(test)]

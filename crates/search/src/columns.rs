@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use tantivy::SegmentReader;
+use tantivy::columnar::BytesColumn;
 
 use crate::schema::column;
 
@@ -47,36 +48,26 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
         let references = columns.str(column::REFERENCE)?;
         let publishers = columns.bytes(column::PUBLISHER)?;
 
-        let mut by_ordinal = Vec::new();
-        if let Some(publishers) = &publishers {
-            let mut keys = publishers.dictionary().stream()?;
-            while keys.advance() {
-                let next = numbers.len() as u32;
-                by_ordinal.push(*numbers.entry(keys.key().to_vec()).or_insert(next));
-            }
-        }
-
+        let by_ordinal = match &publishers {
+            Some(publishers) => number_publishers(publishers, &mut numbers)?,
+            None => Vec::new(),
+        };
         let publisher = |document| {
             let ordinal = publishers.as_ref()?.ords().first(document)?;
             by_ordinal.get(ordinal as usize).copied()
         };
-        let narrow = |number: Option<u64>| number.unwrap_or(0).try_into().unwrap_or(u32::MAX);
-        rows.extend((0..segment.max_doc()).map(|document| {
-            Row {
-                updated: updated.first(document).unwrap_or_default(),
-                expires: expires.first(document).unwrap_or(i64::MAX),
-                adopters: narrow(adopters.first(document)),
-                is_evaluated: evaluated.first(document).unwrap_or_default(),
-                was_in_use: was_in_use.first(document).unwrap_or_default(),
-                is_author_counted: author_counted.first(document).unwrap_or_default(),
-                is_unready: unready.first(document).unwrap_or_default(),
-                publisher: publisher(document).unwrap_or_default(),
-                reference: narrow(
-                    references
-                        .as_ref()
-                        .and_then(|all| all.ords().first(document)),
-                ),
-            }
+        let reference = |document| references.as_ref()?.ords().first(document);
+
+        rows.extend((0..segment.max_doc()).map(|document| Row {
+            updated: updated.first(document).unwrap_or_default(),
+            expires: expires.first(document).unwrap_or(i64::MAX),
+            adopters: narrow(adopters.first(document)),
+            is_evaluated: evaluated.first(document).unwrap_or_default(),
+            was_in_use: was_in_use.first(document).unwrap_or_default(),
+            is_author_counted: author_counted.first(document).unwrap_or_default(),
+            is_unready: unready.first(document).unwrap_or_default(),
+            publisher: publisher(document).unwrap_or_default(),
+            reference: narrow(reference(document)),
         }));
     }
 
@@ -84,4 +75,23 @@ pub(crate) fn read(segments: &[SegmentReader]) -> tantivy::Result<Table> {
         rows,
         publishers: numbers,
     })
+}
+
+/// Adds the publishers of one segment to `numbers`. Returns their numbers, indexed by ordinal.
+fn number_publishers(
+    publishers: &BytesColumn,
+    numbers: &mut BTreeMap<Vec<u8>, u32>,
+) -> tantivy::Result<Vec<u32>> {
+    let mut by_ordinal = Vec::new();
+    let mut keys = publishers.dictionary().stream()?;
+    while keys.advance() {
+        let next = numbers.len() as u32;
+        by_ordinal.push(*numbers.entry(keys.key().to_vec()).or_insert(next));
+    }
+    Ok(by_ordinal)
+}
+
+/// Converts a value to `u32`, saturating. A missing value is 0.
+fn narrow(number: Option<u64>) -> u32 {
+    number.unwrap_or(0).try_into().unwrap_or(u32::MAX)
 }

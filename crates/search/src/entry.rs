@@ -37,20 +37,7 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     for name in names::document_terms(document) {
         doc.add_u64(fields.name, name);
     }
-    let Family {
-        anchors,
-        part_of,
-        report_on,
-    } = &document.family;
-    for (field, values) in [
-        (fields.anchor, anchors),
-        (fields.part_of, part_of),
-        (fields.report_on, report_on),
-    ] {
-        for value in values {
-            doc.add_u64(field, *value);
-        }
-    }
+    add_family(&mut doc, &document.family, fields);
 
     for facet in facets(document) {
         doc.add_text(fields.facet, facet);
@@ -66,10 +53,7 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     doc.add_text(fields.labels.field, &document.labels);
     let translation = glossary::translate(&document.texts);
     for text in document.texts.iter().chain(&translation) {
-        let texts = [&text.title, &text.other, &text.summary, &text.description];
-        for (class, text) in fields.classes.iter().zip(texts) {
-            doc.add_text(class.field, text);
-        }
+        add_classes(&mut doc, text, fields);
     }
     for text in &document.texts {
         add_passages(&mut doc, text, fields);
@@ -88,6 +72,27 @@ fn facets(document: &Document) -> BTreeSet<String> {
     facets.insert(schema::facet(KIND, &document.kind));
     facets.retain(|facet| facet.len() <= FACET_VALUE_BYTES_MAX);
     facets
+}
+
+fn add_family(doc: &mut TantivyDocument, family: &Family, fields: &Fields) {
+    for (field, values) in [
+        (fields.anchor, &family.anchors),
+        (fields.part_of, &family.part_of),
+        (fields.report_on, &family.report_on),
+    ] {
+        for value in values {
+            doc.add_u64(field, *value);
+        }
+    }
+}
+
+/// Adds each class of `text` to its own field.
+fn add_classes(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
+    let [title, other, summary, description] = &fields.classes;
+    doc.add_text(title.field, &text.title);
+    doc.add_text(other.field, &text.other);
+    doc.add_text(summary.field, &text.summary);
+    doc.add_text(description.field, &text.description);
 }
 
 fn add_passages(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use tantivy::SegmentReader;
+use tantivy::columnar::StrColumn;
 
 use crate::families::Member;
 use crate::limits::FACET_VALUES_MAX;
@@ -34,14 +35,7 @@ impl FacetTable {
                 continue;
             };
 
-            let mut by_ordinal = Vec::new();
-            let mut names = column.dictionary().stream()?;
-            while names.advance() {
-                let next = ids.len() as u32;
-                let name = String::from_utf8_lossy(names.key()).into_owned();
-                by_ordinal.push(*ids.entry(name).or_insert(next));
-            }
-
+            let by_ordinal = assign_ids(&column, &mut ids)?;
             for document in 0..segment.max_doc() {
                 values.extend(
                     column
@@ -76,7 +70,13 @@ impl FacetTable {
         represented: &[Member],
     ) -> FacetCounts {
         let mut counts = self.count_values(visible);
+        self.count_represented(represented, &mut counts);
+        self.count_folded(folded, &mut counts);
+        self.group_by_facet(&counts)
+    }
 
+    /// Adds the values that a hit has only through the documents that it represents.
+    fn count_represented(&self, represented: &[Member], counts: &mut [u64]) {
         // The hit for which each value was last counted, so that it counts once per hit.
         let mut counted_for = vec![usize::MAX; counts.len()];
         for group in represented.chunk_by(|a, b| a.solution == b.solution) {
@@ -95,7 +95,10 @@ impl FacetTable {
                 }
             }
         }
+    }
 
+    /// Adds each value of a folded document that its hit lacks.
+    fn count_folded(&self, folded: &[Member], counts: &mut [u64]) {
         for member in folded {
             for value in self.values_of(member.document) {
                 if !self.values_of(member.solution).contains(value) {
@@ -103,7 +106,10 @@ impl FacetTable {
                 }
             }
         }
+    }
 
+    /// Converts counts by value ID to the most frequent values of each facet.
+    fn group_by_facet(&self, counts: &[u64]) -> FacetCounts {
         let mut facets = FacetCounts::new();
         for (facet, id) in &self.ids {
             let count = counts[*id as usize];
@@ -152,4 +158,16 @@ impl FacetTable {
     fn values_of(&self, document: usize) -> &[u32] {
         &self.values[self.starts[document] as usize..self.starts[document + 1] as usize]
     }
+}
+
+/// Adds the facet values of one segment to `ids`. Returns their IDs, indexed by ordinal.
+fn assign_ids(column: &StrColumn, ids: &mut BTreeMap<String, u32>) -> tantivy::Result<Vec<u32>> {
+    let mut by_ordinal = Vec::new();
+    let mut names = column.dictionary().stream()?;
+    while names.advance() {
+        let next = ids.len() as u32;
+        let name = String::from_utf8_lossy(names.key()).into_owned();
+        by_ordinal.push(*ids.entry(name).or_insert(next));
+    }
+    Ok(by_ordinal)
 }

@@ -115,8 +115,7 @@ impl<'a> Interpreter<'a> {
     ) -> tantivy::Result<Alternatives> {
         let mut ways = Vec::new();
         if let (Some(first), Some(second)) = (first.as_one_word(), second.as_one_word()) {
-            for link in LINKS {
-                let joined = Form::new(&[&first.original, link, &second.original].concat());
+            for joined in compounds(first, second) {
                 ways.extend(self.meanings(&joined)?);
             }
         }
@@ -126,30 +125,13 @@ impl<'a> Interpreter<'a> {
     /// Returns the ways in which an entry can be related to `token` without having it.
     pub(crate) fn related(&mut self, token: &Token) -> tantivy::Result<Alternatives> {
         let mut ways = Vec::new();
-        let mut splits = Vec::new();
         if let Some(form) = token.as_one_word() {
             ways = self.loose_meanings(form)?;
             ways.extend(self.longer_words(form));
-            splits.extend(halves(form).into_iter().map(Vec::from));
         }
-        if token.parts.len() > 1 {
-            let first = if token.has_e_prefix() { 1 } else { 0 };
-            splits = vec![token.parts[first..].to_vec()];
-        }
-
-        for mut parts in splits {
+        for mut parts in splits(token) {
             parts.retain(|part| words::is_specific(&part.german));
-            let mut everywhere = Vec::new();
-            for part in &parts {
-                // One part alone misleads easily: *Winterreifen* is not about *Winter*.
-                ways.push(any(self.word(part, true, self.subject_classes())?, VAGUE));
-                let mut meanings = self.meanings(part)?;
-                meanings.extend(self.listed_words(part)?);
-                everywhere.push(any(meanings, 1.0));
-            }
-            if !everywhere.is_empty() {
-                ways.push(all(everywhere, LIKELY));
-            }
+            ways.extend(self.by_parts(&parts)?);
         }
 
         let labels = &self.corpus.snapshot.fields.labels;
@@ -158,6 +140,25 @@ impl<'a> Interpreter<'a> {
             .iter()
             .map(|part| term_query(labels, &part.german.stem, 1.0));
         ways.push(all(labelled.collect(), VAGUE));
+        Ok(ways)
+    }
+
+    /// Matches one of the `parts` of a word in an entry's subject, or all of them anywhere.
+    fn by_parts(&mut self, parts: &[Form]) -> tantivy::Result<Alternatives> {
+        let mut ways = Vec::new();
+        let mut everywhere = Vec::new();
+        for part in parts {
+            // One part alone misleads easily: *Winterreifen* is not about *Winter*.
+            ways.push(any(self.word(part, true, self.subject_classes())?, VAGUE));
+
+            let mut meanings = self.meanings(part)?;
+            meanings.extend(self.listed_words(part)?);
+            everywhere.push(any(meanings, 1.0));
+        }
+
+        if !everywhere.is_empty() {
+            ways.push(all(everywhere, LIKELY));
+        }
         Ok(ways)
     }
 
@@ -225,20 +226,9 @@ impl<'a> Interpreter<'a> {
     fn written_apart(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
         let mut ways = Vec::new();
         for [first, second] in halves(form) {
-            let synonyms = |half: &Form| {
-                self.synonyms
-                    .get(&half.german.stem)
-                    .iter()
-                    .map(|synonym| &synonym.form)
-            };
-            let others: Vec<_> = synonyms(&first)
-                .map(|synonym| [synonym, &second])
-                .chain(synonyms(&second).map(|synonym| [&first, synonym]))
-                .collect();
-
-            for [first, second] in &others {
-                for link in LINKS {
-                    let joined = Form::new(&[&first.original, link, &second.original].concat());
+            let variants = with_one_synonym(self.synonyms, &first, &second);
+            for [left, right] in &variants {
+                for joined in compounds(left, right) {
                     let found = self.word(&joined, true, self.classes)?;
                     if !found.is_empty() {
                         ways.push(any(found, CLOSE));
@@ -246,7 +236,7 @@ impl<'a> Interpreter<'a> {
                 }
             }
 
-            for pair in others.into_iter().chain([[&first, &second]]) {
+            for pair in variants.into_iter().chain([[&first, &second]]) {
                 ways.extend(self.neighbours(pair)?);
             }
         }
@@ -277,37 +267,11 @@ impl<'a> Interpreter<'a> {
 
     /// Matches the words that are one typing error away, unless `form` is a known word.
     fn corrected(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
-        let typed = &form.german.surface;
-        let is_listed = |form: &Form| {
-            thesaurus::equivalents(&form.german).is_some()
-                || !self.synonyms.get(&form.german.stem).is_empty()
-        };
-        if !TYPO_LETTERS.contains(&typed.len())
-            || !typed.bytes().all(|byte| byte.is_ascii_lowercase())
-            || compound::is_known(typed)
-            || is_listed(form)
-            || !thesaurus::similar_words(&form.german).is_empty()
-        {
+        if !self.may_be_typo(form) {
             return Ok(Vec::new());
         }
 
-        let mut tried = BTreeSet::new();
-        let mut candidates = Vec::new();
-        for other in edits(typed).iter().map(|edit| Form::new(edit)) {
-            let [german, english] = word_terms(&other);
-            // Short stems coincide by chance.
-            if german.len() >= *TYPO_LETTERS.start()
-                && words::is_specific(&other.german)
-                && (is_listed(&other)
-                    || self.corpus.may_contain(&german)?
-                    || self.corpus.may_contain(&english)?
-                    || self.corpus.may_contain(&part_term(&other.german))?)
-                && tried.insert(german)
-            {
-                candidates.push(other);
-            }
-        }
-
+        let candidates = self.correction_candidates(&form.german.surface)?;
         let mut ways = Vec::new();
         for other in candidates.into_iter().take(CORRECTIONS_MAX) {
             let found = self.meanings(&other)?;
@@ -317,6 +281,44 @@ impl<'a> Interpreter<'a> {
             }
         }
         Ok(ways)
+    }
+
+    /// Whether `form` is in no word list, and has the length and the letters that are corrected.
+    fn may_be_typo(&self, form: &Form) -> bool {
+        let typed = &form.german.surface;
+        TYPO_LETTERS.contains(&typed.len())
+            && typed.bytes().all(|byte| byte.is_ascii_lowercase())
+            && !compound::is_known(typed)
+            && !self.is_listed(form)
+            && thesaurus::similar_words(&form.german).is_empty()
+    }
+
+    /// Returns the listed or indexed words that are one typing error from `typed`, one per stem.
+    fn correction_candidates(&self, typed: &str) -> tantivy::Result<Vec<Form>> {
+        let mut stems = BTreeSet::new();
+        let mut candidates = Vec::new();
+        for other in edits(typed).iter().map(|edit| Form::new(edit)) {
+            let [german, english] = word_terms(&other);
+            // Short stems coincide by chance.
+            if german.len() < *TYPO_LETTERS.start() || !words::is_specific(&other.german) {
+                continue;
+            }
+
+            let exists = self.is_listed(&other)
+                || self.corpus.may_contain(&german)?
+                || self.corpus.may_contain(&english)?
+                || self.corpus.may_contain(&part_term(&other.german))?;
+            if exists && stems.insert(german) {
+                candidates.push(other);
+            }
+        }
+        Ok(candidates)
+    }
+
+    /// Whether our own lists have an equivalent or a synonym for `form`.
+    fn is_listed(&self, form: &Form) -> bool {
+        thesaurus::equivalents(&form.german).is_some()
+            || !self.synonyms.get(&form.german.stem).is_empty()
     }
 
     /// Matches the loose equivalents of a word in our own list.
@@ -387,6 +389,39 @@ fn term_query(class: &TextClass, term: &str, factor: f32) -> Box<dyn Query> {
         IndexRecordOption::WithFreqs,
     );
     Box::new(BoostQuery::new(Box::new(query), class.weight * factor))
+}
+
+/// Returns each way to read `token` as several words: at its hyphens, or else as a compound.
+fn splits(token: &Token) -> Vec<Vec<Form>> {
+    if token.parts.len() > 1 {
+        let first = if token.has_e_prefix() { 1 } else { 0 };
+        return vec![token.parts[first..].to_vec()];
+    }
+    match token.as_one_word() {
+        Some(form) => halves(form).into_iter().map(Vec::from).collect(),
+        None => Vec::new(),
+    }
+}
+
+/// Returns each way to write two words as one.
+fn compounds(first: &Form, second: &Form) -> [Form; LINKS.len()] {
+    LINKS.map(|link| Form::new(&[first.original.as_str(), link, second.original.as_str()].concat()))
+}
+
+/// Returns the pairs in which a synonym replaces either `first` or `second`.
+fn with_one_synonym<'f>(
+    synonyms: &'f Synonyms,
+    first: &'f Form,
+    second: &'f Form,
+) -> Vec<[&'f Form; 2]> {
+    let mut pairs = Vec::new();
+    for synonym in synonyms.get(&first.german.stem) {
+        pairs.push([&synonym.form, second]);
+    }
+    for synonym in synonyms.get(&second.german.stem) {
+        pairs.push([first, &synonym.form]);
+    }
+    pairs
 }
 
 /// Returns each way to read a compound as two words.

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 
 use tantivy::Term;
-use tantivy::query::{BooleanQuery, BoostQuery, Occur};
+use tantivy::query::{BooleanQuery, BoostQuery, Occur, Query};
 
 use crate::analysis::{self, Token, words};
 use crate::families::Member;
-use crate::interpret::{Interpreter, any};
+use crate::interpret::{Alternatives, Interpreter, any};
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
 use crate::scoring::Corpus;
 use crate::{SearchError, Synonyms, names};
@@ -118,28 +118,8 @@ impl Matches {
         corpus: &Corpus<'_>,
         synonyms: &Synonyms,
     ) -> tantivy::Result<()> {
-        let is_generic = |token: &Token| {
-            token
-                .parts
-                .iter()
-                .all(|part| words::is_generic(&part.german))
-        };
-        let is_noun =
-            |token: &Token| !is_generic(token) && token.text.starts_with(char::is_uppercase);
-        let has_specific = !tokens.iter().all(is_generic);
-        let has_noun = tokens.iter().any(is_noun);
-
         let mut interpreter = Interpreter::new(corpus, synonyms);
-        let mut ways = tokens
-            .iter()
-            .map(|token| interpreter.hit(token))
-            .collect::<tantivy::Result<Vec<_>>>()?;
-        for second in 1..tokens.len() {
-            for way in interpreter.joined(&tokens[second - 1], &tokens[second])? {
-                ways[second - 1].push(way.box_clone());
-                ways[second].push(way);
-            }
-        }
+        let ways = ways_to_hit(tokens, &mut interpreter)?;
 
         let typed = tokens.iter().map(|token| &token.text);
         for word in typed.chain(&interpreter.found_synonyms) {
@@ -148,36 +128,11 @@ impl Matches {
             }
         }
 
-        let mut hits = Vec::new();
-        let mut related = Vec::new();
-        let mut optional = Vec::new();
-        for (token, mut ways) in tokens.iter().zip(ways) {
-            if has_specific && is_generic(token) {
-                optional.push(any(ways, GENERIC_FACTOR));
-                continue;
-            }
-            hits.push(any(ways.iter().map(|way| way.box_clone()).collect(), 1.0));
-            ways.extend(interpreter.related(token)?);
-            let factor = if has_noun && !is_noun(token) {
-                NON_NOUN_FACTOR
-            } else {
-                1.0
-            };
-            related.push(any(ways, factor));
-        }
-
-        let complete =
-            BooleanQuery::intersection(related.iter().map(|query| query.box_clone()).collect());
-        related.push(Box::new(BoostQuery::new(
-            Box::new(complete),
-            COMPLETE_FACTOR,
-        )));
-
-        for (tier, required) in [
-            (Tier::Related, BooleanQuery::union(related)),
-            (Tier::Hit, BooleanQuery::intersection(hits)),
-        ] {
-            let mut clauses: Vec<_> = optional
+        let queries = Queries::new(tokens, ways, &mut interpreter)?;
+        // Hits come second, so that they overwrite the match as a related document.
+        for (tier, required) in [(Tier::Related, queries.related), (Tier::Hit, queries.hits)] {
+            let mut clauses: Vec<_> = queries
+                .optional
                 .iter()
                 .map(|query| (Occur::Should, query.box_clone()))
                 .collect();
@@ -220,6 +175,88 @@ impl Matches {
             source: document as u32,
         });
     }
+}
+
+/// The tantivy queries for the words of one search.
+struct Queries {
+    hits: BooleanQuery,
+    related: BooleanQuery,
+    /// The generic words, which only add to the score.
+    optional: Vec<Box<dyn Query>>,
+}
+
+impl Queries {
+    /// Builds the queries from the `ways` to hit each token.
+    fn new(
+        tokens: &[Token],
+        ways: Vec<Alternatives>,
+        interpreter: &mut Interpreter<'_>,
+    ) -> tantivy::Result<Self> {
+        let has_specific = !tokens.iter().all(is_generic);
+        let has_noun = tokens.iter().any(is_noun);
+
+        let mut hits = Vec::new();
+        let mut related = Vec::new();
+        let mut optional = Vec::new();
+        for (token, mut ways) in tokens.iter().zip(ways) {
+            if has_specific && is_generic(token) {
+                optional.push(any(ways, GENERIC_FACTOR));
+                continue;
+            }
+            hits.push(any(ways.iter().map(|way| way.box_clone()).collect(), 1.0));
+
+            ways.extend(interpreter.related(token)?);
+            let factor = if has_noun && !is_noun(token) {
+                NON_NOUN_FACTOR
+            } else {
+                1.0
+            };
+            related.push(any(ways, factor));
+        }
+
+        let complete =
+            BooleanQuery::intersection(related.iter().map(|query| query.box_clone()).collect());
+        related.push(Box::new(BoostQuery::new(
+            Box::new(complete),
+            COMPLETE_FACTOR,
+        )));
+
+        Ok(Self {
+            hits: BooleanQuery::intersection(hits),
+            related: BooleanQuery::union(related),
+            optional,
+        })
+    }
+}
+
+/// Returns for each token the ways in which an entry can have it, alone or joined with a neighbour.
+fn ways_to_hit(
+    tokens: &[Token],
+    interpreter: &mut Interpreter<'_>,
+) -> tantivy::Result<Vec<Alternatives>> {
+    let mut ways = tokens
+        .iter()
+        .map(|token| interpreter.hit(token))
+        .collect::<tantivy::Result<Vec<_>>>()?;
+    for second in 1..tokens.len() {
+        let first = second - 1;
+        for way in interpreter.joined(&tokens[first], &tokens[second])? {
+            ways[first].push(way.box_clone());
+            ways[second].push(way);
+        }
+    }
+    Ok(ways)
+}
+
+fn is_generic(token: &Token) -> bool {
+    token
+        .parts
+        .iter()
+        .all(|part| words::is_generic(&part.german))
+}
+
+fn is_noun(token: &Token) -> bool {
+    !is_generic(token) && token.text.starts_with(char::is_uppercase)
 }
 
 /// Tokenizes the query and drops filler words, unless it has no other words.

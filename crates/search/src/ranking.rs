@@ -47,6 +47,38 @@ struct SortKey {
 /// A hit as `(sort key, reference, document)`. The best hit sorts first.
 type Ranked<R> = (Reverse<SortKey>, R, usize);
 
+/// Computes the sort keys for one query. All lists are indexed by document.
+struct Ranker<'a> {
+    query: &'a Query,
+    matches: &'a [Option<Match>],
+    rows: &'a [Row],
+    weights: Vec<u32>,
+    abandoned: Vec<bool>,
+}
+
+impl Ranker<'_> {
+    /// Returns `document` as a hit, or `None` if it does not match.
+    #[inline]
+    fn rank(&self, document: usize) -> Option<Ranked<u32>> {
+        let found = self.matches[document]?;
+        let row = &self.rows[document];
+        let sort_value = match self.query.sort {
+            Sort::Relevance => 0,
+            Sort::Fresh => row.updated,
+            Sort::Adopters => i64::from(row.adopters),
+        };
+
+        let key = SortKey {
+            weight: self.weights.get(document).copied().unwrap_or_default(),
+            sort_value,
+            tier: found.tier,
+            is_ready: !row.is_unready,
+            score: boosted_score(found, row, self.abandoned[document], self.query.now),
+        };
+        Some((Reverse(key), row.reference, document))
+    }
+}
+
 /// Reorders the hits of a query so that no publisher takes too large a share of a page.
 struct Dealer<'a> {
     rows: &'a [Row],
@@ -100,7 +132,16 @@ struct Collector<'a> {
     publisher_cutoffs: Vec<Option<Ranked<u32>>>,
 }
 
-impl Collector<'_> {
+impl<'a> Collector<'a> {
+    fn new(dealer: &'a Dealer<'a>, cutoff: Option<Ranked<u32>>) -> Self {
+        Self {
+            dealer,
+            hits: Vec::new(),
+            cutoff,
+            publisher_cutoffs: vec![None; dealer.counted_as.len()],
+        }
+    }
+
     #[inline]
     fn push(&mut self, hit: Ranked<u32>) {
         let (_, _, document) = hit;
@@ -140,9 +181,13 @@ pub(crate) fn page(
     }
 
     let keep = query.offset + query.limit.min(HITS_MAX);
-    let rows = snapshot.rows()?;
-    let weights = weights(snapshot, query)?;
-    let abandoned = abandoned(snapshot, query)?;
+    let ranker = Ranker {
+        query,
+        matches,
+        rows: snapshot.rows()?,
+        weights: weights(snapshot, query)?,
+        abandoned: abandoned(snapshot, query)?,
+    };
     let dealer = Dealer::new(snapshot.table()?, query, keep);
 
     let mut ranked: Vec<Ranked<String>> = Vec::new();
@@ -155,32 +200,13 @@ pub(crate) fn page(
             continue;
         };
 
-        let mut best = Collector {
-            dealer: &dealer,
-            hits: Vec::new(),
-            cutoff,
-            publisher_cutoffs: vec![None; dealer.counted_as.len()],
-        };
-        for &document in segment_hits {
-            let Some(found) = matches[document] else {
-                continue;
-            };
-            let row = &rows[document];
-            let key = SortKey {
-                weight: weights.get(document).copied().unwrap_or_default(),
-                sort_value: match query.sort {
-                    Sort::Relevance => 0,
-                    Sort::Fresh => row.updated,
-                    Sort::Adopters => i64::from(row.adopters),
-                },
-                tier: found.tier,
-                is_ready: !row.is_unready,
-                score: boosted_score(found, row, abandoned[document], query.now),
-            };
-            best.push((Reverse(key), row.reference, document));
+        let mut best = Collector::new(&dealer, cutoff);
+        for hit in segment_hits.iter().filter_map(|at| ranker.rank(*at)) {
+            best.push(hit);
         }
-
         best.prune();
+
+        // Ordinals order references only within one segment.
         for (key, ordinal, document) in best.hits {
             let mut reference = String::new();
             references.ord_to_str(ordinal.into(), &mut reference)?;
@@ -190,6 +216,7 @@ pub(crate) fn page(
         let dealt = dealer.deal(ranked);
         ranked = dealt.kept;
         if dealt.is_full {
+            // With the highest ordinal, a later hit that has the same key is still considered.
             cutoff = ranked.iter().max().map(|(key, ..)| (*key, u32::MAX, 0));
         }
     }

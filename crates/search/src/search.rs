@@ -54,35 +54,22 @@ pub(crate) fn execute(
         matches.inherit(&families::fold(&solutions, |at| admitted[at]), &admitted);
     }
 
-    let tier = |document: usize| matches.by_document[document].map(|found| found.tier);
-    let search_from = |lowest| {
-        let visibility =
-            document_filter::visibilities(snapshot, query, |at| tier(at) >= Some(lowest))?;
-        Ok::<_, SearchError>(Search {
-            snapshot,
-            query,
-            matches: &matches,
-            visibility,
-            members,
-            solutions: &solutions,
-        })
+    let search = Search {
+        snapshot,
+        query,
+        matches: &matches,
+        visibility: visibilities(snapshot, query, &matches, Tier::Hit)?,
+        members,
+        solutions: &solutions,
     };
-
-    let search = search_from(Tier::Hit)?;
     let selection = search.select(None)?;
 
-    let mut related = Vec::new();
-    if has_words && query.offset == 0 && query.limit > 0 {
-        let mut documents = search_from(Tier::Related)?.select(None)?.visible;
-        documents.retain(|document| tier(*document) == Some(Tier::Related));
-        let related_query = Query {
-            limit: RELATED_MAX,
-            sort: Sort::Relevance,
-            weights: Vec::new(),
-            ..query.clone()
-        };
-        related = search.page(&documents, &related_query)?;
-    }
+    let is_first_page = query.offset == 0 && query.limit > 0;
+    let related = if has_words && is_first_page {
+        search.related()?
+    } else {
+        Vec::new()
+    };
 
     Ok(SearchResults {
         total: selection.visible.len() as u64,
@@ -95,9 +82,80 @@ pub(crate) fn execute(
     })
 }
 
+/// Returns the visibility of each document that matches in the tier `lowest` or a better one.
+fn visibilities(
+    snapshot: &Snapshot,
+    query: &Query,
+    matches: &Matches,
+    lowest: Tier,
+) -> tantivy::Result<Vec<Option<Visibility>>> {
+    document_filter::visibilities(snapshot, query, |document| {
+        matches.by_document[document].is_some_and(|found| found.tier >= lowest)
+    })
+}
+
 impl Search<'_> {
-    /// Applies all facet filters except the one named by `ignored_facet`.
+    /// Returns the best documents that are related to the query without being hits.
+    fn related(&self) -> tantivy::Result<Vec<Hit>> {
+        let wider = Search {
+            visibility: visibilities(self.snapshot, self.query, self.matches, Tier::Related)?,
+            ..*self
+        };
+        let mut documents = wider.select(None)?.visible;
+        documents.retain(|document| self.has_tier(*document, Tier::Related));
+
+        let query = Query {
+            limit: RELATED_MAX,
+            sort: Sort::Relevance,
+            weights: Vec::new(),
+            ..self.query.clone()
+        };
+        self.page(&documents, &query)
+    }
+
+    /// Applies all facet filters except `ignored_facet`, and merges the documents that form one hit.
+    /// A document that the query names stays a hit of its own.
     fn select(&self, ignored_facet: Option<&str>) -> tantivy::Result<Selection> {
+        let mut passing = self.apply_filters(ignored_facet)?;
+
+        let mut collapsed = Vec::new();
+        for member in self.members.iter().filter(|member| member.is_folded) {
+            let are_both_visible = passing[member.document] == Some(Visibility::Visible)
+                && passing[member.solution] == Some(Visibility::Visible);
+            if are_both_visible && !self.has_tier(member.document, Tier::Named) {
+                passing[member.document] = None;
+                collapsed.push(*member);
+            }
+        }
+
+        let mut represented = families::fold(self.solutions, |document| {
+            passing[document] == Some(Visibility::Visible)
+        });
+        represented.retain(|member| !self.has_tier(member.document, Tier::Named));
+        for member in &represented {
+            passing[member.document] = None;
+        }
+
+        let visible = (0..passing.len())
+            .filter(|at| passing[*at] == Some(Visibility::Visible))
+            .collect();
+        let hidden_expired = passing
+            .iter()
+            .filter(|state| **state == Some(Visibility::Hidden))
+            .count() as u64;
+        Ok(Selection {
+            visible,
+            collapsed,
+            represented,
+            hidden_expired,
+        })
+    }
+
+    /// Returns the visibility of each document, or `None` if it does not match or a filter excludes it.
+    fn apply_filters(
+        &self,
+        ignored_facet: Option<&str>,
+    ) -> tantivy::Result<Vec<Option<Visibility>>> {
         let mut passing = self.visibility.clone();
         for (name, values) in self.filters() {
             if ignored_facet == Some(name.as_str()) {
@@ -111,41 +169,11 @@ impl Search<'_> {
             }
             passing = narrowed;
         }
+        Ok(passing)
+    }
 
-        let is_named = |document: usize| {
-            self.matches.by_document[document].is_some_and(|found| found.tier == Tier::Named)
-        };
-        let mut collapsed = Vec::new();
-        for member in self.members.iter().filter(|member| member.is_folded) {
-            if !is_named(member.document)
-                && [member.document, member.solution]
-                    .iter()
-                    .all(|at| passing[*at] == Some(Visibility::Visible))
-            {
-                passing[member.document] = None;
-                collapsed.push(*member);
-            }
-        }
-
-        let mut represented = families::fold(self.solutions, |document| {
-            passing[document] == Some(Visibility::Visible)
-        });
-        represented.retain(|member| !is_named(member.document));
-        for member in &represented {
-            passing[member.document] = None;
-        }
-
-        Ok(Selection {
-            represented,
-            visible: (0..passing.len())
-                .filter(|at| passing[*at] == Some(Visibility::Visible))
-                .collect(),
-            collapsed,
-            hidden_expired: passing
-                .iter()
-                .filter(|state| **state == Some(Visibility::Hidden))
-                .count() as u64,
-        })
+    fn has_tier(&self, document: usize, tier: Tier) -> bool {
+        self.matches.by_document[document].is_some_and(|found| found.tier == tier)
     }
 
     fn filters(&self) -> impl Iterator<Item = (&String, &Vec<String>)> {

@@ -4,7 +4,10 @@ use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use tantivy::schema::{IndexRecordOption, Value};
-use tantivy::{DocAddress, DocSet, IndexReader, ReloadPolicy, TERMINATED, TantivyDocument, Term};
+use tantivy::{
+    DocAddress, DocId, DocSet, IndexReader, ReloadPolicy, SegmentReader, TERMINATED,
+    TantivyDocument, Term,
+};
 
 use crate::DocumentId;
 use crate::document::PublisherKey;
@@ -110,7 +113,7 @@ impl Searcher {
 
         let mut found = Vec::new();
         for (number, segment) in (0..).zip(snapshot.searcher.segment_readers()) {
-            let Some(mut postings) = segment
+            let Some(postings) = segment
                 .inverted_index(self.fields.link)?
                 .read_postings(&term, IndexRecordOption::Basic)?
             else {
@@ -121,11 +124,9 @@ impl Searcher {
             };
 
             let mut key = Vec::new();
-            while postings.doc() != TERMINATED && found.len() < limit {
-                let document = postings.doc();
-                postings.advance();
-                if segment.is_deleted(document) {
-                    continue;
+            for document in live_documents(segment, postings) {
+                if found.len() == limit {
+                    break;
                 }
                 let Some(ordinal) = publishers.ords().first(document) else {
                     continue;
@@ -135,13 +136,8 @@ impl Searcher {
                 if let Ok(publisher) = PublisherKey::try_from(key.as_slice())
                     && is_admitted(&publisher)
                 {
-                    let stored: TantivyDocument =
-                        snapshot.searcher.doc(DocAddress::new(number, document))?;
-                    let slug = stored
-                        .get_first(self.fields.slug)
-                        .and_then(|value| value.as_str())
-                        .unwrap_or_default();
-                    found.push((publisher, slug.to_owned()));
+                    let slug = stored_slug(&snapshot, DocAddress::new(number, document))?;
+                    found.push((publisher, slug));
                 }
             }
         }
@@ -174,6 +170,30 @@ impl Searcher {
             .unwrap_or_else(PoisonError::into_inner)
             .clone()
     }
+}
+
+/// Iterates over the documents in `postings` that are not deleted.
+fn live_documents(
+    segment: &SegmentReader,
+    mut postings: impl DocSet,
+) -> impl Iterator<Item = DocId> {
+    let documents = std::iter::from_fn(move || {
+        let document = postings.doc();
+        if document == TERMINATED {
+            return None;
+        }
+        postings.advance();
+        Some(document)
+    });
+    documents.filter(move |document| !segment.is_deleted(*document))
+}
+
+fn stored_slug(snapshot: &Snapshot, address: DocAddress) -> tantivy::Result<String> {
+    let stored: TantivyDocument = snapshot.searcher.doc(address)?;
+    let slug = stored
+        .get_first(snapshot.fields.slug)
+        .and_then(|value| value.as_str());
+    Ok(slug.unwrap_or_default().to_owned())
 }
 
 fn validate_query(query: &Query) -> Result<(), SearchError> {

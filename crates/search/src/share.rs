@@ -18,6 +18,28 @@ pub(crate) struct Dealt<T> {
     pub(crate) is_full: bool,
 }
 
+/// The latest block that a publisher has hits in, and their number in that block.
+#[derive(Default)]
+struct Share {
+    block: usize,
+    hits: usize,
+}
+
+impl Share {
+    /// Counts one more hit, and returns the block that it goes to.
+    fn claim_slot(&mut self, first_open: usize) -> usize {
+        if self.block < first_open {
+            self.block = first_open;
+            self.hits = 0;
+        } else if self.hits == PUBLISHER_HITS_PER_BLOCK {
+            self.block += 1;
+            self.hits = 0;
+        }
+        self.hits += 1;
+        self.block
+    }
+}
+
 /// Splits the ranked hits into blocks, limiting the number of hits per publisher in each block.
 /// Returns enough leading blocks to cover `keep` hits and, separately, the remaining hits.
 ///
@@ -29,16 +51,12 @@ pub(crate) fn deal<T>(
 ) -> Dealt<T> {
     let mut blocks: Vec<Vec<T>> = Vec::new();
     let mut first_open = 0;
-    // Per publisher: its latest block, and its number of hits in that block.
-    let mut shares: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
+    let mut shares: BTreeMap<u32, Share> = BTreeMap::new();
     for hit in ranked {
-        let mut block = first_open;
-        if let Some(publisher) = publisher(&hit) {
-            let (latest, hits) = shares.entry(publisher).or_default();
-            block = block.max(*latest + *hits / PUBLISHER_HITS_PER_BLOCK);
-            *hits = if block == *latest { *hits + 1 } else { 1 };
-            *latest = block;
-        }
+        let block = match publisher(&hit) {
+            Some(publisher) => shares.entry(publisher).or_default().claim_slot(first_open),
+            None => first_open,
+        };
 
         if block == blocks.len() {
             blocks.push(Vec::new());

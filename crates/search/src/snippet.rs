@@ -10,6 +10,9 @@ use crate::{Snippet, tokenizer};
 /// Number of characters shown before the first match.
 const CHARS_BEFORE_MATCH: usize = 40;
 
+/// Number of bytes at the start of a stem that a word must contain to be analyzed.
+const STEM_START_BYTES: usize = 3;
+
 /// Builds a snippet from the first matching passage. Each passage has the form `language\ntext`.
 ///
 /// The preferred language is tried first, then German. If nothing matches, the first passage is
@@ -42,11 +45,10 @@ fn collapse_whitespace(text: &str) -> String {
 }
 
 fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
-    let starts = highlights
+    let starts: Vec<_> = highlights
         .iter()
-        .map(|term| term.trim_start_matches(['+', '~']));
-    let starts: Vec<_> = starts
-        .map(|stem| &stem[..stem.floor_char_boundary(3)])
+        .map(|term| term.trim_start_matches(['+', '~']))
+        .map(|stem| &stem[..stem.floor_char_boundary(STEM_START_BYTES)])
         .collect();
     let is_marked = |raw: &str| {
         // Most words can be ruled out without splitting them.

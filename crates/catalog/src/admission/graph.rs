@@ -51,18 +51,8 @@ impl Node {
 
 impl Graph {
     pub(super) fn admit(&self) -> Admission {
-        let (mut members, supports) = self.search(None, None);
-        // The sort is stable, so counties stay in order of admission, and each county comes after
-        // the vouchers that admitted it. Truncating to `MEMBERS_MAX` therefore never drops a county
-        // that a remaining county depends on.
-        members.sort_by_key(|index| {
-            let node = &self.nodes[*index];
-            (!node.is_starting_point(), node.class() != Class::County)
-        });
-        let mut is_member = vec![false; self.nodes.len()];
-        for index in members.into_iter().take(MEMBERS_MAX) {
-            is_member[index] = true;
-        }
+        let (members, supports) = self.search(None, None);
+        let is_member = self.within_capacity(members);
 
         let mut rows = Vec::with_capacity(self.nodes.len());
         for (index, (node, support)) in self.nodes.iter().zip(supports).enumerate() {
@@ -80,6 +70,23 @@ impl Graph {
             });
         }
         Admission::from_rows(rows)
+    }
+
+    /// Returns for each node whether it is among the `members` that the network has room for.
+    fn within_capacity(&self, mut members: Vec<usize>) -> Vec<bool> {
+        // The sort is stable, so counties stay in order of admission, and each county comes after
+        // the vouchers that admitted it. Truncating to `MEMBERS_MAX` therefore never drops a county
+        // that a remaining county depends on.
+        members.sort_by_key(|index| {
+            let node = &self.nodes[*index];
+            (!node.is_starting_point(), node.class() != Class::County)
+        });
+
+        let mut is_member = vec![false; self.nodes.len()];
+        for index in members.into_iter().take(MEMBERS_MAX) {
+            is_member[index] = true;
+        }
+        is_member
     }
 
     fn reason(&self, node: &Node, support: &Support, is_member: bool) -> MembershipReason {
@@ -148,29 +155,39 @@ impl Graph {
             if Some(author) == ignored {
                 continue;
             }
-            let profile = self.nodes[author].profile;
-            let Some(county) = profile.and_then(|profile| profile.county()) else {
+            let voucher = &self.nodes[author];
+            let Some(county) = voucher.profile.and_then(|profile| profile.county()) else {
                 continue;
             };
 
-            for &index in &self.nodes[author].vouches_for {
+            for &index in &voucher.vouches_for {
                 let node = &self.nodes[index];
-                let support = &mut supports[index];
                 // Only counties vouch, so no other node can help to admit the target.
                 let is_relevant =
                     target.is_none_or(|target| target == index) || node.class() == Class::County;
-                if !is_relevant || !support.tally.add(county, self.nodes[author].is_trustee) {
+                if !is_relevant {
+                    continue;
+                }
+
+                let support = &mut supports[index];
+                let is_counted = support.tally.add(county, voucher.is_trustee);
+                if !is_counted {
                     continue;
                 }
 
                 support.vouchers.push(author);
-                let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
-                if is_undecided && support.tally.unmet(node.class(), self.thresholds).count() == 0 {
+                if self.can_admit(node, support) {
                     support.admitted_with = Some(support.vouchers.len());
                     members.push(index);
                 }
             }
         }
         (members, supports)
+    }
+
+    /// Whether `node` is still undecided and now has enough vouches.
+    fn can_admit(&self, node: &Node, support: &Support) -> bool {
+        let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
+        is_undecided && support.tally.unmet(node.class(), self.thresholds).count() == 0
     }
 }

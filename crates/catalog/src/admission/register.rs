@@ -212,30 +212,40 @@ impl Register {
         let mut others = 0;
 
         self.vouches_by(author).iter().map(move |vouch| {
+            let is_new_subject = subjects.insert(vouch.ags().ok_or(vouch.publisher()));
+            if !is_new_subject {
+                return (*vouch, VouchStatus::Duplicate);
+            }
+
             let is_municipality = vouch.class() == Class::Municipality;
-            let is_own = is_municipality && vouch.ags().map(|ags| ags.county()) == county;
-            let (used, limit) = if is_own {
+            let is_in_county = vouch.ags().map(|ags| ags.county()) == county;
+            let (used, limit) = if is_municipality && is_in_county {
                 (&mut municipalities, MUNICIPALITY_VOUCHES_MAX)
             } else {
                 (&mut others, self.vouches_max(author))
             };
-            if !subjects.insert(vouch.ags().ok_or(vouch.publisher())) {
-                return (*vouch, VouchStatus::Duplicate);
-            }
             *used += 1;
 
-            let is_eligible =
-                county.is_some() && vouch.publisher() != *author && is_municipality == is_own;
-            let claimed = Profile::new(vouch.class(), vouch.ags());
-            let status = match self.identity(&vouch.publisher()) {
-                _ if *used > limit => VouchStatus::OverLimit,
-                _ if !is_eligible => VouchStatus::NotEligible,
-                None => VouchStatus::Unknown,
-                Some(profile) if *profile != claimed => VouchStatus::Mismatch,
-                Some(_) => VouchStatus::Effective,
+            let is_foreign_municipality = is_municipality && !is_in_county;
+            let status = if *used > limit {
+                VouchStatus::OverLimit
+            } else if county.is_none() || vouch.publisher() == *author || is_foreign_municipality {
+                VouchStatus::NotEligible
+            } else {
+                self.status_by_identity(vouch)
             };
             (*vouch, status)
         })
+    }
+
+    /// Compares what `vouch` claims about its subject with the subject's identity.
+    fn status_by_identity(&self, vouch: &Vouch) -> VouchStatus {
+        let claimed = Profile::new(vouch.class(), vouch.ags());
+        match self.identity(&vouch.publisher()) {
+            None => VouchStatus::Unknown,
+            Some(profile) if *profile != claimed => VouchStatus::Mismatch,
+            Some(_) => VouchStatus::Effective,
+        }
     }
 
     fn graph(&self) -> Graph {

@@ -153,12 +153,7 @@ impl Chain {
     /// Returns all versions if `peer_versions` is empty. Otherwise, returns nothing unless this
     /// chain extends the peer's chain.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
-        let mut known: BTreeSet<Digest> = peer_versions.iter().copied().collect();
-        for version in self.versions().rev() {
-            if known.contains(&version.digest()) {
-                known.extend(version.predecessors());
-            }
-        }
+        let mut known = self.with_ancestors(peer_versions);
 
         let mut descendants = Vec::new();
         let mut others = Vec::new();
@@ -178,10 +173,22 @@ impl Chain {
             }
         }
 
-        if descendants.is_empty() && !peer_versions.is_empty() {
+        let extends_peer = peer_versions.is_empty() || !descendants.is_empty();
+        if !extends_peer {
             others.clear();
         }
         descendants.into_iter().chain(others)
+    }
+
+    /// Returns `digests` and the digests of their ancestors, as far as this chain knows them.
+    fn with_ancestors(&self, digests: &[Digest]) -> BTreeSet<Digest> {
+        let mut found: BTreeSet<Digest> = digests.iter().copied().collect();
+        for version in self.versions().rev() {
+            if found.contains(&version.digest()) {
+                found.extend(version.predecessors());
+            }
+        }
+        found
     }
 
     /// Returns a copy of the chain, extended by an unsigned charter version with `terms`.
@@ -277,49 +284,22 @@ impl Chain {
         offered.sort_by_key(|version| (version.number(), version.digest()));
         offered.dedup_by_key(|version| version.digest());
 
-        // Track all reachable versions: a merge may be reachable through only one of its branches.
-        let mut reachable = vec![&self.current];
-        for version in &offered {
-            if reachable
-                .iter()
-                .any(|predecessor| version.is_approved_by(predecessor))
-            {
-                reachable.push(version);
-            }
-        }
-        let current = reachable.pop().unwrap_or(&self.current).clone();
-
         let known_versions = || self.versions().chain(self.rival());
+        let newest = self.newest_approved(&offered).clone();
         // After a merge, keep the versions of both branches, because some nodes may still be on
         // either one.
-        let lineage = Self::from_versions(current, known_versions().chain(&offered).cloned(), None);
+        let lineage = Self::from_versions(newest, known_versions().chain(&offered).cloned(), None);
 
-        // The digest does not cover signatures, so a peer can strip them. Keep the copy with more
-        // approvals.
-        let approvals = |version: &Charter| {
-            lineage
-                .known_predecessors(version)
-                .filter(|predecessor| version.is_approved_by(predecessor))
-                .count()
-        };
         let best_copy = |version: &Charter| {
             let is_copy = |other: &&Charter| other.digest() == version.digest();
-            match (known_versions().find(is_copy), offered.iter().find(is_copy)) {
-                (Some(old), Some(new)) if old != new && approvals(new) > approvals(old) => {
-                    Some(new)
-                }
-                (None, Some(new)) => {
-                    (new.predecessors().is_empty() || approvals(new) > 0).then_some(new)
-                }
-                (old, _) => old,
-            }
+            lineage.better_copy(known_versions().find(is_copy), offered.iter().find(is_copy))
         };
-
         let current = best_copy(&lineage.current)
             .unwrap_or(&lineage.current)
             .clone();
-        let known = lineage.ancestors.iter().filter_map(best_copy).cloned();
-        let mut chain = Self::from_versions(current, known, self.rival.clone());
+        let ancestors = lineage.ancestors.iter().filter_map(best_copy).cloned();
+
+        let mut chain = Self::from_versions(current, ancestors, self.rival.clone());
         if chain.rival.is_none() {
             chain.rival = offered.into_iter().find(|version| chain.is_rival(version));
         }
@@ -329,34 +309,54 @@ impl Chain {
         is_changed
     }
 
+    /// Returns the last of the sorted `offered` versions that approvals link to the current one, or
+    /// else the current one.
+    fn newest_approved<'a>(&'a self, offered: &'a [Charter]) -> &'a Charter {
+        // Track all reachable versions: a merge may be reachable through only one of its branches.
+        let mut reachable = vec![&self.current];
+        for version in offered {
+            if reachable
+                .iter()
+                .any(|predecessor| version.is_approved_by(predecessor))
+            {
+                reachable.push(version);
+            }
+        }
+        reachable.pop().unwrap_or(&self.current)
+    }
+
+    /// Chooses between the stored and the offered copy of one version.
+    ///
+    /// The digest does not cover signatures, so a peer can strip them. The copy with more approvals
+    /// wins. An unknown version needs an approval, unless it is a first version.
+    fn better_copy<'a>(
+        &self,
+        stored: Option<&'a Charter>,
+        offered: Option<&'a Charter>,
+    ) -> Option<&'a Charter> {
+        let Some(offered) = offered else {
+            return stored;
+        };
+        let approvals = |version: &Charter| {
+            self.known_predecessors(version)
+                .filter(|predecessor| version.is_approved_by(predecessor))
+                .count()
+        };
+
+        let is_better = match stored {
+            Some(stored) => stored != offered && approvals(offered) > approvals(stored),
+            None => offered.predecessors().is_empty() || approvals(offered) > 0,
+        };
+        if is_better { Some(offered) } else { stored }
+    }
+
     /// Builds a chain from `current` and its ancestors in `known`.
     fn from_versions(
         current: Charter,
         known: impl IntoIterator<Item = Charter>,
         rival: Option<Charter>,
     ) -> Self {
-        let mut sorted = BTreeMap::new();
-        for version in known {
-            let key = (version.number(), version.digest());
-            sorted.entry(key).or_insert(version);
-        }
-
-        let mut referenced: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
-        // Reserve half of the limit for the current version, the rival and the framing.
-        let mut budget = CHAIN_BYTES_MAX / 2;
-        let mut ancestors = Vec::new();
-        for version in sorted.into_values().rev() {
-            if referenced.contains(&version.digest())
-                && version.number() < current.number()
-                && let Some(rest) = budget.checked_sub(version.bytes().len())
-            {
-                budget = rest;
-                referenced.extend(version.predecessors());
-                ancestors.push(version);
-            }
-        }
-        ancestors.reverse();
-
+        let ancestors = ancestors_of(&current, known);
         let mut chain = Self {
             current,
             ancestors,
@@ -387,4 +387,29 @@ impl Chain {
     fn get(&self, digest: &Digest) -> Option<&Charter> {
         self.versions().find(|version| version.digest() == *digest)
     }
+}
+
+/// Returns the ancestors of `current` in `known` that fit the size limit, oldest first.
+fn ancestors_of(current: &Charter, known: impl IntoIterator<Item = Charter>) -> Vec<Charter> {
+    let mut sorted = BTreeMap::new();
+    for version in known {
+        let key = (version.number(), version.digest());
+        sorted.entry(key).or_insert(version);
+    }
+
+    let mut referenced: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
+    // Reserve half of the limit for the current version, the rival and the framing.
+    let mut budget = CHAIN_BYTES_MAX / 2;
+    let mut ancestors = Vec::new();
+    for version in sorted.into_values().rev() {
+        let is_ancestor =
+            referenced.contains(&version.digest()) && version.number() < current.number();
+        if is_ancestor && let Some(rest) = budget.checked_sub(version.bytes().len()) {
+            budget = rest;
+            referenced.extend(version.predecessors());
+            ancestors.push(version);
+        }
+    }
+    ancestors.reverse();
+    ancestors
 }

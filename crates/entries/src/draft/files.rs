@@ -58,6 +58,30 @@ pub(super) fn add_manifest(
     body.get("files")?;
 
     let before = issues.len();
+    let found = find_files(body, slug, context, issues);
+    let is_valid = issues[before..]
+        .iter()
+        .all(|issue| issue.level() != Level::Error);
+    let manifest = if is_valid {
+        build_manifest(found, issues)
+    } else {
+        None
+    };
+
+    let summary = manifest
+        .as_ref()
+        .map_or_else(placeholder_summary, Manifest::summary);
+    body.insert("manifest", summary);
+    manifest
+}
+
+/// Looks up the files that `body` lists. Reports missing files and oversized pictures.
+fn find_files(
+    body: &TreeMap,
+    slug: &Slug,
+    context: &dyn Context,
+    issues: &mut Vec<Issue>,
+) -> Vec<ManifestFile> {
     let mut found = Vec::new();
     for file in listed(body) {
         let files = context.files(slug, &file.path);
@@ -75,21 +99,7 @@ pub(super) fn add_manifest(
         }
         found.extend(files);
     }
-
-    let is_valid = issues[before..]
-        .iter()
-        .all(|issue| issue.level() != Level::Error);
-    let manifest = if is_valid {
-        build_manifest(found, issues)
-    } else {
-        None
-    };
-
-    let summary = manifest
-        .as_ref()
-        .map_or_else(placeholder_summary, Manifest::summary);
-    body.insert("manifest", summary);
-    manifest
+    found
 }
 
 fn image_too_large(at: &Path, file: &ManifestFile) -> Issue {

@@ -137,15 +137,6 @@ impl<'r> Lowering<'r> {
                 Some(value) => Converted::Tree(Tree::Bool(value)),
                 None => self.wrong_type(path, shape, raw),
             },
-            (Shape::Date | Shape::PastDate, RawValue::Text(text)) => text_value(
-                &lenient::date(text).map_or_else(|| text.clone(), |date| date.to_string()),
-            ),
-            (Shape::Task, RawValue::Text(text)) => {
-                text_value(task::by_label(text).map_or(text, |task| task.id()))
-            }
-            (Shape::Term(vocabulary), RawValue::Text(text)) => {
-                text_value(value_of(vocabulary, text))
-            }
             (Shape::Euro, raw) => self.amount(path, raw),
             (Shape::Bool, RawValue::Bool(value)) => Converted::Tree(Tree::Bool(*value)),
             (Shape::Date | Shape::PastDate, RawValue::Date(date)) => {
@@ -154,38 +145,11 @@ impl<'r> Lowering<'r> {
             (Shape::Ref(kinds), RawValue::Text(text)) => self.reference(path, &kinds.names(), text),
             (Shape::Table(fields), RawValue::Table(keys)) => self.table(path, fields, keys),
             (Shape::List { element, .. }, RawValue::List(items)) => self.list(path, element, items),
-            (Shape::Digest, RawValue::Text(text)) if text.trim().is_empty() => Converted::Empty,
-            (Shape::Digest, RawValue::Text(text)) => {
-                match text.trim().parse::<kreisnetz_identity::Digest>() {
-                    Ok(digest) => Converted::Tree(Tree::Bytes(digest.as_bytes().to_vec())),
-                    Err(_) => self.fail(path, slug::BAD_DIGEST, [("actual", text.clone())]),
-                }
+            (Shape::Digest, RawValue::Text(text)) => self.digest(path, text),
+            (_, RawValue::Text(text)) => {
+                lenient_text(shape, text).unwrap_or_else(|| self.wrong_type(path, shape, raw))
             }
-            (Shape::Spdx, RawValue::Text(text)) => {
-                text_value(&licence::canonical(text.trim()).unwrap_or_else(|_| text.clone()))
-            }
-            // Shell completion appends a slash to folder names.
-            (Shape::FilePath, RawValue::Text(text)) => {
-                let path = text.trim().trim_start_matches("./");
-                text_value(
-                    path.strip_suffix('/')
-                        .filter(|path| !path.is_empty())
-                        .unwrap_or(path),
-                )
-            }
-            (Shape::Phone, RawValue::Text(text)) => text_value(&lenient::phone(text)),
-            (Shape::Email, RawValue::Text(text)) => text_value(&text.to_lowercase()),
-            (Shape::Url, RawValue::Text(text)) => text_value(&lenient::url(text)),
-            (Shape::Ags | Shape::CountyAgs, RawValue::Text(text))
-                if text.contains(char::is_alphabetic) =>
-            {
-                text_value(
-                    &county::find(text)
-                        .map_or_else(|_| text.clone(), |county| county.ags().to_string()),
-                )
-            }
-            (shape, RawValue::Text(text)) if type_name(shape) == "text" => text_value(text),
-            (shape, raw) => self.wrong_type(path, shape, raw),
+            _ => self.wrong_type(path, shape, raw),
         }
     }
 
@@ -208,6 +172,16 @@ impl<'r> Lowering<'r> {
                 ];
                 self.fail(path, slug::NUMBER_RANGE, args)
             }
+        }
+    }
+
+    fn digest(&mut self, path: &Path, text: &str) -> Converted {
+        if text.trim().is_empty() {
+            return Converted::Empty;
+        }
+        match text.trim().parse::<kreisnetz_identity::Digest>() {
+            Ok(digest) => Converted::Tree(Tree::Bytes(digest.as_bytes().to_vec())),
+            Err(_) => self.fail(path, slug::BAD_DIGEST, [("actual", text.to_owned())]),
         }
     }
 
@@ -373,6 +347,41 @@ const PLACEHOLDER: Tree = Tree::Bool(false);
 /// Returns whether `shape` is a table whose fields are all optional.
 fn is_optional_table(shape: &Shape) -> bool {
     matches!(shape, Shape::Table(fields) if fields.iter().all(|field| field.presence == Presence::Optional))
+}
+
+/// Converts `text` to the spelling that entries use. Returns `None` if `shape` is not stored as text.
+///
+/// Text that is not recognised is kept, for the schema check to report.
+fn lenient_text(shape: &Shape, text: &str) -> Option<Converted> {
+    Some(match shape {
+        Shape::Date | Shape::PastDate => match lenient::date(text) {
+            Some(date) => text_value(&date.to_string()),
+            None => text_value(text),
+        },
+        Shape::Task => text_value(task::by_label(text).map_or(text, |task| task.id())),
+        Shape::Term(vocabulary) => text_value(value_of(vocabulary, text)),
+        Shape::Spdx => text_value(licence::canonical(text.trim()).as_deref().unwrap_or(text)),
+        Shape::FilePath => text_value(trim_file_path(text)),
+        Shape::Phone => text_value(&lenient::phone(text)),
+        Shape::Email => text_value(&text.to_lowercase()),
+        Shape::Url => text_value(&lenient::url(text)),
+        Shape::Ags | Shape::CountyAgs if text.contains(char::is_alphabetic) => {
+            match county::find(text) {
+                Ok(county) => text_value(&county.ags().to_string()),
+                Err(_) => text_value(text),
+            }
+        }
+        _ if type_name(shape) == "text" => text_value(text),
+        _ => return None,
+    })
+}
+
+/// Removes a leading `./`, and the slash that shell completion appends to folder names.
+fn trim_file_path(text: &str) -> &str {
+    let path = text.trim().trim_start_matches("./");
+    path.strip_suffix('/')
+        .filter(|path| !path.is_empty())
+        .unwrap_or(path)
 }
 
 /// Returns the vocabulary value with the label `text`, falling back to `text` itself.

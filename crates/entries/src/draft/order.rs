@@ -55,16 +55,7 @@ pub fn order(
     let mut pending: BTreeSet<usize> = (0..drafts.len()).collect();
     let mut sorted = Vec::with_capacity(drafts.len());
     while !pending.is_empty() {
-        let blocked = |index: usize, hard_only: bool| {
-            edges[index]
-                .iter()
-                .any(|edge| pending.contains(&edge.to) && !(hard_only && edge.breakable))
-        };
-        let next = pending
-            .iter()
-            .find(|index| !blocked(**index, false))
-            .or_else(|| pending.iter().find(|index| !blocked(**index, true)));
-        let Some(&index) = next else {
+        let Some(index) = next_draft(&edges, &pending) else {
             return Err(report_cycle(drafts, &edges, &pending));
         };
 
@@ -74,22 +65,42 @@ pub fn order(
     Ok(sorted)
 }
 
-/// Finds a cycle among the `pending` drafts and reports each draft in it.
-fn report_cycle(drafts: &[Draft], edges: &[Vec<Edge>], pending: &BTreeSet<usize>) -> Vec<Problem> {
-    let mut cycle: Vec<usize> = Vec::new();
+/// Returns a pending draft that refers to no pending one, or else only by breakable edges.
+fn next_draft(edges: &[Vec<Edge>], pending: &BTreeSet<usize>) -> Option<usize> {
+    let is_met = |edge: &Edge| !pending.contains(&edge.to);
+    let is_free = |index: &usize| edges[*index].iter().all(is_met);
+    let can_be_freed = |index: &usize| {
+        edges[*index]
+            .iter()
+            .all(|edge| is_met(edge) || edge.breakable)
+    };
+
+    let candidates = || pending.iter().copied();
+    candidates()
+        .find(is_free)
+        .or_else(|| candidates().find(can_be_freed))
+}
+
+/// Follows unbreakable edges between `pending` drafts until one repeats, and returns that cycle.
+fn find_cycle(edges: &[Vec<Edge>], pending: &BTreeSet<usize>) -> Vec<usize> {
+    let mut trail: Vec<usize> = Vec::new();
     let mut current = pending.first().copied();
     while let Some(index) = current {
-        if let Some(start) = cycle.iter().position(|visited| *visited == index) {
-            cycle.drain(..start);
-            break;
+        if let Some(start) = trail.iter().position(|visited| *visited == index) {
+            return trail.split_off(start);
         }
-        cycle.push(index);
+        trail.push(index);
         current = edges[index]
             .iter()
             .find(|edge| pending.contains(&edge.to) && !edge.breakable)
             .map(|edge| edge.to);
     }
+    trail
+}
 
+/// Finds a cycle among the `pending` drafts and reports each draft in it.
+fn report_cycle(drafts: &[Draft], edges: &[Vec<Edge>], pending: &BTreeSet<usize>) -> Vec<Problem> {
+    let cycle = find_cycle(edges, pending);
     let slugs: Vec<&str> = cycle
         .iter()
         .map(|index| drafts[*index].slug().as_str())

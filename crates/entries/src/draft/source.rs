@@ -76,10 +76,8 @@ impl Source {
         let lines = Lines::new(text);
         // U+FFFD marks a decoding failure, so the file was not UTF-8.
         if let Some(at) = text.find(char::REPLACEMENT_CHARACTER) {
-            let mut problem = source.problem(&Issue::new(Path::default(), slug::NOT_UTF8, []));
-            let SourcePosition { line, column } = lines.position(at);
-            problem.line = line;
-            problem.column = column;
+            let issue = Issue::new(Path::default(), slug::NOT_UTF8, []);
+            let problem = source.problem_at(&issue, lines.position(at));
             return (source, vec![problem]);
         }
 
@@ -98,38 +96,21 @@ impl Source {
     }
 
     fn syntax_problem(&self, error: &toml::de::Error, text: &str, lines: &Lines<'_>) -> Problem {
-        let SourcePosition { line, column } =
-            lines.position(error.span().map_or(0, |span| span.start));
-        // The parser only reports which token it expected. Give specific messages for typographic
-        // quotes, Windows paths and missing quotes.
-        let line_text = text.lines().nth(line.saturating_sub(1)).unwrap_or_default();
-        let value = line_text
-            .split_once('=')
-            .map_or("", |(_, value)| value)
-            .trim_start_matches([' ', '[', '{']);
+        let position = lines.position(error.span().map_or(0, |span| span.start));
+        let line = text
+            .lines()
+            .nth(position.line.saturating_sub(1))
+            .unwrap_or_default();
+        self.problem_at(&syntax_issue(error, line, position.column), position)
+    }
 
-        let issue = if value.starts_with(['„', '“', '”', '‚', '‘', '’', '«', '»']) {
-            Issue::new(Path::default(), slug::TOML_QUOTES, [])
-        } else if line_text.contains('\\') && error.message().contains("escape") {
-            Issue::new(Path::default(), slug::TOML_BACKSLASH, [])
-        } else if let Some(value) = unquoted(line_text, column) {
-            Issue::new(
-                Path::default(),
-                slug::TOML_UNQUOTED,
-                [("actual", value.to_owned())],
-            )
-        } else {
-            Issue::new(
-                Path::default(),
-                slug::TOML_SYNTAX,
-                [("detail", error.message().replace('\n', " "))],
-            )
-        };
-
-        let mut problem = self.problem(&issue);
-        problem.line = line;
-        problem.column = column;
-        problem
+    /// Reports an issue that belongs to a place in the text, not to a key.
+    fn problem_at(&self, issue: &Issue, position: SourcePosition) -> Problem {
+        Problem {
+            line: position.line,
+            column: position.column,
+            ..self.problem(issue)
+        }
     }
 
     pub(super) fn file(&self) -> &str {
@@ -203,6 +184,29 @@ impl Source {
                 RawValue::List(list)
             }
         }
+    }
+}
+
+/// Explains a syntax error in `line`.
+///
+/// The parser only reports which token it expected. Typographic quotes, Windows paths and missing
+/// quotes get specific messages.
+fn syntax_issue(error: &toml::de::Error, line: &str, column: usize) -> Issue {
+    let value = line
+        .split_once('=')
+        .map_or("", |(_, value)| value)
+        .trim_start_matches([' ', '[', '{']);
+
+    if value.starts_with(['„', '“', '”', '‚', '‘', '’', '«', '»']) {
+        Issue::new(Path::default(), slug::TOML_QUOTES, [])
+    } else if line.contains('\\') && error.message().contains("escape") {
+        Issue::new(Path::default(), slug::TOML_BACKSLASH, [])
+    } else if let Some(bare) = unquoted(line, column) {
+        let args = [("actual", bare.to_owned())];
+        Issue::new(Path::default(), slug::TOML_UNQUOTED, args)
+    } else {
+        let args = [("detail", error.message().replace('\n', " "))];
+        Issue::new(Path::default(), slug::TOML_SYNTAX, args)
     }
 }
 

@@ -36,24 +36,26 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<
     check.envelope_rules(schema);
     (schema.rules)(&mut check);
 
+    let mut issues = check.issues;
     if mirror::is_mirrored(root) {
-        check
-            .issues
-            .retain(|issue| ![slug::NO_GERMAN, slug::NO_LICENCE_FILE].contains(&issue.slug()));
+        issues.retain(|issue| ![slug::NO_GERMAN, slug::NO_LICENCE_FILE].contains(&issue.slug()));
     }
+    drop_repeated_name_warnings(&mut issues);
+    issues
+}
 
-    // Drop the warning for a name that already caused an error.
-    let rejected: Vec<Path> = check
-        .issues
+/// Drops the warning for each name that already caused an error.
+fn drop_repeated_name_warnings(issues: &mut Vec<Issue>) {
+    let rejected: Vec<Path> = issues
         .iter()
         .filter(|issue| issue.slug() == slug::PERSON_ROLE)
         .map(|issue| issue.path().clone())
         .collect();
-    check.issues.retain(|issue| {
-        issue.slug() != slug::NAME_IN_TEXT
-            || !rejected.iter().any(|path| issue.path().is_within(path))
-    });
-    check.issues
+    let is_repeated = |issue: &Issue| {
+        issue.slug() == slug::NAME_IN_TEXT
+            && rejected.iter().any(|path| issue.path().is_within(path))
+    };
+    issues.retain(|issue| !is_repeated(issue));
 }
 
 /// State of an ongoing check: the entry, the current path and the problems found so far.
@@ -206,21 +208,7 @@ impl<'a> Check<'a> {
             );
         }
 
-        let own_slug = self.root.text("slug").unwrap_or_default();
-        if schema.singleton && own_slug != schema.name {
-            self.report_at(
-                Path::from_key("slug"),
-                slug::SLUG_FIXED,
-                [("expected", schema.name.to_owned())],
-            );
-        } else if !schema.singleton && super::by_name(own_slug).is_some_and(|other| other.singleton)
-        {
-            self.report_at(
-                Path::from_key("slug"),
-                slug::SLUG_RESERVED,
-                [("expected", own_slug.to_owned())],
-            );
-        }
+        self.singleton_slug_rule(schema);
 
         if let Some(author) = self.author()
             && !schema.writers.contains(&author.class())
@@ -231,6 +219,20 @@ impl<'a> Check<'a> {
                 slug::KIND_NOT_FOR_CLASS,
                 [("actual", class)],
             );
+        }
+    }
+
+    /// A singleton has the name of its kind as its slug. No other entry may take that slug.
+    fn singleton_slug_rule(&mut self, schema: &Schema) {
+        let own_slug = self.root.text("slug").unwrap_or_default();
+        if schema.singleton {
+            if own_slug != schema.name {
+                let args = [("expected", schema.name.to_owned())];
+                self.report_at(Path::from_key("slug"), slug::SLUG_FIXED, args);
+            }
+        } else if super::by_name(own_slug).is_some_and(|other| other.singleton) {
+            let args = [("expected", own_slug.to_owned())];
+            self.report_at(Path::from_key("slug"), slug::SLUG_RESERVED, args);
         }
     }
 

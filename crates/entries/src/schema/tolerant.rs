@@ -70,36 +70,36 @@ pub(crate) fn prune(
         ..context
     };
 
-    let mut causes = None;
-    loop {
-        // In later rounds this drops the values that have become empty.
-        let body = root.remove("body");
-        retain_known(root, &envelope);
-        if let Some(Tree::Map(mut body)) = body {
-            retain_known(&mut body, schema.body);
-            root.insert("body", Tree::Map(body));
-        }
+    retain_known_in_entry(root, &envelope, schema.body);
+    // Later rounds only find consequences of the removals, so report the first round.
+    let causes = errors(schema, root, context);
 
-        let issues = errors(schema, root, context);
-        let mut paths: Vec<Path> = issues.iter().filter_map(path_to_remove).collect();
-        // Remove in reverse order to keep list indices valid.
-        paths.sort_unstable_by(|a, b| b.cmp(a));
-        paths.dedup();
-        let mut removed = 0;
-        for path in &paths {
-            if remove(root, path) {
-                removed += 1;
-            }
-        }
-
-        // Later rounds only find consequences of the removals, so report the first round.
-        let is_valid = issues.is_empty();
-        let first = causes.take().unwrap_or(issues);
-        if removed == 0 {
-            return if is_valid { Ok(first) } else { Err(first) };
-        }
-        causes = Some(first);
+    let mut remaining = causes.clone();
+    while remove_invalid(root, &remaining) {
+        // The removals may have left empty values behind.
+        retain_known_in_entry(root, &envelope, schema.body);
+        remaining = errors(schema, root, context);
     }
+
+    if remaining.is_empty() {
+        Ok(causes)
+    } else {
+        Err(causes)
+    }
+}
+
+/// Removes the values that `issues` are about. Returns whether any of them existed.
+fn remove_invalid(root: &mut TreeMap, issues: &[Issue]) -> bool {
+    let mut paths: Vec<Path> = issues.iter().filter_map(path_to_remove).collect();
+    // Remove in reverse order to keep list indices valid.
+    paths.sort_unstable_by(|a, b| b.cmp(a));
+    paths.dedup();
+
+    let mut has_removed = false;
+    for path in &paths {
+        has_removed |= remove(root, path);
+    }
+    has_removed
 }
 
 fn path_to_remove(issue: &Issue) -> Option<Path> {
@@ -107,6 +107,16 @@ fn path_to_remove(issue: &Issue) -> Option<Path> {
         issue.path().parent()
     } else {
         Some(issue.path().clone())
+    }
+}
+
+/// Removes unknown fields and empty values from the envelope and the body.
+fn retain_known_in_entry(root: &mut TreeMap, envelope: &[Field], body_fields: &[Field]) {
+    let body = root.remove("body");
+    retain_known(root, envelope);
+    if let Some(Tree::Map(mut body)) = body {
+        retain_known(&mut body, body_fields);
+        root.insert("body", Tree::Map(body));
     }
 }
 

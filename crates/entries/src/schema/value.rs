@@ -130,24 +130,30 @@ impl<'a> Check<'a> {
             let is_allowed = LANGUAGES.contains(&language)
                 || extra.contains(&language)
                 || (self.is_reader() && is_token(language));
-            self.descend(&PathStep::Key(language.to_owned()), |check| match value {
-                _ if !is_allowed => {
-                    check.report(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))])
+            self.descend(&PathStep::Key(language.to_owned()), |check| {
+                if is_allowed {
+                    check.translation(value, max, form, is_role);
+                } else {
+                    check.report(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))]);
                 }
-                Tree::Text(value) => {
-                    check.prose(value, max, form);
-                    if is_role && let Err(error) = person::check_role(value) {
-                        check.report_person(error);
-                    }
-                }
-                other => check.report(
-                    slug::WRONG_TYPE,
-                    [
-                        ("expected", "text".to_owned()),
-                        ("actual", tree_type_name(other).to_owned()),
-                    ],
-                ),
             });
+        }
+    }
+
+    /// Checks the text of one language.
+    fn translation(&mut self, value: &Tree, max: usize, form: TextFormat, is_role: bool) {
+        let Tree::Text(text) = value else {
+            let args = [
+                ("expected", "text".to_owned()),
+                ("actual", tree_type_name(value).to_owned()),
+            ];
+            self.report(slug::WRONG_TYPE, args);
+            return;
+        };
+
+        self.prose(text, max, form);
+        if is_role && let Err(error) = person::check_role(text) {
+            self.report_person(error);
         }
     }
 
@@ -176,9 +182,12 @@ impl<'a> Check<'a> {
             );
         }
 
-        if self.is_reader() {
-            return;
+        if !self.is_reader() {
+            self.personal_data(value);
         }
+    }
+
+    fn personal_data(&mut self, value: &str) {
         for (_, address) in person::find_emails(value) {
             if let Err(found) = person::check_mailbox(&address) {
                 self.report_person(found);

@@ -43,34 +43,8 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
         .map(|item| (item, distributions(catalog, item)))
         .filter(|(_, found)| !found.is_empty())
         .collect();
-    graph.add_type(&iri, dcat::CATALOG);
-    graph.lang_text(
-        &iri,
-        dct::TITLE,
-        &format!("kreisnetz-Katalog {}", catalog.name),
-        "de",
-    );
-    let description = "Signierter Katalog der digitalen Dienste und nachnutzbaren Lösungen.";
-    graph.lang_text(&iri, dct::DESCRIPTION, description, "de");
-    graph.link(&iri, dct::PUBLISHER, &names::agent(catalog));
-    if let Some(german) = agent::language(graph, "de") {
-        graph.link(&iri, dct::LANGUAGE, &german);
-    }
-    let licence_iri = "http://dcat-ap.de/def/licenses/dl-zero-de/2.0";
-    graph.link(&iri, dct::LICENSE, licence_iri);
-    graph.add_type(licence_iri, dct::LICENSE_DOCUMENT);
-    graph.date(
-        &iri,
-        dct::MODIFIED,
-        catalog
-            .entries
-            .iter()
-            .filter_map(|item| item.entry.modified())
-            .max(),
-    );
-    for location in agent::locations(catalog) {
-        graph.link(&iri, dct::SPATIAL, &location);
-    }
+
+    describe_catalog(graph, catalog, &iri);
     if let Some(base) = catalog.export_url {
         graph.link(&iri, foaf::HOMEPAGE, base);
         graph.add_type(base, foaf::DOCUMENT);
@@ -79,6 +53,33 @@ pub(super) fn add(graph: &mut Graph, catalog: &Catalog<'_>) {
     for (item, found) in &datasets {
         add_record(graph, catalog, &iri, item.entry);
         add_dataset(graph, catalog, item, found);
+    }
+}
+
+/// Adds the properties of the catalog itself.
+fn describe_catalog(graph: &mut Graph, catalog: &Catalog<'_>, iri: &str) {
+    let title = format!("kreisnetz-Katalog {}", catalog.name);
+    let description = "Signierter Katalog der digitalen Dienste und nachnutzbaren Lösungen.";
+    graph.add_type(iri, dcat::CATALOG);
+    graph.lang_text(iri, dct::TITLE, &title, "de");
+    graph.lang_text(iri, dct::DESCRIPTION, description, "de");
+    graph.link(iri, dct::PUBLISHER, &names::agent(catalog));
+    if let Some(german) = agent::language(graph, "de") {
+        graph.link(iri, dct::LANGUAGE, &german);
+    }
+
+    let licence_iri = "http://dcat-ap.de/def/licenses/dl-zero-de/2.0";
+    graph.link(iri, dct::LICENSE, licence_iri);
+    graph.add_type(licence_iri, dct::LICENSE_DOCUMENT);
+
+    let modified = catalog
+        .entries
+        .iter()
+        .filter_map(|item| item.entry.modified())
+        .max();
+    graph.date(iri, dct::MODIFIED, modified);
+    for location in agent::locations(catalog) {
+        graph.link(iri, dct::SPATIAL, &location);
     }
 }
 
@@ -127,6 +128,7 @@ fn add_dataset(
     graph.add_type(&iri, dcat::DATASET);
     // Required by the German SHACL shape for `CatalogRecord`.
     graph.add_type(&iri, dcat::RESOURCE);
+
     graph.title(&iri, entry, item.is_recalled);
     if let Some(text) = entry.description().or(entry.summary()).or(entry.title()) {
         graph.lang_map(&iri, dct::DESCRIPTION, text);
@@ -141,29 +143,13 @@ fn add_dataset(
         Some(mirror) => add_provenance(graph, &iri, mirror.source().unwrap_or_default()),
         None => add_contact_and_area(graph, catalog, &iri, entry),
     }
+
     add_keywords(graph, &iri, entry);
-    let themes: BTreeSet<&str> = entry.topics().filter_map(topic::theme).collect();
-    for theme in themes {
-        graph.link(&iri, dcat::THEME, &authority("data-theme", theme));
-    }
+    add_themes(graph, &iri, entry);
     graph.date(&iri, dct::ISSUED, entry.issued());
     graph.date(&iri, dct::MODIFIED, entry.modified());
-    let tags: BTreeSet<&str> = entry
-        .title()
-        .into_iter()
-        .flat_map(|title| title.iter().map(|(tag, _)| tag))
-        .collect();
-    for tag in tags {
-        if let Some(language) = agent::language(graph, tag) {
-            graph.link(&iri, dct::LANGUAGE, &language);
-        }
-    }
-    for link in entry.links().filter(|link| link.rel() == Some("homepage")) {
-        if let Some(url) = link.url() {
-            graph.link(&iri, dcat::LANDING_PAGE, url);
-            graph.add_type(url, foaf::DOCUMENT);
-        }
-    }
+    add_languages(graph, &iri, entry);
+    add_landing_pages(graph, &iri, entry);
     if let Some(version) = entry.content_version() {
         graph.text(&iri, dcat::VERSION, version);
     }
@@ -172,6 +158,7 @@ fn add_dataset(
         dcatap::AVAILABILITY,
         &authority("planned-availability", "AVAILABLE"),
     );
+
     for distribution in distributions {
         graph.link(&iri, dcat::DISTRIBUTION_OF, &distribution.iri);
         add_distribution(graph, catalog, entry, distribution);
@@ -220,6 +207,35 @@ fn add_keywords(graph: &mut Graph, iri: &str, entry: &Entry) {
     }
 }
 
+fn add_themes(graph: &mut Graph, iri: &str, entry: &Entry) {
+    let themes: BTreeSet<&str> = entry.topics().filter_map(topic::theme).collect();
+    for theme in themes {
+        graph.link(iri, dcat::THEME, &authority("data-theme", theme));
+    }
+}
+
+/// Adds the languages in which the entry has a title.
+fn add_languages(graph: &mut Graph, iri: &str, entry: &Entry) {
+    let tags: BTreeSet<&str> = entry
+        .title()
+        .into_iter()
+        .flat_map(|title| title.iter().map(|(tag, _)| tag))
+        .collect();
+    for tag in tags {
+        if let Some(language) = agent::language(graph, tag) {
+            graph.link(iri, dct::LANGUAGE, &language);
+        }
+    }
+}
+
+fn add_landing_pages(graph: &mut Graph, iri: &str, entry: &Entry) {
+    let homepages = entry.links().filter(|link| link.rel() == Some("homepage"));
+    for url in homepages.filter_map(|link| link.url()) {
+        graph.link(iri, dcat::LANDING_PAGE, url);
+        graph.add_type(url, foaf::DOCUMENT);
+    }
+}
+
 /// Adds a contact point. Contacts are always offices, never individuals.
 fn add_contact_point(graph: &mut Graph, iri: &str, contact: &Contact<'_>) {
     let point = format!("{iri}#contact");
@@ -256,20 +272,32 @@ fn add_distribution(
         graph.link(iri, dct::FORMAT, &format);
         graph.add_type(&format, dct::MEDIA_TYPE_OR_EXTENT);
     }
+
+    add_licence(graph, catalog, entry, distribution);
+    if let Some(state) = status_code(entry) {
+        graph.link(iri, adms::STATUS, &authority("distribution-status", state));
+    }
+    if let Some((size, sha256)) = &distribution.file {
+        add_size_and_checksum(graph, iri, *size, sha256);
+    }
+}
+
+/// Adds the licence of a distribution, its attribution and its SPDX expression.
+fn add_licence(
+    graph: &mut Graph,
+    catalog: &Catalog<'_>,
+    entry: &Entry,
+    distribution: &Distribution,
+) {
+    let iri = &distribution.iri;
     let spdx = distribution.licence.as_deref().unwrap_or("NONE");
     let (licence_iri, needs_attribution) = licence::to_dcat_ap_de(spdx);
     graph.link(iri, dct::LICENSE, &licence_iri);
     graph.add_type(&licence_iri, dct::LICENSE_DOCUMENT);
+
     if needs_attribution {
-        graph.text(
-            iri,
-            dcatde::ATTRIBUTION,
-            entry
-                .asset()
-                .and_then(|asset| asset.copyright())
-                .or_else(|| entry.mirror().and(entry.asset()?.repository()))
-                .unwrap_or(catalog.name),
-        );
+        let holder = rights_holder(entry).unwrap_or(catalog.name);
+        graph.text(iri, dcatde::ATTRIBUTION, holder);
     }
     if distribution.licence.is_some() {
         let rights = format!("{iri}.rights");
@@ -277,23 +305,32 @@ fn add_distribution(
         graph.add_type(&rights, dct::RIGHTS_STATEMENT);
         graph.text(&rights, rdfs::LABEL, &format!("SPDX: {spdx}"));
     }
-    if let Some(state) = status_code(entry) {
-        graph.link(iri, adms::STATUS, &authority("distribution-status", state));
+}
+
+/// Returns the copyright owner. A mirrored entry that names none is attributed to its repository.
+fn rights_holder(entry: &Entry) -> Option<&str> {
+    let asset = entry.asset()?;
+    if entry.mirror().is_some() {
+        asset.copyright().or(asset.repository())
+    } else {
+        asset.copyright()
     }
-    if let Some((size, sha256)) = &distribution.file {
-        graph.typed(
-            iri,
-            dcat::BYTE_SIZE,
-            &size.to_string(),
-            xsd::NON_NEGATIVE_INTEGER,
-        );
-        let checksum = format!("{iri}.sha256");
-        graph.link(iri, spdx::CHECKSUM_OF, &checksum);
-        graph.add_type(&checksum, spdx::CHECKSUM);
-        graph.link(&checksum, spdx::ALGORITHM, spdx::SHA256);
-        graph.add_type(spdx::SHA256, spdx::ALGORITHM_CLASS);
-        graph.typed(&checksum, spdx::VALUE, sha256, xsd::HEX_BINARY);
-    }
+}
+
+fn add_size_and_checksum(graph: &mut Graph, iri: &str, size: u64, sha256: &str) {
+    graph.typed(
+        iri,
+        dcat::BYTE_SIZE,
+        &size.to_string(),
+        xsd::NON_NEGATIVE_INTEGER,
+    );
+
+    let checksum = format!("{iri}.sha256");
+    graph.link(iri, spdx::CHECKSUM_OF, &checksum);
+    graph.add_type(&checksum, spdx::CHECKSUM);
+    graph.link(&checksum, spdx::ALGORITHM, spdx::SHA256);
+    graph.add_type(spdx::SHA256, spdx::ALGORITHM_CLASS);
+    graph.typed(&checksum, spdx::VALUE, sha256, xsd::HEX_BINARY);
 }
 
 /// Maps the entry's state to a code from the EU distribution status table.
@@ -350,43 +387,44 @@ fn all_distributions(catalog: &Catalog<'_>, item: &Item<'_>) -> Vec<Distribution
     let iri = names::entry_in(catalog, entry.slug().as_str());
     let asset = entry.asset();
     let licence = asset.and_then(|asset| asset.licence()).map(str::to_owned);
+
     // Folders are not expanded, because a portal would list every file as a separate
     // distribution.
-    let file = |listed: FileView<'_>| {
-        let path = listed.path()?;
-        let label = listed
-            .label()
-            .and_then(|label| label.best("de"))
-            .map(|(_, label)| label.to_owned());
+    let mut found = Vec::new();
+    for listed in entry.files() {
+        let Some(path) = listed.path() else {
+            continue;
+        };
         let file = size_and_digest(item.manifest.as_ref(), path);
-        Some(Distribution {
+        let is_downloadable = catalog.export_url.is_some() && file.is_some();
+        found.push(Distribution {
             iri: names::file(&iri, path),
-            title: label.or_else(|| Some(path.to_owned())),
+            title: Some(german_label(listed).unwrap_or(path).to_owned()),
             access: iri.clone(),
-            download: catalog
-                .export_url
-                .filter(|_| file.is_some())
-                .map(|_| names::download(&iri, path)),
+            download: is_downloadable.then(|| names::download(&iri, path)),
             format: file_type(path),
             licence: licence.clone(),
             file,
-        })
-    };
-    let mut found: Vec<Distribution> = entry.files().filter_map(file).collect();
-    found.extend(
-        asset
-            .and_then(|asset| asset.repository())
-            .map(|repository| Distribution {
-                iri: format!("{iri}#repository"),
-                title: Some("Quelltext".to_owned()),
-                access: repository.to_owned(),
-                download: None,
-                format: None,
-                licence: licence.clone(),
-                file: None,
-            }),
-    );
+        });
+    }
+
+    if let Some(repository) = asset.and_then(|asset| asset.repository()) {
+        found.push(Distribution {
+            iri: format!("{iri}#repository"),
+            title: Some("Quelltext".to_owned()),
+            access: repository.to_owned(),
+            download: None,
+            format: None,
+            licence,
+            file: None,
+        });
+    }
     found
+}
+
+fn german_label(file: FileView<'_>) -> Option<&str> {
+    let (_, label) = file.label()?.best("de")?;
+    Some(label)
 }
 
 /// Returns a file's size and SHA-256, or `None` if the manifest is missing or `path` is a folder.

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_entries::entry::{Contact, Entry, Link};
 use kreisnetz_entries::schema::licence;
+use kreisnetz_entries::tree::TreeMap;
 use kreisnetz_entries::vocabulary::publiccode;
 use kreisnetz_entries::vocabulary::{AssetType, State};
 use kreisnetz_identity::{Ags, PublisherId};
@@ -193,12 +194,6 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
         .title()
         .and_then(|title| title.best("de"))
         .ok_or(ExportError::NotSoftware)?;
-    let link = |rel: &str| {
-        entry
-            .links()
-            .find(|link| link.rel() == Some(rel))
-            .and_then(|link| link.url())
-    };
 
     let languages: Vec<&str> = software
         .texts("languages")
@@ -218,56 +213,66 @@ fn file<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Result<File<'a>, E
         return Err(ExportError::NoDescription);
     }
 
-    let stated = software.texts("scopes").filter_map(publiccode::scope);
-    let mut scope: Vec<&'static str> = stated.map(|known| known.term.value).collect();
-    if scope.is_empty() {
-        scope.extend(entry.topics().filter_map(categories::scope));
-    }
+    let url = asset.repository().ok_or(ExportError::NoRepository)?;
+    let software_type = software
+        .text("type")
+        .ok_or(ExportError::Missing("software.type"))?;
+    let stated_licence = asset.licence().ok_or(ExportError::Missing("licence"))?;
+    let maintenance = maintenance(entry, context)?;
+    let localisation_ready = software
+        .get("localisation_ready")
+        .and_then(|ready| ready.as_bool())
+        .ok_or(ExportError::Missing("software.localisation_ready"))?;
 
+    let categories = software
+        .texts("categories")
+        .filter_map(categories::category);
+    let used_by = context.used_by.iter().take(USED_BY_MAX);
     Ok(File {
         publiccode_yml_version: VERSION,
         name,
-        url: asset.repository().ok_or(ExportError::NoRepository)?,
-        landing_url: link("homepage"),
+        url,
+        landing_url: first_link(entry, "homepage"),
         is_based_on: software.texts("based_on").collect(),
         software_version: asset.version(),
         release_date: asset.released().map(|date| date.to_string()),
         logo: files_with_role(entry, "logo", formats::LOGO_EXTENSIONS).next(),
         platforms,
-        categories: software
-            .texts("categories")
-            .filter_map(categories::category)
-            .collect(),
+        categories: categories.collect(),
         organisation: Organisation {
             uri: organisation(context),
             name: context.name,
         },
-        used_by: context
-            .used_by
-            .iter()
-            .map(String::as_str)
-            .take(USED_BY_MAX)
-            .collect(),
-        roadmap: link("roadmap"),
+        used_by: used_by.map(String::as_str).collect(),
+        roadmap: first_link(entry, "roadmap"),
         development_status: status(entry.state()),
-        software_type: software
-            .text("type")
-            .ok_or(ExportError::Missing("software.type"))?,
-        intended_audience: (!scope.is_empty()).then_some(Audience { scope }),
+        software_type,
+        intended_audience: audience(entry, software),
         description,
         legal: Legal {
-            license: licence::to_spdx(asset.licence().ok_or(ExportError::Missing("licence"))?),
+            license: licence::to_spdx(stated_licence),
             main_copyright_owner: asset.copyright(),
         },
-        maintenance: maintenance(entry, context)?,
+        maintenance,
         localisation: Localisation {
-            localisation_ready: software
-                .get("localisation_ready")
-                .and_then(|ready| ready.as_bool())
-                .ok_or(ExportError::Missing("software.localisation_ready"))?,
+            localisation_ready,
             available_languages: languages,
         },
     })
+}
+
+/// Returns the scopes that the entry states, or else those that follow from its topics.
+fn audience(entry: &Entry, software: &TreeMap) -> Option<Audience> {
+    let stated = software.texts("scopes").filter_map(publiccode::scope);
+    let mut scope: Vec<&'static str> = stated.map(|known| known.term.value).collect();
+    if scope.is_empty() {
+        scope.extend(entry.topics().filter_map(categories::scope));
+    }
+    (!scope.is_empty()).then_some(Audience { scope })
+}
+
+fn first_link<'a>(entry: &'a Entry, rel: &str) -> Option<&'a str> {
+    entry.links().find(|link| link.rel() == Some(rel))?.url()
 }
 
 /// Returns the URI that identifies the publisher.
@@ -369,45 +374,37 @@ fn maintenance<'a>(
         .maintenance()
         .ok_or(ExportError::Missing("maintenance"))?;
 
-    let office = || {
-        let contact = entry
-            .contact()
-            .or(context.contact)
-            .ok_or(ExportError::NoContact)?;
-        let (_, name) = contact
-            .role()
-            .and_then(|role| role.best("de"))
-            .ok_or(ExportError::NoContact)?;
-        Ok(Office {
-            name,
-            email: contact.email(),
-            phone: contact.phone(),
-        })
-    };
-
-    Ok(match form {
+    let mut contractors = Vec::new();
+    let mut contacts = Vec::new();
+    match form {
         "contract" => {
-            let (Some(name), Some(until)) = (asset.maintainer(), asset.maintained_until()) else {
-                return Err(ExportError::NoContractor);
-            };
-            Maintenance {
-                form,
-                contractors: vec![Contractor {
-                    name,
-                    until: until.to_string(),
-                }],
-                contacts: Vec::new(),
-            }
+            let name = asset.maintainer().ok_or(ExportError::NoContractor)?;
+            let until = asset.maintained_until().ok_or(ExportError::NoContractor)?;
+            contractors.push(Contractor {
+                name,
+                until: until.to_string(),
+            });
         }
-        "internal" | "community" => Maintenance {
-            form,
-            contractors: Vec::new(),
-            contacts: vec![office()?],
-        },
-        _ => Maintenance {
-            form,
-            contractors: Vec::new(),
-            contacts: Vec::new(),
-        },
+        "internal" | "community" => {
+            contacts.push(office(entry, context).ok_or(ExportError::NoContact)?);
+        }
+        _ => {}
+    }
+
+    Ok(Maintenance {
+        form,
+        contractors,
+        contacts,
+    })
+}
+
+/// Returns the entry's contact, or else the publisher's. It must have a name.
+fn office<'a>(entry: &'a Entry, context: &ExportContext<'a>) -> Option<Office<'a>> {
+    let contact = entry.contact().or(context.contact)?;
+    let (_, name) = contact.role()?.best("de")?;
+    Some(Office {
+        name,
+        email: contact.email(),
+        phone: contact.phone(),
     })
 }

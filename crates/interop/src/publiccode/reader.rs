@@ -69,6 +69,18 @@ impl Reader<'_> {
             .push(entry.node.at, Level::Note, &entry.path, slug, args);
     }
 
+    /// Reports a finding at the position of the entry's key instead of its value.
+    pub(crate) fn report_key(
+        &mut self,
+        entry: &Entry<'_>,
+        level: Level,
+        slug: &'static str,
+        args: &[(&'static str, String)],
+    ) {
+        self.findings
+            .push(entry.key_at, level, &entry.path, slug, args);
+    }
+
     /// Reports a warning whose only message argument is `value`.
     pub(crate) fn warn_value(&mut self, entry: &Entry<'_>, slug: &'static str, value: &str) {
         let value = self.display(value);
@@ -95,41 +107,36 @@ impl Reader<'_> {
 
         let mut entries = Vec::new();
         for pair in pairs {
-            let name = pair.key.text().unwrap_or_default();
-            let segment = self.display(name);
-            let path = if entry.path.is_empty() {
-                segment
-            } else {
-                format!("{}.{segment}", entry.path)
-            };
-            let child = Entry {
-                path,
-                name,
-                key_at: pair.key.at,
-                node: &pair.value,
+            let key_at = pair.key.at;
+            let Some(name) = pair.key.text() else {
+                self.findings
+                    .push(key_at, Level::Warning, &entry.path, slug::KEY_NOT_TEXT, &[]);
+                continue;
             };
 
-            if pair.key.text().is_none() {
-                self.findings.push(
-                    pair.key.at,
-                    Level::Warning,
-                    &entry.path,
-                    slug::KEY_NOT_TEXT,
-                    &[],
-                );
-            } else if pair.is_duplicate {
-                self.findings.push(
-                    pair.key.at,
-                    Level::Warning,
-                    &child.path,
-                    slug::KEY_REPEATED,
-                    &[],
-                );
+            let child = Entry {
+                path: self.child_path(entry, name),
+                name,
+                key_at,
+                node: &pair.value,
+            };
+            if pair.is_duplicate {
+                self.report_key(&child, Level::Warning, slug::KEY_REPEATED, &[]);
             } else {
                 entries.push(child);
             }
         }
         entries
+    }
+
+    /// Returns the path of the key `name` in `parent`, in a form that findings may show.
+    fn child_path(&self, parent: &Entry<'_>, name: &str) -> String {
+        let segment = self.display(name);
+        if parent.path.is_empty() {
+            segment
+        } else {
+            format!("{}.{segment}", parent.path)
+        }
     }
 
     /// Returns the items of a list. A single value is treated as a one-item list, with a warning.
@@ -288,13 +295,7 @@ impl Reader<'_> {
 
     /// Reports a key that has no corresponding asset field.
     pub(crate) fn report_unmapped(&mut self, entry: &Entry<'_>) {
-        self.findings.push(
-            entry.key_at,
-            Level::Warning,
-            &entry.path,
-            slug::KEY_DROPPED,
-            &[],
-        );
+        self.report_key(entry, Level::Warning, slug::KEY_DROPPED, &[]);
     }
 
     /// Reports an unknown key and suggests the most similar known one.
@@ -313,13 +314,7 @@ impl Reader<'_> {
             .max_by(|a, b| similarity(a).total_cmp(&similarity(b)))
             .filter(|best| similarity(best) > 0.85);
         let args = [("nearest", nearest.unwrap_or_default().to_owned())];
-        self.findings.push(
-            entry.key_at,
-            Level::Warning,
-            &entry.path,
-            slug::KEY_UNKNOWN,
-            &args,
-        );
+        self.report_key(entry, Level::Warning, slug::KEY_UNKNOWN, &args);
     }
 
     /// Truncates a list to `limit` items, with a warning.

@@ -107,11 +107,12 @@ pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
     let language = language_of(&text).unwrap_or(Language::German);
 
     let mut position = 0;
-    let mut end = 0;
+    let mut previous_end = 0;
     let mut groups = groups::split(&text);
     let mut group = Group::default();
     while groups.read_into(&mut group) {
-        if text[end..group.parts[0].start].contains(['.', ',', ';', ':', '!', '?', '\n']) {
+        let gap = &text[previous_end..group.parts[0].start];
+        if gap.contains(['.', ',', ';', ':', '!', '?', '\n']) {
             position += 1;
         }
 
@@ -135,7 +136,7 @@ pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
                 visit(raw, place);
                 position += 1;
             }
-            end = part.end;
+            previous_end = part.end;
         }
     }
 }

@@ -57,23 +57,12 @@ pub(crate) fn organisation(
     legacy: Option<&Entry<'_>>,
     context: &Context,
 ) -> OrganisationMatch {
-    let keys = section
-        .map(|entry| reader.section(entry))
-        .unwrap_or_default();
-    let uri = keys.iter().find(|key| key.name == "uri");
-    if let (Some(section), None) = (section, uri) {
-        reader.warn(section, slug::ORGANISATION_URI_MISSING, &[]);
-    }
-    for key in &keys {
-        if !matches!(key.name, "uri" | "name") {
-            reader.report_unknown(key, &["uri", "name"]);
-        }
-    }
-
-    let Some((entry, raw)) = uri
+    let uri = section.and_then(|section| uri_key(reader, section));
+    let stated = uri
+        .as_ref()
         .or(legacy)
-        .and_then(|entry| reader.raw(entry).map(|raw| (entry, raw)))
-    else {
+        .and_then(|entry| reader.raw(entry).map(|raw| (entry, raw)));
+    let Some((entry, raw)) = stated else {
         report_missing(
             reader,
             Level::Note,
@@ -98,6 +87,21 @@ pub(crate) fn organisation(
         &[("value", value), ("ags", ags.clone())],
     );
     OrganisationMatch::Mismatch
+}
+
+/// Checks the keys of the `organisation` section, and returns its `uri`.
+fn uri_key<'n>(reader: &mut Reader<'_>, section: &Entry<'n>) -> Option<Entry<'n>> {
+    let keys = reader.section(section);
+    let uri = keys.iter().find(|key| key.name == "uri");
+    if uri.is_none() {
+        reader.warn(section, slug::ORGANISATION_URI_MISSING, &[]);
+    }
+    for key in &keys {
+        if !matches!(key.name, "uri" | "name") {
+            reader.report_unknown(key, &["uri", "name"]);
+        }
+    }
+    uri.cloned()
 }
 
 /// Extracts the AGS from a location IRI or a URN.

@@ -35,14 +35,11 @@ const KEYS: &[&str] = &[
 pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>, origin: &Origin) {
     let sections = reader.section(entry);
     let mut languages = select_sections(reader, &sections);
-    if origin.is_mirrored() && !languages.values().any(has_description) {
-        let fallback = sections
-            .iter()
-            .filter(|section| has_description(section))
-            .find_map(|section| Some((Language::mirrored(section.name)?, section)));
-        if let Some((language, section)) = fallback {
-            languages.insert(language, section.clone());
-        }
+    if origin.is_mirrored()
+        && !languages.values().any(has_description)
+        && let Some((language, section)) = mirrored_fallback(&sections)
+    {
+        languages.insert(language, section.clone());
     }
 
     let mut features = BTreeMap::new();
@@ -56,13 +53,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
     draft.features = pair_features(reader, entry, features);
     reader.limit(entry, &mut draft.features, FEATURES_MAX);
 
-    let has_features = sections.iter().any(|section| {
-        section
-            .node
-            .child("features")
-            .is_some_and(|list| !list.is_null())
-    });
-    if !has_features {
+    if !sections.iter().any(has_features) {
         report_missing(
             reader,
             Level::Note,
@@ -70,6 +61,21 @@ pub(crate) fn read(reader: &mut Reader<'_>, draft: &mut Draft, entry: &Entry<'_>
             slug::FEATURES_MISSING,
         );
     }
+}
+
+/// Returns the first description in a language that only mirrored entries may use.
+fn mirrored_fallback<'s, 'n>(sections: &'s [Entry<'n>]) -> Option<(Language, &'s Entry<'n>)> {
+    sections
+        .iter()
+        .filter(|section| has_description(section))
+        .find_map(|section| Some((Language::mirrored(section.name)?, section)))
+}
+
+fn has_features(section: &Entry<'_>) -> bool {
+    section
+        .node
+        .child("features")
+        .is_some_and(|list| !list.is_null())
 }
 
 /// Whether `section` contains a description that is neither empty nor a placeholder.
@@ -85,26 +91,16 @@ fn select_sections<'n>(
     reader: &mut Reader<'_>,
     sections: &[Entry<'n>],
 ) -> BTreeMap<Language, Entry<'n>> {
-    let mut chosen: BTreeMap<Language, (bool, Entry<'n>)> = BTreeMap::new();
+    let mut chosen = BTreeMap::new();
     for section in sections {
         match language::parse_tag(section.name) {
-            Tag::Known(language, exact) => {
-                let better = chosen
-                    .get(&language)
-                    .is_none_or(|(was_exact, _)| exact && !was_exact);
-                let dropped = if better {
-                    chosen
-                        .insert(language, (exact, section.clone()))
-                        .map(|(_, existing)| existing)
-                } else {
-                    Some(section.clone())
-                };
+            Tag::Known(language, is_exact) => {
+                let dropped = keep_better(&mut chosen, language, Candidate { section, is_exact });
                 if let Some(dropped) = dropped {
                     let args = [("language", language.code().to_owned())];
-                    reader.findings.push(
-                        dropped.key_at,
+                    reader.report_key(
+                        dropped.section,
                         Level::Warning,
-                        &dropped.path,
                         slug::LANGUAGE_REPEATED,
                         &args,
                     );
@@ -112,31 +108,42 @@ fn select_sections<'n>(
             }
             Tag::Unsupported => {
                 let args = [("language", reader.display(section.name))];
-                reader.findings.push(
-                    section.key_at,
-                    Level::Note,
-                    &section.path,
-                    slug::LANGUAGE_DROPPED,
-                    &args,
-                );
+                reader.report_key(section, Level::Note, slug::LANGUAGE_DROPPED, &args);
             }
             Tag::Invalid => {
                 let args = [("value", reader.display(section.name))];
-                reader.findings.push(
-                    section.key_at,
-                    Level::Warning,
-                    &section.path,
-                    slug::LANGUAGE_INVALID,
-                    &args,
-                );
+                reader.report_key(section, Level::Warning, slug::LANGUAGE_INVALID, &args);
             }
         }
     }
 
     chosen
         .into_iter()
-        .map(|(language, (_, section))| (language, section))
+        .map(|(language, candidate)| (language, candidate.section.clone()))
         .collect()
+}
+
+/// A description section in a supported language.
+struct Candidate<'s, 'n> {
+    section: &'s Entry<'n>,
+    /// Whether its tag is the language's own code, like `de` and unlike `de-CH`.
+    is_exact: bool,
+}
+
+/// Chooses between `new` and an earlier candidate for `language`. Returns the one that loses.
+fn keep_better<'s, 'n>(
+    chosen: &mut BTreeMap<Language, Candidate<'s, 'n>>,
+    language: Language,
+    new: Candidate<'s, 'n>,
+) -> Option<Candidate<'s, 'n>> {
+    let is_better = chosen
+        .get(&language)
+        .is_none_or(|old| new.is_exact && !old.is_exact);
+    if is_better {
+        chosen.insert(language, new)
+    } else {
+        Some(new)
+    }
 }
 
 /// Imports one translation of the description into `draft`. Returns the software features that it

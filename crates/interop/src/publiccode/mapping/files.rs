@@ -18,16 +18,8 @@ pub(crate) fn file(
     role: &'static str,
     origin: &Origin,
 ) {
-    let Some(raw) = reader.raw(entry) else { return };
-    if raw.contains("://") {
-        return reader.warn_value(entry, slug::FILE_NOT_FETCHED, raw);
-    }
-
-    let safe_path = SafePath::parse_lenient(raw)
-        .ok()
-        .filter(|path| reader.personal_data.scrub(path.as_str(), "").removed == 0);
-    let Some(safe_path) = safe_path else {
-        return reader.warn_value(entry, slug::FILE_PATH_INVALID, raw);
+    let Some(safe_path) = local_path(reader, entry) else {
+        return;
     };
 
     let is_taken = |other: &str| {
@@ -54,4 +46,21 @@ pub(crate) fn file(
             available,
         });
     }
+}
+
+/// Reads a path. Rejects URLs, unsafe paths and paths that contain personal data.
+fn local_path(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<SafePath> {
+    let raw = reader.raw(entry)?;
+    if raw.contains("://") {
+        reader.warn_value(entry, slug::FILE_NOT_FETCHED, raw);
+        return None;
+    }
+
+    let path = SafePath::parse_lenient(raw)
+        .ok()
+        .filter(|path| reader.personal_data.scrub(path.as_str(), "").removed == 0);
+    if path.is_none() {
+        reader.warn_value(entry, slug::FILE_PATH_INVALID, raw);
+    }
+    path
 }

@@ -22,13 +22,11 @@ struct Contract {
 pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Maintenance> {
     let mut kind = None;
     let mut contracts = Vec::new();
-    let mut has_contractors = false;
     for key in reader.section(entry) {
         match key.name {
             "type" => kind = maintenance_type(reader, &key),
             "contacts" => contacts(reader, &key),
             "contractors" => {
-                has_contractors = true;
                 let items = reader.items(&key);
                 contracts = items.iter().map(|item| contractor(reader, item)).collect();
             }
@@ -45,7 +43,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<Mainten
         });
     }
 
-    if !has_contractors || contracts.is_empty() {
+    if contracts.is_empty() {
         reader.warn(entry, slug::CONTRACTORS_MISSING, &[]);
     }
 

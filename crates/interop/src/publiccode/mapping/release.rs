@@ -9,6 +9,7 @@ use super::{report_missing, report_substitution};
 
 /// Known minor versions (`0.x`) of the standard.
 const MINORS: [u32; 7] = [0, 2, 3, 4, 5, 6, 7];
+const NEWEST_MINOR: u32 = MINORS[MINORS.len() - 1];
 const NEWEST: &str = "0.7";
 
 /// Checks `publiccodeYmlVersion`, which may be a string, an integer or a float.
@@ -23,16 +24,9 @@ pub(crate) fn check_standard_version(reader: &mut Reader<'_>, entry: Option<&Ent
     };
     let Some(raw) = reader.raw(entry) else { return };
 
-    let mut numbers = raw
-        .trim_start_matches(['v', 'V'])
-        .splitn(3, '.')
-        .map(|part| part.parse::<u32>().ok());
-    let major = numbers.next().flatten();
-    let minor = numbers.next().unwrap_or(Some(0));
-
-    match (major, minor) {
-        (Some(0), Some(minor)) if MINORS.contains(&minor) => {}
-        (Some(major), Some(minor)) if major > 0 || minor > MINORS[MINORS.len() - 1] => {
+    match major_and_minor(raw) {
+        Some((0, minor)) if MINORS.contains(&minor) => {}
+        Some(version) if version > (0, NEWEST_MINOR) => {
             let value = reader.display(raw);
             reader.warn(
                 entry,
@@ -42,6 +36,14 @@ pub(crate) fn check_standard_version(reader: &mut Reader<'_>, entry: Option<&Ent
         }
         _ => reader.warn_value(entry, slug::VERSION_UNKNOWN, raw),
     }
+}
+
+/// Parses a version such as `v0.2.1`. A missing minor version is 0.
+fn major_and_minor(version: &str) -> Option<(u32, u32)> {
+    let mut numbers = version.trim_start_matches(['v', 'V']).split('.');
+    let major = numbers.next()?.parse().ok()?;
+    let minor = numbers.next().unwrap_or("0").parse().ok()?;
+    Some((major, minor))
 }
 
 /// Reads the software version as an opaque string, so `1.10` differs from `1.1`.

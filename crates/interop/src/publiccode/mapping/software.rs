@@ -110,44 +110,61 @@ pub(crate) fn depends_on(reader: &mut Reader<'_>, software: &mut Software, entry
     reader.limit(entry, &mut software.depends_on, DEPENDENCIES_MAX);
 }
 
-/// Formats a dependency, e.g. `PostgreSQL 14`, `PHP ≥ 7.4` or `MySQL ≥ 1.1 ≤ 1.3`.
-fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
-    let mut name = None;
-    let mut exact = None;
-    let mut min = None;
-    let mut max = None;
-    for key in reader.section(entry) {
-        let part = match key.name {
-            "name" => &mut name,
-            "version" => &mut exact,
-            "versionMin" => &mut min,
-            "versionMax" => &mut max,
-            "optional" => continue,
-            _ => {
-                reader.report_unknown(
+/// The keys of one dependency.
+#[derive(Default)]
+struct Dependency {
+    name: Option<String>,
+    exact: Option<String>,
+    min: Option<String>,
+    max: Option<String>,
+}
+
+impl Dependency {
+    fn read(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Self {
+        let mut found = Self::default();
+        for key in reader.section(entry) {
+            match key.name {
+                "name" => found.name = optional_line(reader, &key),
+                "version" => found.exact = optional_line(reader, &key),
+                "versionMin" => found.min = optional_line(reader, &key),
+                "versionMax" => found.max = optional_line(reader, &key),
+                "optional" => {}
+                _ => reader.report_unknown(
                     &key,
                     &["name", "version", "versionMin", "versionMax", "optional"],
-                );
-                continue;
+                ),
             }
-        };
-        let is_empty = key.node.text().is_none_or(|text| text.trim().is_empty());
-        *part = if is_empty {
-            None
-        } else {
-            reader.line(&key, DEPENDENCY)
-        };
-    }
-
-    let mut text = name?;
-    // Skip wildcards and versions that are already part of the name.
-    exact = exact.filter(|version| version != "*" && !text.ends_with(version.as_str()));
-    for (operator, version) in [("", exact), (" ≥", min), (" ≤", max)] {
-        if let Some(version) = version {
-            text = format!("{text}{operator} {version}");
         }
+        found
     }
 
+    /// Formats the dependency, e.g. `PostgreSQL 14`, `PHP ≥ 7.4` or `MySQL ≥ 1.1 ≤ 1.3`.
+    fn into_text(self) -> Option<String> {
+        let mut text = self.name?;
+        // Skip wildcards and versions that are already part of the name.
+        let exact = self
+            .exact
+            .filter(|version| version != "*" && !text.ends_with(version.as_str()));
+        for (operator, version) in [("", exact), (" ≥", self.min), (" ≤", self.max)] {
+            if let Some(version) = version {
+                text = format!("{text}{operator} {version}");
+            }
+        }
+        Some(text)
+    }
+}
+
+/// Reads a part of a dependency. A key without text is skipped without a finding.
+fn optional_line(reader: &mut Reader<'_>, key: &Entry<'_>) -> Option<String> {
+    if key.node.text().is_none_or(|text| text.trim().is_empty()) {
+        return None;
+    }
+    reader.line(key, DEPENDENCY)
+}
+
+/// Reads a dependency that is written as a mapping, and shortens it to the limit.
+fn dependency(reader: &mut Reader<'_>, entry: &Entry<'_>) -> Option<String> {
+    let text = Dependency::read(reader, entry).into_text()?;
     if text::fits(&text, DEPENDENCY.max) {
         return Some(text);
     }
