@@ -195,13 +195,7 @@ impl ConnectionLimits {
             let of_block = pending()
                 .filter(|other| **other == (block, carrier))
                 .count();
-            let block_max = if of_carrier < PENDING_CROWDED {
-                PENDING_PER_BLOCK_MAX
-            } else if is_known {
-                PENDING_PER_MEMBER_BLOCK_CROWDED
-            } else {
-                1
-            };
+            let block_max = pending_per_block_max(of_carrier, is_known);
             check_limit(of_block, block_max, "handshakes from one address")?;
             if !self.accept_rate.take(self.clock.now(), block, carrier) {
                 return Err(Denied::TooMany("new connections from one address"));
@@ -236,10 +230,19 @@ impl ConnectionLimits {
         if !self.members.contains(peer) {
             return Ok(());
         }
+        self.make_room_for_member(*peer, count, max)
+    }
 
+    /// Frees a slot for a member if necessary. `count` of `max` inbound slots are taken.
+    fn make_room_for_member(
+        &mut self,
+        peer: PeerId,
+        count: usize,
+        max: usize,
+    ) -> Result<(), Denied> {
         let members_max = max - reserved_for_guests(max);
         if self.inbound_members() >= members_max {
-            if !self.replace_member(*peer) {
+            if !self.replace_member(peer) {
                 return Err(Denied::TooMany("connections"));
             }
             return Ok(());
@@ -320,18 +323,18 @@ impl ConnectionLimits {
         for (_, guest) in self.guests() {
             *blocks.entry(guest.block).or_default() += 1;
         }
-        let own = blocks.get(&newcomer).copied().unwrap_or_default();
-        let max = blocks.values().copied().max().unwrap_or_default();
+        let of_newcomer = blocks.get(&newcomer).copied().unwrap_or_default();
+        let of_largest = blocks.values().copied().max().unwrap_or_default();
 
         // A guest from a block with no other guests always gets a slot. Otherwise an attacker with
         // 32 addresses could lock everybody out.
-        let is_fair = own == 0 || max > own + 1;
+        let is_fair = of_newcomer == 0 || of_largest > of_newcomer + 1;
         let now = self.clock.now();
         let evicted = if is_fair {
             // Evict the oldest guest, regardless of idle time. If idle time decided, attackers
             // could keep their connections active, and new guests would always be evicted first.
             self.guests()
-                .filter(|(_, guest)| blocks.get(&guest.block) == Some(&max))
+                .filter(|(_, guest)| blocks.get(&guest.block) == Some(&of_largest))
                 .min_by_key(|(_, guest)| guest.since)
         } else {
             self.guests()
@@ -391,6 +394,17 @@ fn check_limit(count: usize, max: usize, what: &'static str) -> Result<(), Denie
         Ok(())
     } else {
         Err(Denied::TooMany(what))
+    }
+}
+
+/// Returns how many handshakes one IP block may have while `pending` are in progress in total.
+fn pending_per_block_max(pending: usize, is_known: bool) -> usize {
+    if pending < PENDING_CROWDED {
+        PENDING_PER_BLOCK_MAX
+    } else if is_known {
+        PENDING_PER_MEMBER_BLOCK_CROWDED
+    } else {
+        1
     }
 }
 

@@ -118,6 +118,47 @@ struct Known {
     occupants: BTreeMap<Multiaddr, PeerId>,
 }
 
+impl Known {
+    fn new(rank: u64) -> Self {
+        Self {
+            addresses: PeerAddresses::default(),
+            sources: BTreeSet::new(),
+            is_dialable: false,
+            rank,
+            held: Duration::ZERO,
+            is_anchor: false,
+            tried: None,
+            avoid_until: Duration::ZERO,
+            failures: Vec::new(),
+            occupants: BTreeMap::new(),
+        }
+    }
+
+    /// Records that `occupant` answered at `address` instead. `None` stands for this node itself.
+    fn record_occupant(&mut self, address: &Multiaddr, occupant: Option<PeerId>) {
+        let failure = if occupant.is_some() {
+            DialFailure::OtherPeer
+        } else {
+            DialFailure::Ourselves
+        };
+        self.failures = vec![(address.clone(), failure)];
+
+        if let Some(occupant) = occupant {
+            self.occupants.insert(address.clone(), occupant);
+        }
+        let current = self.addresses.all();
+        self.occupants
+            .retain(|occupied, _| current.contains(occupied));
+    }
+
+    /// Whether the charter or the settings list `address` for this peer.
+    fn is_configured(&self, address: &Multiaddr) -> bool {
+        [AddressSource::Charter, AddressSource::Settings]
+            .iter()
+            .any(|source| self.addresses.of(*source).contains(address))
+    }
+}
+
 /// Schedules outbound connections.
 #[derive(Debug)]
 pub struct Dialler {
@@ -162,23 +203,15 @@ impl Dialler {
     ) {
         for contact in Contact::merged(contacts) {
             let peer = contact.peer();
-            if peer == self.own
-                || (self.contacts.len() >= CONTACTS_MAX && !self.contacts.contains_key(&peer))
-            {
+            let has_room = self.contacts.len() < CONTACTS_MAX || self.contacts.contains_key(&peer);
+            if peer == self.own || !has_room {
                 continue;
             }
-            let known = self.contacts.entry(peer).or_insert_with(|| Known {
-                addresses: PeerAddresses::default(),
-                sources: BTreeSet::new(),
-                is_dialable: false,
-                rank: entropy(),
-                held: Duration::ZERO,
-                is_anchor: false,
-                tried: None,
-                avoid_until: Duration::ZERO,
-                failures: Vec::new(),
-                occupants: BTreeMap::new(),
-            });
+
+            let known = self
+                .contacts
+                .entry(peer)
+                .or_insert_with(|| Known::new(entropy()));
             known.sources.insert(source);
             if known.addresses.learn(source, contact.addresses()) {
                 self.backoff.forget(&peer);
@@ -295,37 +328,30 @@ impl Dialler {
         if !known.is_anchor {
             self.seeks_from = self.seeks_from.min(now + SEEK_AGAIN_AFTER);
         }
-        let now = millis(now);
+
+        let now_ms = millis(now);
         match end {
             DialOutcome::Failed(failures) => {
                 known.failures = failures;
                 known.addresses.failed();
-                self.backoff.failed(&peer, now, longest, jitter(entropy()));
+                self.backoff
+                    .failed(&peer, now_ms, longest, jitter(entropy()));
             }
             DialOutcome::Answered { address, by } => {
-                let failure = if by.is_some() {
-                    DialFailure::OtherPeer
-                } else {
-                    DialFailure::Ourselves
-                };
-                known.failures = vec![(address.clone(), failure)];
-                known.occupants.extend(by.map(|by| (address.clone(), by)));
-                let current = known.addresses.all();
-                known.occupants.retain(|it, _| current.contains(it));
-                let is_configured = [AddressSource::Charter, AddressSource::Settings]
-                    .iter()
-                    .any(|source| known.addresses.of(*source).contains(&address));
-                if !known.addresses.wrong_peer_at(address.clone(), &self.rules) {
-                    self.backoff.failed(&peer, now, longest, jitter(entropy()));
+                known.record_occupant(&address, by);
+                let has_other_address = known.addresses.wrong_peer_at(address.clone(), &self.rules);
+                if !has_other_address {
+                    self.backoff
+                        .failed(&peer, now_ms, longest, jitter(entropy()));
                 }
+
                 // A node that lost its disk comes back at its old address with a new key. We must
                 // connect to that node to get the catalog that lists the new key.
-                if let (Some(by), true) = (by, is_configured) {
-                    self.learn(
-                        AddressSource::Answered,
-                        [Contact::new(by, vec![address])],
-                        entropy,
-                    );
+                if let Some(occupant) = by
+                    && known.is_configured(&address)
+                {
+                    let contact = Contact::new(occupant, vec![address]);
+                    self.learn(AddressSource::Answered, [contact], entropy);
                 }
             }
             DialOutcome::Denied => {
@@ -335,9 +361,9 @@ impl Dialler {
                     .take(1)
                     .map(|address| (address.clone(), DialFailure::OwnLimit))
                     .collect();
-                self.backoff.defer(&peer, now + BACKOFF_MS_MIN);
+                self.backoff.defer(&peer, now_ms + BACKOFF_MS_MIN);
             }
-            DialOutcome::Aborted => self.backoff.defer(&peer, now + BACKOFF_MS_MIN),
+            DialOutcome::Aborted => self.backoff.defer(&peer, now_ms + BACKOFF_MS_MIN),
         }
     }
 
@@ -367,29 +393,7 @@ impl Dialler {
     /// Records that the last connection to a peer closed.
     pub fn disconnected(&mut self, now: Duration, peer: PeerId, entropy: u64) {
         match self.links.remove(&peer) {
-            Some(Link::Outbound { since, .. }) => {
-                let held = now.saturating_sub(since);
-                let is_rejected = held < REJECTED_WITHIN;
-                if let Some(known) = self.contacts.get_mut(&peer) {
-                    known.held += held;
-                    known.avoid_until = if is_rejected {
-                        now + FULL_PEER_BACKOFF
-                    } else {
-                        Duration::ZERO
-                    };
-                }
-                if held >= HELD_LONG {
-                    self.backoff.forget(&peer);
-                } else {
-                    let longest = if is_rejected {
-                        ANCHOR_PAUSE_MS_MAX
-                    } else {
-                        self.longest_pause(&peer)
-                    };
-                    self.backoff
-                        .failed(&peer, millis(now), longest, jitter(entropy));
-                }
-            }
+            Some(Link::Outbound { since, .. }) => self.outbound_closed(now, peer, since, entropy),
             // The peer is evidently up, even if our own dials failed.
             Some(Link::Inbound { since }) if now.saturating_sub(since) >= HELD_LONG => {
                 self.backoff.forget(&peer)
@@ -397,6 +401,32 @@ impl Dialler {
             Some(Link::Inbound { .. } | Link::Dialling) | None => {}
         }
         self.choose_anchors(now);
+    }
+
+    /// Decides when to redial a peer, from how long our connection to it has lasted.
+    fn outbound_closed(&mut self, now: Duration, peer: PeerId, since: Duration, entropy: u64) {
+        let held = now.saturating_sub(since);
+        let is_rejected = held < REJECTED_WITHIN;
+        if let Some(known) = self.contacts.get_mut(&peer) {
+            known.held += held;
+            known.avoid_until = if is_rejected {
+                now + FULL_PEER_BACKOFF
+            } else {
+                Duration::ZERO
+            };
+        }
+
+        if held >= HELD_LONG {
+            self.backoff.forget(&peer);
+            return;
+        }
+        let longest = if is_rejected {
+            ANCHOR_PAUSE_MS_MAX
+        } else {
+            self.longest_pause(&peer)
+        };
+        self.backoff
+            .failed(&peer, millis(now), longest, jitter(entropy));
     }
 
     /// Returns the long-term peers, each with the total time that we have been connected to it.

@@ -67,36 +67,29 @@ impl Invitation {
     pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
         let rules = DialRules::default();
         let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
-        let is_public_network = charter
-            .trustees
-            .iter()
-            .flat_map(|trustee| &trustee.addresses)
-            .filter_map(|address| Contact::parse(address).ok())
-            .any(|contact| contact.addresses().iter().any(is_public));
+        let is_public_network =
+            trustee_contacts(charter).any(|contact| contact.addresses().iter().any(is_public));
         let is_usable = |address: &&Multiaddr| {
             let is_dialable = matches!(rules.check(address), Ok(()) | Err(Refusal::NotPublic(_)));
             is_public(address) || (is_dialable && !is_public_network)
         };
 
-        let mut addresses = Vec::new();
+        let mut addresses: Vec<Multiaddr> = Vec::new();
         let mut named = 0;
         for nodes in members {
             let usable = nodes.iter().flat_map(Contact::addresses).filter(is_usable);
-            let (web, direct): (Vec<&Multiaddr>, Vec<&Multiaddr>) =
-                usable.partition(|address| is_web(address));
-            // IPv4 passes most firewalls, and some proxies pass only web addresses.
-            let direct = direct.into_iter().min_by_key(|address| is_ipv6(address));
-            let best = web.first().copied().into_iter().chain(direct);
-            let new: Vec<Multiaddr> = best
-                .filter(|address| !addresses.contains(*address))
-                .cloned()
-                .collect();
+            let mut best = best_addresses(usable);
 
             let is_reserved_for_web = named + 1 == MEMBERS_MAX && !addresses.iter().any(is_web);
-            if new.is_empty() || (is_reserved_for_web && web.is_empty()) {
+            if is_reserved_for_web && !best.iter().any(is_web) {
                 continue;
             }
-            addresses.extend(new);
+            best.retain(|address| !addresses.contains(address));
+            if best.is_empty() {
+                continue;
+            }
+
+            addresses.extend(best);
             named += 1;
             if named == MEMBERS_MAX {
                 break;
@@ -261,6 +254,23 @@ fn unreachable(error: io::Error) -> FetchError {
         _ => None,
     };
     FetchError::Unreachable(failure.unwrap_or_else(|| DialFailure::from(&error)))
+}
+
+fn trustee_contacts(charter: &Chain) -> impl Iterator<Item = Contact> {
+    charter
+        .trustees
+        .iter()
+        .flat_map(|trustee| &trustee.addresses)
+        .filter_map(|address| Contact::parse(address).ok())
+}
+
+/// Picks at most one web address and one direct address of a member.
+fn best_addresses<'a>(usable: impl Iterator<Item = &'a Multiaddr>) -> Vec<Multiaddr> {
+    let (web, direct): (Vec<&Multiaddr>, Vec<&Multiaddr>) =
+        usable.partition(|address| is_web(address));
+    // IPv4 passes most firewalls, and some proxies pass only web addresses.
+    let direct = direct.into_iter().min_by_key(|address| is_ipv6(address));
+    web.into_iter().take(1).chain(direct).cloned().collect()
 }
 
 fn is_ipv6(address: &Multiaddr) -> bool {

@@ -204,6 +204,7 @@ impl MeteredGossip {
     /// Takes one token from the budget that the guests in `block` share, and bans them if they flood.
     fn charge_block(&mut self, peer: &PeerId, block: IpBlock, now: u64) -> bool {
         if !self.of_blocks.contains_key(&block) {
+            // The map grows only here, so this is where idle blocks are forgotten.
             self.of_blocks
                 .retain(|_, guests| !guests.budget.is_full(now) || guests.banned_until > now);
         }
@@ -225,14 +226,18 @@ impl MeteredGossip {
             guests.dropped = 0;
             guests.banned_until = now + millis(FLOOD_BAN_DURATION);
             tracing::warn!(event = "guests_shut_out", %peer, "guests from one address are flooding gossip; banned for a minute");
-            let flooding = self
-                .blocks
-                .iter()
-                .filter(|(peer, of)| **of == block && !self.members.contains(peer))
-                .map(|(peer, _)| *peer);
-            self.closing.extend(flooding);
+            self.disconnect_guests(block);
         }
         false
+    }
+
+    fn disconnect_guests(&mut self, block: IpBlock) {
+        let guests = self
+            .blocks
+            .iter()
+            .filter(|(peer, of)| **of == block && !self.members.contains(peer))
+            .map(|(peer, _)| *peer);
+        self.closing.extend(guests);
     }
 }
 

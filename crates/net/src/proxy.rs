@@ -5,10 +5,10 @@ use std::io;
 use std::sync::Arc;
 
 use http_body_util::Empty;
-use hyper::body::Bytes;
+use hyper::body::{Bytes, Incoming};
 use hyper::header::{HOST, PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, USER_AGENT};
 use hyper::http::uri::Authority;
-use hyper::{Method, Request, StatusCode, Uri, client, upgrade};
+use hyper::{Method, Request, Response, StatusCode, Uri, client, upgrade};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -143,20 +143,7 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
         .send_request(connect_request(proxy, destination))
         .await
         .map_err(ProxyError::Broken)?;
-    match response.status() {
-        status if status.is_success() => {}
-        StatusCode::PROXY_AUTHENTICATION_REQUIRED => {
-            let schemes = response.headers().get_all(PROXY_AUTHENTICATE).iter();
-            let schemes: Vec<&str> = schemes
-                .filter_map(|value| value.to_str().ok()?.split(' ').next())
-                .collect();
-            return Err(ProxyError::Password {
-                schemes: schemes.join(", "),
-            });
-        }
-        status if status.is_server_error() => return Err(ProxyError::NotReached(status)),
-        status => return Err(ProxyError::Refused(status)),
-    }
+    check_status(&response)?;
 
     let tunnel = upgrade::on(response).await.map_err(ProxyError::Broken)?;
     // The client speaks first in every tunnelled protocol, so no data was buffered beyond the
@@ -164,6 +151,24 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
     match tunnel.downcast::<TokioIo<TcpStream>>() {
         Ok(parts) => Ok(parts.io.into_inner()),
         Err(_) => Err(ProxyError::Unreachable(io::ErrorKind::Unsupported.into())),
+    }
+}
+
+/// Fails unless the proxy has agreed to open the tunnel.
+fn check_status(response: &Response<Incoming>) -> Result<(), ProxyError> {
+    match response.status() {
+        status if status.is_success() => Ok(()),
+        StatusCode::PROXY_AUTHENTICATION_REQUIRED => {
+            let challenges = response.headers().get_all(PROXY_AUTHENTICATE).iter();
+            let schemes: Vec<&str> = challenges
+                .filter_map(|value| value.to_str().ok()?.split(' ').next())
+                .collect();
+            Err(ProxyError::Password {
+                schemes: schemes.join(", "),
+            })
+        }
+        status if status.is_server_error() => Err(ProxyError::NotReached(status)),
+        status => Err(ProxyError::Refused(status)),
     }
 }
 

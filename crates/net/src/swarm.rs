@@ -147,19 +147,7 @@ pub fn dial(
     peer: PeerId,
     addresses: &[Multiaddr],
 ) -> Result<ConnectionId, DialRefused> {
-    let mut refusal = None;
-    let mut allowed = Vec::new();
-    for address in addresses {
-        match rules.check(address) {
-            Ok(()) if allowed.len() < ADDRESSES_PER_DIAL_MAX => allowed.push(address.clone()),
-            Ok(()) => break,
-            Err(reason) => refusal = Some(reason),
-        }
-    }
-    if allowed.is_empty() {
-        return Err(refusal.map_or(DialRefused::NoAddress, DialRefused::Addresses));
-    }
-
+    let allowed = allowed_addresses(rules, addresses)?;
     let mut routes: Vec<Multiaddr> = Vec::new();
     for route in allowed.iter().flat_map(|address| rules.routes(address)) {
         if !routes.contains(&route) {
@@ -179,6 +167,26 @@ pub fn dial(
     let connection = options.connection_id();
     swarm.dial(options).map_err(DialRefused::Swarm)?;
     Ok(connection)
+}
+
+/// Returns the first few addresses that `rules` allow. Fails if there is none.
+fn allowed_addresses(
+    rules: &DialRules,
+    addresses: &[Multiaddr],
+) -> Result<Vec<Multiaddr>, DialRefused> {
+    let mut refusal = None;
+    let mut allowed = Vec::new();
+    for address in addresses {
+        match rules.check(address) {
+            Ok(()) if allowed.len() < ADDRESSES_PER_DIAL_MAX => allowed.push(address.clone()),
+            Ok(()) => break,
+            Err(reason) => refusal = Some(reason),
+        }
+    }
+    if allowed.is_empty() {
+        return Err(refusal.map_or(DialRefused::NoAddress, DialRefused::Addresses));
+    }
+    Ok(allowed)
 }
 
 fn http_address(socket: SocketAddr) -> Multiaddr {

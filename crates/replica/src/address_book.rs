@@ -38,6 +38,9 @@ pub struct MemberNode {
 /// The digest of each member's `node` entry.
 type EntryDigests = Vec<(PublisherId, Option<Digest>)>;
 
+/// The nodes of each publisher whose entries this county uses.
+type Providers = BTreeMap<PublisherId, BTreeSet<PeerId>>;
+
 /// Cache of all members' node addresses. Clones share the cache.
 #[derive(Clone, Debug)]
 pub struct AddressBook {
@@ -342,14 +345,14 @@ impl CachedNodes {
 pub async fn forward_changes(
     book: AddressBook,
     network: NetworkHandle,
-    mut charter: Arc<Chain>,
+    charter: Arc<Chain>,
     stop: CancellationToken,
 ) {
     let mut changes = book.store_view.changes();
     let mut memberships = book.store_view.membership_changes();
 
     let reading = book.clone();
-    let Ok(mut followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
+    let Ok(followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
         return;
     };
     // Start following the publishers of already adopted entries right away.
@@ -357,7 +360,11 @@ pub async fn forward_changes(
         return;
     }
 
-    let mut seen = book.store_view.membership();
+    let mut sent = Sent {
+        charter,
+        membership: book.store_view.membership(),
+        providers: followed,
+    };
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
@@ -366,56 +373,96 @@ pub async fn forward_changes(
         }
 
         let mut forwarded = book.forwarded.lock().await;
-        let before = forwarded.take();
+        let sent_entries = forwarded.take();
+        let sent_membership = Arc::clone(&sent.membership);
         let reading = book.clone();
         let start = Instant::now();
-        let admitted = Arc::clone(&seen);
         let read = tokio::task::spawn_blocking(move || {
-            let membership = reading.store_view.membership();
-            let entries = Some(reading.entry_digests(&membership));
-            // Most changes do not affect `node` entries.
-            let is_new = entries != before
-                || membership.admission != admitted.admission
-                || !Arc::ptr_eq(&membership.charter, &admitted.charter);
-            let update = is_new.then(|| (reading.contacts(), reading.owners(&membership)));
-            (entries, update, reading.providers(), membership)
+            Update::read(&reading, sent_entries, &sent_membership)
         });
-        let Ok((entries, update, providers, membership)) = read.await else {
-            return;
-        };
+        let Ok(update) = read.await else { return };
         let pause = throttle::pause_after(start.elapsed(), DEBOUNCE);
 
-        let forward = async {
-            if !Arc::ptr_eq(&charter, &membership.charter) {
-                charter = Arc::clone(&membership.charter);
-                network.set_charter(Arc::clone(&charter)).await?;
-            }
-            if let Some((contacts, owners)) = update {
-                let trustees = AddressBook::unblocked_contacts(&membership);
-                network.learn(AddressSource::Charter, trustees).await?;
-                network.learn(AddressSource::Entry, contacts).await?;
-                network
-                    .set_admission(Arc::new(membership.admission.clone()), owners)
-                    .await?;
-            }
-            // Must come after the contacts, since following a peer requires its address.
-            if providers != followed {
-                network.follow(providers.clone()).await?;
-            }
-            Ok::<_, NetworkStopped>(())
-        };
-        if forward.await.is_err() {
+        let Ok(entries) = update.send(&network, &mut sent).await else {
             return;
-        }
-
-        *forwarded = entries;
+        };
+        *forwarded = Some(entries);
         drop(forwarded);
-        followed = providers;
-        seen = membership;
+
         tokio::select! {
             () = stop.cancelled() => return,
             () = tokio::time::sleep(pause) => {}
         }
+    }
+}
+
+/// What [`forward_changes`] has told the network task so far.
+struct Sent {
+    charter: Arc<Chain>,
+    membership: Arc<MembershipView>,
+    providers: Providers,
+}
+
+/// The state of the address book after a change in the store.
+struct Update {
+    membership: Arc<MembershipView>,
+    entries: EntryDigests,
+    /// The members' contacts and their owners, or `None` if the network task already has them.
+    nodes: Option<(Vec<Contact>, NodeOwners<PeerId>)>,
+    providers: Providers,
+}
+
+impl Update {
+    /// Reads the current state. Blocking.
+    fn read(
+        book: &AddressBook,
+        sent_entries: Option<EntryDigests>,
+        sent_membership: &MembershipView,
+    ) -> Self {
+        let membership = book.store_view.membership();
+        let entries = book.entry_digests(&membership);
+
+        // Most changes do not affect `node` entries.
+        let is_new = sent_entries.is_none_or(|sent| sent != entries)
+            || membership.admission != sent_membership.admission
+            || !Arc::ptr_eq(&membership.charter, &sent_membership.charter);
+        let nodes = is_new.then(|| (book.contacts(), book.owners(&membership)));
+
+        Self {
+            membership,
+            entries,
+            nodes,
+            providers: book.providers(),
+        }
+    }
+
+    /// Sends whatever differs from `sent`. Returns the entries that the network task now has.
+    async fn send(
+        self,
+        network: &NetworkHandle,
+        sent: &mut Sent,
+    ) -> Result<EntryDigests, NetworkStopped> {
+        let membership = self.membership;
+        if !Arc::ptr_eq(&sent.charter, &membership.charter) {
+            sent.charter = Arc::clone(&membership.charter);
+            network.set_charter(Arc::clone(&sent.charter)).await?;
+        }
+
+        if let Some((contacts, owners)) = self.nodes {
+            let trustees = AddressBook::unblocked_contacts(&membership);
+            network.learn(AddressSource::Charter, trustees).await?;
+            network.learn(AddressSource::Entry, contacts).await?;
+            let admission = Arc::new(membership.admission.clone());
+            network.set_admission(admission, owners).await?;
+        }
+        sent.membership = membership;
+
+        // Must come after the contacts, since following a peer requires its address.
+        if self.providers != sent.providers {
+            network.follow(self.providers.clone()).await?;
+            sent.providers = self.providers;
+        }
+        Ok(self.entries)
     }
 }
 

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_catalog::{Head, Leaf, Rank, Ranked};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Identity;
-use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
+use kreisnetz_identity::{Digest, PublisherId, Signed, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable, WriteTransaction};
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +40,27 @@ pub struct ForeignHeads {
     pub listed: Vec<ForeignHead>,
 }
 
+impl ForeignHeads {
+    /// Lists a head. One that is already listed is updated, but keeps the time of its first sighting.
+    fn insert(&mut self, head: ForeignHead) {
+        if let Some(listed) = self
+            .listed
+            .iter_mut()
+            .find(|listed| listed.rank == head.rank)
+        {
+            let seen = listed.seen;
+            *listed = ForeignHead { seen, ..head };
+            return;
+        }
+
+        self.count += 1;
+        self.listed.push(head);
+        if self.listed.len() > LISTED_MAX {
+            self.listed.remove(LISTED_MAX / 2);
+        }
+    }
+}
+
 /// A head that another machine signed with this node's key.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ForeignHead {
@@ -61,6 +82,32 @@ pub struct ForeignHead {
     pub lost_count: u64,
     /// Number of slugs that the merge changed.
     pub changed_count: u64,
+}
+
+impl ForeignHead {
+    /// Describes an unmerged head that arrived while the stored one had the number `stored_seq`.
+    fn unmerged(head: &Verified<Head>, stored_seq: u64, seen: Timestamp) -> Self {
+        Self {
+            rank: head.rank(),
+            issued: head.issued,
+            seen,
+            skipped: head.seq.saturating_sub(stored_seq).saturating_sub(1),
+            is_merged: false,
+            changed: Vec::new(),
+            changed_count: 0,
+            lost: Vec::new(),
+            lost_count: 0,
+        }
+    }
+
+    fn set_merged(&mut self, merged: MergeOutcome<'_>) {
+        self.is_merged = true;
+        self.changed_count = merged.changed.len() as u64;
+        self.changed = merged.changed.into_iter().take(SLUGS_MAX).collect();
+        self.lost_count = merged.lost.len() as u64;
+        let lost = merged.lost.iter().take(SLUGS_MAX);
+        self.lost = lost.map(Leaf::slug).cloned().collect();
+    }
 }
 
 #[derive(Default, Deserialize, Serialize)]
@@ -92,75 +139,66 @@ pub(crate) fn record(
     merged: Option<MergeOutcome<'_>>,
 ) -> Result<bool, StorageError> {
     let mut alarm = read(&transaction.open_table(META)?)?;
-    let listed = &alarm.heads.listed;
-    let index = listed.iter().position(|listed| listed.rank == head.rank());
-    let mut own_heads = transaction.open_table(OWN_HEADS)?;
-    let is_known = own_heads.get(head.digest().as_bytes())?.is_some();
-    if merged.is_none() && (is_known || listed.len() >= LISTED_MAX) {
+    let is_merged = merged.is_some();
+    let is_known = transaction
+        .open_table(OWN_HEADS)?
+        .get(head.digest().as_bytes())?
+        .is_some();
+    let is_list_full = alarm.heads.listed.len() >= LISTED_MAX;
+    if !is_merged && (is_known || is_list_full) {
         return Ok(false);
     }
-
-    own_heads.insert(head.digest().as_bytes(), merged.is_some())?;
-    if let Some(prev) = head.prev
-        && merged.is_some()
-    {
-        // Mark the previous head as merged too. Otherwise a peer could replay the previous head to
-        // restore a recall that the new head has lifted.
-        own_heads.insert(prev.as_bytes(), true)?;
-    }
+    mark_known(transaction, head, is_merged)?;
 
     let stored = stored_head(transaction, &head.publisher)?;
-    let stored_seq = stored.as_ref().map_or(0, |stored| stored.claims().seq);
-    if let Some(stored) = stored
+    if let Some(stored) = &stored
         && alarm.heads.count == 0
     {
-        let leaves = read_leaves(&transaction.open_table(LEAVES)?, &head.publisher)?;
-        add_trusted(transaction, &head.publisher, &leaves)?;
-        let key = (head.publisher, stored.digest());
-        superseded::insert(transaction, LAST_OWN, key, (stored.bytes(), leaves))?;
+        save_for_recovery(transaction, &head.publisher, stored)?;
         alarm.has_trusted = true;
     }
 
-    let mut foreign = ForeignHead {
-        rank: head.rank(),
-        issued: head.issued,
-        seen: index.map_or(now, |index| listed[index].seen),
-        skipped: head.seq.saturating_sub(stored_seq).saturating_sub(1),
-        is_merged: merged.is_some(),
-        changed: Vec::new(),
-        changed_count: 0,
-        lost: Vec::new(),
-        lost_count: 0,
-    };
+    let stored_seq = stored.map_or(0, |stored| stored.claims().seq);
+    let mut foreign = ForeignHead::unmerged(head, stored_seq, now);
     if let Some(mut merged) = merged {
         merged.lost.truncate(LOST_MAX.saturating_sub(alarm.lost));
         alarm.lost += merged.lost.len();
         retain_lost(transaction, &merged)?;
-        foreign.changed_count = merged.changed.len() as u64;
-        foreign.changed = merged.changed.into_iter().take(SLUGS_MAX).collect();
-        foreign.lost_count = merged.lost.len() as u64;
-        foreign.lost = merged
-            .lost
-            .iter()
-            .map(Leaf::slug)
-            .take(SLUGS_MAX)
-            .cloned()
-            .collect();
+        foreign.set_merged(merged);
     }
-
-    if let Some(index) = index {
-        alarm.heads.listed[index] = foreign;
-    } else {
-        alarm.heads.count += 1;
-        alarm.heads.listed.push(foreign);
-        if alarm.heads.listed.len() > LISTED_MAX {
-            alarm.heads.listed.remove(LISTED_MAX / 2);
-        }
-    }
+    alarm.heads.insert(foreign);
 
     let bytes = kreisnetz_canonical::encode(&alarm);
     record::write(&mut transaction.open_table(META)?, META_ALARM, &bytes)?;
     Ok(true)
+}
+
+/// Adds a foreign head to the known heads of our catalog.
+fn mark_known(
+    transaction: &WriteTransaction,
+    head: &Verified<Head>,
+    is_merged: bool,
+) -> Result<(), StorageError> {
+    let mut own_heads = transaction.open_table(OWN_HEADS)?;
+    own_heads.insert(head.digest().as_bytes(), is_merged)?;
+    if is_merged && let Some(prev) = head.prev {
+        // Mark the previous head as merged too. Otherwise a peer could replay the previous head to
+        // restore a recall that the new head has lifted.
+        own_heads.insert(prev.as_bytes(), true)?;
+    }
+    Ok(())
+}
+
+/// Copies our catalog before the first foreign change reaches it.
+fn save_for_recovery(
+    transaction: &WriteTransaction,
+    own: &PublisherId,
+    stored: &Signed<Head>,
+) -> Result<(), StorageError> {
+    let leaves = read_leaves(&transaction.open_table(LEAVES)?, own)?;
+    add_trusted(transaction, own, &leaves)?;
+    let key = (*own, stored.digest());
+    superseded::insert(transaction, LAST_OWN, key, (stored.bytes(), leaves))
 }
 
 /// Applies published changes to the recovery copy of the catalog, if there is one.

@@ -79,38 +79,47 @@ pub(crate) fn apply(
         return Ok(Err(Rejection::IdentityMissing));
     }
 
-    let current = previous
-        .as_ref()
-        .map_or(Base::EMPTY, |current| Base::from_head(current.bytes()));
     let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, &head.publisher)?;
-    let difference = if current == Base::EMPTY {
-        Difference::initial(update, &blocked)
-    } else if base == current {
-        Difference::from_update(transaction, update, &blocked)?
-    } else {
-        Difference::by_comparison(transaction, update, &blocked)?
+    let difference = match &previous {
+        None => Difference::initial(update, &blocked),
+        Some(previous) if base == Base::from_head(previous.bytes()) => {
+            Difference::from_update(transaction, update, &blocked)?
+        }
+        Some(_) => Difference::by_comparison(transaction, update, &blocked)?,
     };
     if let Some(slug) = find_missing_entry(transaction, update, &difference, &blocked)? {
         return Ok(Err(Rejection::EntryMissing(slug)));
     }
 
+    let outcome = write_update(transaction, update, previous, &difference, on_fork)?;
+    Ok(Ok(outcome))
+}
+
+/// Writes an accepted update over the catalog whose head is `previous`.
+fn write_update(
+    transaction: &WriteTransaction,
+    update: &VerifiedUpdate,
+    previous: Option<Signed<Head>>,
+    difference: &Difference<'_>,
+    on_fork: OnFork,
+) -> Result<ApplyOutcome, StorageError> {
+    let head = update.head();
+    let is_first = previous.is_none();
     let is_new_epoch = previous
         .as_ref()
-        .is_some_and(|current| current.claims().epoch < head.epoch);
-    let has_loser = match previous.clone() {
+        .is_some_and(|previous| previous.claims().epoch < head.epoch);
+    let has_loser = match previous {
         Some(previous) if on_fork == OnFork::KeepLoser && !is_new_epoch => {
             keep_if_forked(transaction, previous, update)?
         }
         _ => false,
     };
 
-    if previous.is_some() {
-        erasure::erase(transaction, &head.publisher, &difference)?;
-    }
-    if current == Base::EMPTY {
+    if is_first {
         append_leaves(transaction, update)?;
     } else {
-        write_leaves(transaction, update.head(), &difference)?;
+        erasure::erase(transaction, &head.publisher, difference)?;
+        write_leaves(transaction, head, difference)?;
     }
     entries::update_refcounts(
         transaction,
@@ -131,10 +140,10 @@ pub(crate) fn apply(
     }
 
     write_head(transaction, head)?;
-    Ok(Ok(ApplyOutcome::Stored {
+    Ok(ApplyOutcome::Stored {
         changed: difference.put.len() + difference.removed.len(),
         has_loser,
-    }))
+    })
 }
 
 /// Keeps a copy of the stored catalog if the update forks from it. Returns whether a copy was kept.

@@ -111,40 +111,25 @@ pub fn repair(
     }
 
     let own = own.filter(|own| own.has_delegation(signer.delegation()));
-    let ours = if own.is_some() { stored.leaves() } else { &[] };
-    let (winner, winner_leaves) = match &own {
-        Some(own) if own.rank() > foreign.head().rank() => (own, ours),
-        _ => (foreign.head(), foreign.leaves()),
+    let fork = Fork {
+        ours: own.as_ref().map(|head| Version {
+            head,
+            leaves: stored.leaves(),
+        }),
+        foreign: &foreign,
+    };
+    let limits = CatalogLimits::of(signer.identity().class());
+    let signed = match fork.merged_revision(limits)? {
+        Some(revision) => Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?),
+        None => None,
     };
 
-    let merge = own
-        .as_ref()
-        .map(|own| Merge::new((own, ours), (foreign.head(), foreign.leaves())));
-    let signed = if let Some(merge) = merge
-        && merge.leaves != winner_leaves
-    {
-        let entries = foreign.entries().values().cloned().collect();
-        let limits = CatalogLimits::of(signer.identity().class());
-        match Revision::merged(winner, &merge, entries) {
-            Ok(revision) if revision.check(limits).is_ok() => {
-                Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?)
-            }
-            // The merged catalog would exceed a limit, so the winner is kept as it is.
-            Ok(_) | Err(RevisionError::SeqExhausted) => None,
-            Err(error) => return Err(error.into()),
-        }
-    } else {
-        None
-    };
+    let winner = fork.winner();
     let result = signed
         .as_ref()
-        .map_or(winner_leaves, |own| own.update.leaves());
-    let merged = MergeOutcome {
-        changed: changed_slugs(ours, result),
-        lost: lost_leaves([ours, foreign.leaves()], result, &omitted),
-        entries: foreign.entries(),
-    };
-    let is_adopted = winner.digest() == foreign.head().digest();
+        .map_or(winner.leaves, |own| own.update.leaves());
+    let merged = fork.outcome(result, &omitted);
+    let is_adopted = winner.head.digest() == foreign.head().digest();
 
     let mut batch = store.batch()?;
     alarm::record(batch.transaction(), foreign.head(), now, Some(merged))?;
@@ -159,6 +144,64 @@ pub fn repair(
     };
     batch.commit()?;
     Ok(repair)
+}
+
+/// One version of this node's catalog.
+#[derive(Clone, Copy)]
+struct Version<'a> {
+    head: &'a Verified<Head>,
+    leaves: &'a [Leaf],
+}
+
+/// The stored and the received version of this node's catalog, both signed with its current key.
+struct Fork<'a> {
+    /// `None` if no version with this key is stored.
+    ours: Option<Version<'a>>,
+    foreign: &'a VerifiedUpdate,
+}
+
+impl<'a> Fork<'a> {
+    /// Returns the version with the higher rank.
+    fn winner(&self) -> Version<'a> {
+        match self.ours {
+            Some(ours) if ours.head.rank() > self.foreign.head().rank() => ours,
+            _ => Version {
+                head: self.foreign.head(),
+                leaves: self.foreign.leaves(),
+            },
+        }
+    }
+
+    /// Merges the two versions. Returns `None` if the winner is kept as it is.
+    fn merged_revision(&self, limits: CatalogLimits) -> Result<Option<Revision>, PublishError> {
+        let Some(ours) = self.ours else {
+            return Ok(None);
+        };
+        let foreign = self.foreign;
+        let winner = self.winner();
+        let merge = Merge::new((ours.head, ours.leaves), (foreign.head(), foreign.leaves()));
+        if merge.leaves == winner.leaves {
+            return Ok(None);
+        }
+
+        let entries = foreign.entries().values().cloned().collect();
+        match Revision::merged(winner.head, &merge, entries) {
+            Ok(revision) if revision.check(limits).is_ok() => Ok(Some(revision)),
+            // The merged catalog would exceed a limit.
+            Ok(_) | Err(RevisionError::SeqExhausted) => Ok(None),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Describes what is changed and what is lost if `result` becomes this node's catalog.
+    fn outcome(&self, result: &[Leaf], omitted: &BTreeSet<Slug>) -> MergeOutcome<'a> {
+        let ours = self.ours.map(|ours| ours.leaves).unwrap_or_default();
+        MergeOutcome {
+            changed: changed_slugs(ours, result),
+            lost: lost_leaves([ours, self.foreign.leaves()], result, omitted),
+            entries: self.foreign.entries(),
+        }
+    }
 }
 
 fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool {

@@ -216,18 +216,18 @@ impl Driver {
     }
 
     fn notice(&mut self, notice: Notice<PeerId>) {
-        let event = match notice {
+        match notice {
             Notice::Refused {
                 peer,
                 publisher,
                 reason,
             } => {
                 tracing::debug!(%peer, ?publisher, reason = reason.code(), "refused");
-                NetworkEvent::Refused {
+                self.emit(NetworkEvent::Refused {
                     peer,
                     publisher,
                     reason,
-                }
+                });
             }
             Notice::Reconciled {
                 peer,
@@ -237,33 +237,33 @@ impl Driver {
             } => {
                 self.peers
                     .reconciled(peer, behind, ahead, self.clocks.timestamp());
-                NetworkEvent::Reconciled {
+                self.emit(NetworkEvent::Reconciled {
                     peer,
                     behind,
                     ahead,
                     holds_own,
-                }
+                });
             }
             Notice::QuotaExhausted { publisher } => {
-                return tracing::warn!(event = "much_changed", %publisher, "publisher exceeded its daily quota; further heads are delayed");
+                tracing::warn!(event = "much_changed", %publisher, "publisher exceeded its daily quota; further heads are delayed");
             }
             Notice::HeadReceived {
                 publisher,
                 position,
             } => {
                 let now = self.clocks.wall.now();
-                return self.arrivals.heard(publisher, position, now);
+                self.arrivals.heard(publisher, position, now);
             }
             Notice::Conflict {
                 publisher,
                 position,
             } => {
-                return tracing::warn!(event = "conflict", %publisher, epoch = position.epoch, seq = position.seq, "publisher signed two heads with the same sequence number");
+                tracing::warn!(event = "conflict", %publisher, epoch = position.epoch, seq = position.seq, "publisher signed two heads with the same sequence number");
             }
-            Notice::Replicated { publisher, seq } => NetworkEvent::Replicated { publisher, seq },
-        };
-
-        self.emit(event);
+            Notice::Replicated { publisher, seq } => {
+                self.emit(NetworkEvent::Replicated { publisher, seq });
+            }
+        }
     }
 
     /// Returns the BUSY response for streams that exceed the stream limit.

@@ -4,8 +4,9 @@ use std::io;
 use std::time::Duration;
 
 use http_body_util::BodyExt;
+use hyper::body::Incoming;
 use hyper::http::uri::Scheme;
-use hyper::{Method, StatusCode, Uri};
+use hyper::{Method, Response, StatusCode, Uri};
 use kreisnetz_protocol::limits::TRANSFER_RATE_MIN;
 use tokio::io::{AsyncWrite, AsyncWriteExt};
 use tokio::time::{Instant, timeout, timeout_at};
@@ -31,7 +32,7 @@ pub async fn download(
     proxy: Proxy,
     url: &str,
     limit: u64,
-    mut into: impl AsyncWrite + Unpin,
+    into: impl AsyncWrite + Unpin,
 ) -> io::Result<u64> {
     let wrong = || io::Error::new(io::ErrorKind::InvalidInput, "invalid file URL");
     let url: Uri = url.parse().map_err(|_| wrong())?;
@@ -44,23 +45,39 @@ pub async fn download(
     let path = url.path_and_query().map_or("/", |path| path.as_str());
 
     let web = Web::new(DialRules::unrestricted().with_proxy(proxy));
-    let response = timeout(SILENCE_MAX, async {
-        let mut requests = if is_plain {
-            Requests::handshake(web.open_socket(&address).await?).await?
-        } else {
-            web.connect(&address).await?
-        };
-        let request = request(Method::GET, &address, path, None);
-        let response = requests.send_request(request).await;
-        io::Result::Ok((response.map_err(io::Error::other)?, requests))
-    });
+    let response = timeout(SILENCE_MAX, get(&web, &address, path, is_plain));
     // Keep the connection open while reading the body.
     let (response, _requests) = response.await??;
     if response.status() != StatusCode::OK {
         return Err(io::Error::other(HttpsError::Status(response.status())));
     }
+    copy_body(response.into_body(), limit, into).await
+}
 
-    let mut body = response.into_body();
+/// Sends a GET request on a new connection. Returns the response and that connection.
+async fn get(
+    web: &Web,
+    address: &WebAddress,
+    path: &str,
+    is_plain: bool,
+) -> io::Result<(Response<Incoming>, Requests)> {
+    let mut requests = if is_plain {
+        Requests::handshake(web.open_socket(address).await?).await?
+    } else {
+        web.connect(address).await?
+    };
+    let response = requests
+        .send_request(request(Method::GET, address, path, None))
+        .await;
+    Ok((response.map_err(io::Error::other)?, requests))
+}
+
+/// Returns the number of bytes copied, or `limit + 1` if `body` is too large.
+async fn copy_body(
+    mut body: Incoming,
+    limit: u64,
+    mut into: impl AsyncWrite + Unpin,
+) -> io::Result<u64> {
     let mut written = 0;
     let start = Instant::now();
     // Also enforce a minimum average rate, or a server could trickle bytes forever.

@@ -95,6 +95,63 @@ struct Shared {
     direct: Arc<Slots>,
 }
 
+impl Shared {
+    /// Takes one of the slots for requests from unauthenticated clients.
+    fn anonymous_slot(&self, sender: IpAddr) -> Result<Slot, Refused> {
+        let slot = self.anonymous.acquire(IpBlock::of_ip(sender));
+        slot.ok_or(Refused::Throttled)
+    }
+}
+
+/// What a request asks for.
+enum Route {
+    Hello,
+    Test,
+    Transfer(Transfer),
+    /// A transfer without a valid session ID or offset.
+    Malformed,
+    NotFound,
+}
+
+/// A request that carries a part of a session's stream.
+#[derive(Clone, Copy)]
+struct Transfer {
+    /// The session ID.
+    number: u128,
+    /// The offset in the stream.
+    at: u64,
+    is_upload: bool,
+}
+
+impl Route {
+    fn of(request: &Request<Incoming>) -> Self {
+        let Some(rest) = request.uri().path().strip_prefix(PATH) else {
+            return Self::NotFound;
+        };
+        let is_post = request.method() == Method::POST;
+
+        let mut parts = rest.trim_start_matches('/').split('/');
+        match (parts.next(), parts.next(), parts.next()) {
+            (Some(""), None, None) if request.method() == Method::GET => Self::Hello,
+            (Some(""), None, None) if is_post => Self::Test,
+            (Some(session), Some(direction @ ("up" | "down")), None) if is_post => {
+                Transfer::parse(request, session, direction).map_or(Self::Malformed, Self::Transfer)
+            }
+            _ => Self::NotFound,
+        }
+    }
+}
+
+impl Transfer {
+    fn parse(request: &Request<Incoming>, session: &str, direction: &str) -> Option<Self> {
+        Some(Self {
+            number: number_of(session)?,
+            at: query_number(request, "at=")?,
+            is_upload: direction == "up",
+        })
+    }
+}
+
 /// Serves requests in the background until the returned receiver is dropped.
 pub(super) fn listen(
     listener: TcpListener,
@@ -192,62 +249,57 @@ async fn handle(
     sender: IpAddr,
     shared: &Shared,
 ) -> Result<Response<Full<Bytes>>, Refused> {
-    let acquire = || {
-        let slot = shared.anonymous.acquire(IpBlock::of_ip(sender));
-        slot.ok_or(Refused::Throttled)
-    };
-    let Some(rest) = request.uri().path().strip_prefix(PATH) else {
-        return Ok(text(StatusCode::NOT_FOUND, "nothing is here"));
-    };
-
-    let mut parts = rest.trim_start_matches('/').split('/');
-    let wanted = (parts.next(), parts.next(), parts.next());
-    let (number, direction) = match wanted {
-        (Some(""), None, None) if request.method() == Method::GET => {
-            return Ok(hello_response(shared));
-        }
-        (Some(""), None, None) if request.method() == Method::POST => {
-            let slot = acquire()?;
-            return tokio::select! {
+    let route = Route::of(&request);
+    match route {
+        Route::Hello => Ok(hello_response(shared)),
+        Route::Test => {
+            let slot = shared.anonymous_slot(sender)?;
+            tokio::select! {
                 () = slot.evicted() => Err(Refused::Throttled),
                 response = test_response(request, shared) => Ok(response),
-            };
+            }
         }
-        (Some(session), Some(direction @ ("up" | "down")), None)
-            if request.method() == Method::POST =>
-        {
-            (number_of(session), direction)
-        }
-        _ => return Ok(text(StatusCode::NOT_FOUND, "nothing is here")),
-    };
+        Route::Transfer(transfer) => handle_transfer(request, transfer, sender, shared).await,
+        Route::Malformed => Ok(text(StatusCode::BAD_REQUEST, "no session or no place")),
+        Route::NotFound => Ok(text(StatusCode::NOT_FOUND, "nothing is here")),
+    }
+}
 
-    let at = query_number(&request, "at=");
-    let (Some(number), Some(at)) = (number, at) else {
-        return Ok(text(StatusCode::BAD_REQUEST, "no session or no place"));
-    };
-
-    let is_upload = direction == "up";
+/// Serves a transfer. Until its session is established, it takes a slot and may be evicted.
+async fn handle_transfer(
+    request: Request<Incoming>,
+    transfer: Transfer,
+    sender: IpAddr,
+    shared: &Shared,
+) -> Result<Response<Full<Bytes>>, Refused> {
+    let Transfer { number, at, .. } = transfer;
     let (session, slot) = match shared.sessions.find(number) {
         Some(session) if session.is_established() => (session, None),
         _ => {
-            let slot = acquire()?;
+            let slot = shared.anonymous_slot(sender)?;
             (open_session(sender, number, at, shared).await?, Some(slot))
         }
     };
 
-    let transfer = async {
-        if is_upload {
-            let received = timeout(BODY_WITHIN, receive(request, &session, at)).await;
-            received.unwrap_or(Err(Refused::Broken))?;
-            Ok(text(StatusCode::OK, "received"))
-        } else {
-            let bytes = session.send(at).await?;
-            Ok(of_type(StatusCode::OK, "application/octet-stream", bytes))
-        }
-    };
     tokio::select! {
         () = evicted_during_handshake(slot, &session) => Err(Refused::Throttled),
-        response = transfer => response,
+        response = transfer_response(request, transfer, &session) => response,
+    }
+}
+
+/// Passes an upload to `session`, or waits for the data of a download.
+async fn transfer_response(
+    request: Request<Incoming>,
+    transfer: Transfer,
+    session: &Session,
+) -> Result<Response<Full<Bytes>>, Refused> {
+    if transfer.is_upload {
+        let received = timeout(BODY_WITHIN, receive(request, session, transfer.at)).await;
+        received.unwrap_or(Err(Refused::Broken))?;
+        Ok(text(StatusCode::OK, "received"))
+    } else {
+        let bytes = session.send(transfer.at).await?;
+        Ok(of_type(StatusCode::OK, "application/octet-stream", bytes))
     }
 }
 

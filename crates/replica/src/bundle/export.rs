@@ -7,8 +7,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AnswerSource, Moment, SkippedPublisher};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
-use kreisnetz_identity::PublisherId;
-use kreisnetz_store::{ReadError, StoreReader};
+use kreisnetz_identity::{Identity, PublisherId};
+use kreisnetz_store::{DeltaStream, ReadError, StoreReader};
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 
@@ -101,15 +101,7 @@ pub fn write_bundle(
         let identity = reader.identity(publisher).map_err(read_failure)?;
         let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
 
-        let last_own = if for_backup {
-            reader.last_own(&identity).map_err(read_failure)?
-        } else {
-            None
-        };
-        let catalog = match last_own {
-            Some(catalog) => Ok(Some(catalog)),
-            None => reader.delta_with_identity(&identity, None, Since::Start),
-        };
+        let catalog = catalog_to_export(reader, &identity, for_backup);
         // The publisher's catalog may have been deleted since the export was planned.
         let Some(catalog) = catalog.map_err(read_failure)? else {
             continue;
@@ -123,6 +115,18 @@ pub fn write_bundle(
     }
 
     writer.finish().map_err(target_failed)
+}
+
+/// Returns the stored catalog. During an alarm, a backup has our own as it was before the alarm.
+fn catalog_to_export(
+    reader: &StoreReader,
+    identity: &Identity,
+    for_backup: bool,
+) -> Result<Option<DeltaStream>, ReadError> {
+    if for_backup && let Some(catalog) = reader.last_own(identity)? {
+        return Ok(Some(catalog));
+    }
+    reader.delta_with_identity(identity, None, Since::Start)
 }
 
 fn write_failure(error: WriteError<ReadError>) -> Failure {

@@ -8,6 +8,7 @@
 //! A bundle is sorted by publisher, so a catalog may precede the vouches that admit its publisher.
 //! Such catalogs wait in a temporary file, and reach the store only after those vouches.
 
+use std::collections::BTreeSet;
 use std::io::{self, Read};
 use std::sync::Arc;
 
@@ -18,9 +19,9 @@ use kreisnetz_bundle::{
 };
 use kreisnetz_catalog::admission::{Profile, Register};
 use kreisnetz_catalog::{CatalogError, Chain, Head, Leaf, LeafTree, Ranked, VerifiedUpdate};
-use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_store::StoreReader;
 
@@ -169,30 +170,30 @@ impl<'a> Importer<'a> {
 
         let known = self.derived.publisher(&opening.publisher);
         let held = known.and_then(|known| known.head.as_ref());
-        let mut expected = ImportOutcome::Stored(head.clone());
-        if let Some(held) = held.filter(|held| held.rank() >= head.rank()) {
-            let is_lower = held.rank() > head.rank();
-            // A head of our own catalog is not skipped just because it ranks lower. If it is from
-            // the current epoch, it may be a fork that needs merging.
-            if !(is_own && is_lower && held.epoch == head.epoch) {
-                if is_lower {
-                    let old = summary::old(
-                        &identity,
-                        &self.membership,
-                        head.position(),
-                        held.position(),
-                    );
-                    self.data.old.push(old);
-                }
-                if !self.data.check {
-                    self.data.catalogs.held += 1;
-                    return Ok(());
-                }
-            }
-            expected = ImportOutcome::AlreadyStored;
+        let Some(held) = held.filter(|held| held.rank() >= head.rank()) else {
+            let expected = ImportOutcome::Stored(head.clone());
+            return self.import_body(reader, identity, head, expected);
+        };
+
+        let is_lower = held.rank() > head.rank();
+        // A head of our own catalog is not skipped just because it ranks lower. If it is from the
+        // current epoch, it may be a fork that needs merging.
+        let may_be_fork = is_own && is_lower && held.epoch == head.epoch;
+        if is_lower && !may_be_fork {
+            let old = summary::old(
+                &identity,
+                &self.membership,
+                head.position(),
+                held.position(),
+            );
+            self.data.old.push(old);
         }
 
-        self.import_body(reader, identity, head, expected)
+        if may_be_fork || self.data.check {
+            return self.import_body(reader, identity, head, ImportOutcome::AlreadyStored);
+        }
+        self.data.catalogs.held += 1;
+        Ok(())
     }
 
     /// Verifies and spools the catalog of a publisher that later vouches may admit.
@@ -290,34 +291,15 @@ impl<'a> Importer<'a> {
         let publisher = head.publisher;
         let bytes = head.bytes;
         let held = self.store.catalog(&publisher).map_err(read_failure)?;
-        let mut blocked = self.store.blocked_slugs(&publisher).map_err(read_failure)?;
-        if let Some(charter) = &self.charter {
-            let named = charter
-                .blocked_entries
-                .iter()
-                .filter(|(id, _)| *id == publisher);
-            blocked.extend(named.map(|(_, slug)| slug.clone()));
-        }
+        let blocked = self.blocked_slugs(&publisher)?;
 
-        let verified = match reader.read_body(head).map_err(source_failure)? {
-            Body::Complete(delta) => {
-                let missing = if self.data.check {
-                    (&delta.absent_slugs() - &blocked).pop_first()
-                } else {
-                    None
-                };
-                let own = (publisher == self.membership.own).then(|| delta.clone());
-                let stored_entry = |digest: &_| self.store.entry(digest).ok().flatten();
-                let update = match missing {
-                    Some(slug) => Err(CatalogError::MissingEntry(slug)),
-                    None => delta.verify_excluding(held.tree(), &blocked, stored_entry),
-                };
-                update.map(|update| (update, own)).map_err(Refusal::Catalog)
-            }
-            Body::Refused(refusal) => Err(refusal),
+        let body = reader.read_body(head).map_err(source_failure)?;
+        let own = match &body {
+            Body::Complete(delta) if publisher == self.membership.own => Some(delta.clone()),
+            _ => None,
         };
-        let (update, own) = match verified {
-            Ok(verified) => verified,
+        let update = match self.verify_body(body, held.tree(), &blocked) {
+            Ok(update) => update,
             Err(refusal) => {
                 self.reject(Some(publisher), Some(&identity), refusal.code());
                 return Ok(());
@@ -341,6 +323,42 @@ impl<'a> Importer<'a> {
             self.flush()?;
         }
         Ok(())
+    }
+
+    /// Returns the publisher's blocked slugs, including those that a dry run has not installed.
+    fn blocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
+        let mut blocked = self.store.blocked_slugs(publisher).map_err(read_failure)?;
+        if let Some(charter) = &self.charter {
+            let named = charter
+                .blocked_entries
+                .iter()
+                .filter(|(id, _)| id == publisher);
+            blocked.extend(named.map(|(_, slug)| slug.clone()));
+        }
+        Ok(blocked)
+    }
+
+    /// Verifies a catalog against its head. Except in check mode, the store supplies absent entries.
+    fn verify_body(
+        &self,
+        body: Body,
+        held: &LeafTree,
+        blocked: &BTreeSet<Slug>,
+    ) -> Result<VerifiedUpdate, Refusal> {
+        let delta = match body {
+            Body::Complete(delta) => delta,
+            Body::Refused(refusal) => return Err(refusal),
+        };
+        if self.data.check
+            && let Some(slug) = delta.absent_slugs().difference(blocked).next()
+        {
+            return Err(Refusal::Catalog(CatalogError::MissingEntry(slug.clone())));
+        }
+
+        let stored_entry = |digest: &_| self.store.entry(digest).ok().flatten();
+        delta
+            .verify_excluding(held, blocked, stored_entry)
+            .map_err(Refusal::Catalog)
     }
 
     fn flush(&mut self) -> Result<(), Failure> {

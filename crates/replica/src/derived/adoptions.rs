@@ -68,6 +68,19 @@ pub struct Amounts {
     pub is_estimate: bool,
 }
 
+impl Amounts {
+    fn stated_in(entry: &Entry) -> Self {
+        let Some(costs) = entry.costs() else {
+            return Self::default();
+        };
+        Self {
+            once: costs.once(),
+            yearly: costs.yearly(),
+            is_estimate: costs.is_estimate(),
+        }
+    }
+}
+
 /// The status of an adoption. The variants are ordered from strongest to weakest evidence of use.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum AdoptionClass {
@@ -91,15 +104,18 @@ impl Adoption {
         if about.is_some_and(|about| about.publisher() == adopter) {
             return None;
         }
+
         let target = match about {
             Some(about) => (about.publisher(), about.slug().clone()),
             None => (adopter, entry.slug().clone()),
         };
-        let (costs, mut tasks) = (entry.costs(), entry.tasks().filter_map(task::by_id));
+        let mut tasks = entry.tasks().filter_map(task::by_id);
         let version = VersionInUse {
             pin: about.and_then(EntryRef::pin),
             name: view.version().map(str::to_owned),
         };
+        let is_version_stated = version != VersionInUse::default();
+
         let adoption = Self {
             adopter,
             slug: entry.slug().clone(),
@@ -108,16 +124,12 @@ impl Adoption {
             target: target.clone(),
             target_ags: about.and_then(EntryRef::ags),
             target_product: about.and_then(EntryRef::product).cloned().map(Box::new),
-            version: (version != VersionInUse::default()).then(|| Box::new(version)),
+            version: is_version_stated.then(|| Box::new(version)),
             stage: view.stage(),
             since: view.since(),
             contract_until: view.contract_until(),
             confirmed_on: view.confirmed_on().or(entry.modified()),
-            amounts: costs.map_or_else(Amounts::default, |costs| Amounts {
-                once: costs.once(),
-                yearly: costs.yearly(),
-                is_estimate: costs.is_estimate(),
-            }),
+            amounts: Amounts::stated_in(entry),
             tasks: std::array::from_fn(|_| tasks.next()),
         };
         Some((target, adoption))

@@ -74,10 +74,18 @@ impl MembershipView {
         let found = self.find_preferring_members(derived, |known| {
             (ags.is_some() && known.identity.ags() == ags) || has_slug(known, &slug)
         });
-        if !found.is_empty() {
-            return exactly_one(found);
+        match at_most_one(found)? {
+            Some(publisher) => Ok(publisher),
+            None => self.resolve_by_county_list(derived, name),
         }
+    }
 
+    /// Resolves a name through the official county list, or else as a predecessor or a short name.
+    fn resolve_by_county_list<'d>(
+        &self,
+        derived: &'d Derived,
+        name: &str,
+    ) -> Result<(PublisherId, &'d KnownPublisher), NamingError> {
         match county::find(name) {
             Ok(county) => {
                 let claims = |known: &KnownPublisher| {
@@ -85,13 +93,9 @@ impl MembershipView {
                         && known.identity.ags() == Some(county.ags())
                 };
                 let found = self.find_preferring_members(derived, claims);
-                if found.is_empty() {
-                    Err(NamingError::NoCatalog {
-                        slug: county.slug().to_owned(),
-                    })
-                } else {
-                    exactly_one(found)
-                }
+                at_most_one(found)?.ok_or_else(|| NamingError::NoCatalog {
+                    slug: county.slug().to_owned(),
+                })
             }
             Err(CountyError::Ambiguous { slugs }) => Err(NamingError::Ambiguous {
                 slugs: slugs.into_iter().map(str::to_owned).collect(),
@@ -100,13 +104,9 @@ impl MembershipView {
                 let found = self.find_preferring_members(derived, |known| {
                     declares_predecessor(derived, known, name) || known.claim().is_short_name(name)
                 });
-                if found.is_empty() {
-                    Err(NamingError::Unknown {
-                        nearest: nearest.map(str::to_owned),
-                    })
-                } else {
-                    exactly_one(found)
-                }
+                at_most_one(found)?.ok_or_else(|| NamingError::Unknown {
+                    nearest: nearest.map(str::to_owned),
+                })
             }
         }
     }
@@ -143,13 +143,13 @@ fn declares_predecessor(derived: &Derived, known: &KnownPublisher, name: &str) -
     county::parse_ags(name).is_some_and(|ags| former.any(|former| former == ags.county()))
 }
 
-fn exactly_one(
+fn at_most_one(
     mut found: Vec<(PublisherId, &KnownPublisher)>,
-) -> Result<(PublisherId, &KnownPublisher), NamingError> {
+) -> Result<Option<(PublisherId, &KnownPublisher)>, NamingError> {
     if found.len() > 1 {
         return Err(NamingError::ambiguous(
             found.iter().map(|(_, known)| *known),
         ));
     }
-    found.pop().ok_or(NamingError::Unknown { nearest: None })
+    Ok(found.pop())
 }

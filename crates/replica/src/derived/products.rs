@@ -43,6 +43,13 @@ struct Mention {
     tasks: [Option<&'static Task>; TASKS_MAX],
 }
 
+/// A mention by a current entry.
+struct CurrentMention<'a> {
+    subject: Subject,
+    mention: &'a Mention,
+    voice: Voice,
+}
+
 /// The products that the members' current entries name.
 #[derive(Debug, Default)]
 pub(super) struct Groups {
@@ -148,44 +155,37 @@ impl Products {
 
     /// Groups the entries that are current, which are those for which `voice` returns one.
     pub(super) fn group(&self, voice: impl Fn(&Subject) -> Option<Voice>) -> Groups {
-        let mentions = self.by_entry.iter();
-        let mentions = mentions.filter_map(|(publisher, slug, it)| {
+        let mut mentions = Vec::new();
+        for (publisher, slug, mention) in self.by_entry.iter() {
             let subject = (*publisher, slug.clone());
-            voice(&subject).map(|voice| (subject, it, voice))
-        });
-        let mut mentions = Vec::from_iter(mentions);
-        mentions.sort_by_key(|(_, it, _)| &it.key);
-        let (mut entries, mut hits) = (Vec::new(), Vec::new());
-        for group in mentions.chunk_by_mut(|a, b| a.1.key == b.1.key) {
-            let mut votes = BTreeMap::<_, BTreeSet<_>>::new();
-            for (_, it, voice) in &*group {
-                votes.entry(it.spelling).or_default().insert(*voice);
-            }
-            // A mirror says more about a product than somebody's interest in it.
-            let has_mirror = group
-                .iter()
-                .any(|(_, mention, _)| mention.mirrored.is_some());
-            group.sort_by_key(|(_, mention, _)| {
-                let yields = mention.is_interest && has_mirror;
-                let votes = votes[&mention.spelling].len();
-                (
-                    mention.is_over,
-                    yields,
-                    Reverse(votes),
-                    mention.mirrored.is_some(),
-                )
-            });
-            let subjects = group.iter().map(|(subject, ..)| subject.clone());
-            entries.push((Arc::clone(&group[0].1.key), subjects.collect()));
-            if group.len() > 1 {
-                let subjects = group.iter().map(|(subject, ..)| subject);
-                hits.push(
-                    subjects
-                        .map(|it| anchor(AnchorRole::Entry, it.0, &it.1))
-                        .collect(),
-                );
+            if let Some(voice) = voice(&subject) {
+                mentions.push(CurrentMention {
+                    subject,
+                    mention,
+                    voice,
+                });
             }
         }
+        mentions.sort_by_key(|current| &current.mention.key);
+
+        let mut entries = Vec::new();
+        let mut hits = Vec::new();
+        for group in mentions.chunk_by_mut(|a, b| a.mention.key == b.mention.key) {
+            sort_lead_first(group);
+            let key = Arc::clone(&group[0].mention.key);
+            let subjects: Box<[Subject]> = group
+                .iter()
+                .map(|current| current.subject.clone())
+                .collect();
+            if subjects.len() > 1 {
+                let anchors = subjects
+                    .iter()
+                    .map(|(publisher, slug)| anchor(AnchorRole::Entry, *publisher, slug));
+                hits.push(anchors.collect());
+            }
+            entries.push((key, subjects));
+        }
+
         Groups {
             entries: entries.into_iter().collect(),
             hits: Arc::new(hits),
@@ -196,4 +196,25 @@ impl Products {
         (self.groups, self.is_stale) = (Arc::new(groups), false);
         self.new_keys.clear();
     }
+}
+
+/// Sorts the mentions of one product by how well they can stand for it.
+fn sort_lead_first(group: &mut [CurrentMention<'_>]) {
+    let mut votes: BTreeMap<u64, BTreeSet<Voice>> = BTreeMap::new();
+    for current in group.iter() {
+        let voices = votes.entry(current.mention.spelling).or_default();
+        voices.insert(current.voice);
+    }
+    let has_mirror = group
+        .iter()
+        .any(|current| current.mention.mirrored.is_some());
+
+    group.sort_by_key(|current| {
+        let mention = current.mention;
+        // A mirror says more about a product than somebody's interest in it.
+        let yields_to_mirror = mention.is_interest && has_mirror;
+        let most_votes = Reverse(votes[&mention.spelling].len());
+        let is_mirror = mention.mirrored.is_some();
+        (mention.is_over, yields_to_mirror, most_votes, is_mirror)
+    });
 }

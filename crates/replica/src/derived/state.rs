@@ -247,14 +247,9 @@ impl Derived {
         let mut users = Vec::new();
         for entry in entries {
             for adoption in self.adoptions.for_subject(entry) {
-                let is_maker = |id| self.county(id) == self.county(&adoption.adopter);
                 if let Some(known) = self.publisher(&adoption.adopter)
                     && known.identity.ags().is_some()
-                    && (adoption.is_product()
-                        || adoption.target_product.as_deref() == self.products.key(entry))
-                    && self.is_current(&(adoption.adopter, adoption.slug.clone()), membership)
-                    && (self.products.key(entry).is_some()
-                        || !is_maker(&entry.0) && !is_maker(&adoption.target.0))
+                    && self.counts_as_use(adoption, entry, membership)
                 {
                     users.push((known, adoption));
                 }
@@ -275,6 +270,31 @@ impl Derived {
         });
         users.dedup_by_key(|(_, adoption)| adoption.adopter);
         users
+    }
+
+    /// Whether `adoption` is current, is about what `entry` names now, and is not the maker's own.
+    fn counts_as_use(
+        &self,
+        adoption: &Adoption,
+        entry: &Subject,
+        membership: &MembershipView,
+    ) -> bool {
+        let product = self.products.key(entry);
+        let is_same_product =
+            adoption.is_product() || adoption.target_product.as_deref() == product;
+        if !is_same_product {
+            return false;
+        }
+        if !self.is_current(&(adoption.adopter, adoption.slug.clone()), membership) {
+            return false;
+        }
+        // No county is the maker of an outside product.
+        if product.is_some() {
+            return true;
+        }
+
+        let county = self.county(&adoption.adopter);
+        county != self.county(&entry.0) && county != self.county(&adoption.target.0)
     }
 
     /// Returns [`Self::users`] with one adoption for each county, which may be a municipality's.

@@ -3,6 +3,7 @@
 //! Suggestions are never applied automatically, since anyone can publish an entry under any name.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::StoreReader;
@@ -45,36 +46,27 @@ impl Suggester<'_> {
     /// Adds suggestions to an error about an unknown or malformed reference.
     pub fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
         let detail = failure.context().get("detail").map(String::as_str);
-        if !matches!(
+        let is_about_reference = matches!(
             (failure.code(), detail),
             (ErrorCode::NotFound, None | Some("no_catalog"))
                 | (ErrorCode::Usage, Some("reference"))
-        ) {
+        );
+        if !is_about_reference {
             return failure;
         }
 
+        let slug = split_reference(input)
+            .map(|(_, slug)| slug)
+            .unwrap_or_default();
         let mut failure = failure.with_suggestions(self.references(input));
         if failure.code() == ErrorCode::NotFound && !input.contains('/') {
             failure = failure.detail("bare").with("typed", input);
-            let slug = split_reference(input)
-                .map(|(_, slug)| slug)
-                .unwrap_or_default();
-            let end = format!("/{slug}");
-            let publishers: Vec<_> = failure
-                .suggestions()
-                .iter()
-                .filter_map(|reference| reference.strip_suffix(&end))
-                .collect();
-            if !publishers.is_empty() {
-                let publishers = publishers.join(", ");
-                failure = failure.with("publishers", publishers);
-            }
+            failure = with_publishers_of(&slug, failure);
         }
-
-        match split_reference(input) {
-            Some((_, slug)) if !slug.is_empty() => failure.with("words", slug.replace('-', " ")),
-            _ => failure,
+        if !slug.is_empty() {
+            failure = failure.with("words", slug.replace('-', " "));
         }
+        failure
     }
 
     /// Returns up to five references, best match first. Skips unreadable catalogs.
@@ -103,20 +95,7 @@ impl Suggester<'_> {
                 &query
             };
 
-            let leaves = if compared < COMPARED_MAX {
-                let similar = self.reader.leaves_matching(id, |slug| {
-                    compared += 1;
-                    similarity(query, slug).is_some()
-                });
-                similar.unwrap_or_default()
-            } else {
-                let exact = query
-                    .parse()
-                    .ok()
-                    .and_then(|slug| self.reader.leaf(id, &slug).ok()?);
-                exact.into_iter().collect()
-            };
-
+            let leaves = self.similar_leaves(id, query, &mut compared);
             for leaf in leaves.iter().filter(|leaf| leaf.entry().is_some()) {
                 let slug = leaf.slug().as_str();
                 found.push(Candidate {
@@ -129,26 +108,34 @@ impl Suggester<'_> {
         }
 
         found.sort();
-        // If there is an exact match, similar names in other catalogs are noise.
-        if let Some(best) = found.first()
-            && best.similarity == Some(Similarity::Exact)
-        {
-            let best_is_elsewhere = best.is_elsewhere;
-            found.retain(|candidate| {
-                let is_exact = candidate.similarity == Some(Similarity::Exact);
-                if best_is_elsewhere {
-                    is_exact || !candidate.is_elsewhere
-                } else {
-                    is_exact && !candidate.is_elsewhere
-                }
-            });
-        }
-
+        drop_noise(&mut found);
         found
             .into_iter()
             .take(SUGGESTIONS_MAX)
             .map(|candidate| candidate.reference)
             .collect()
+    }
+
+    /// Returns the leaves whose slug resembles `query`. `compared` counts the fuzzy comparisons.
+    fn similar_leaves(
+        &self,
+        publisher: &PublisherId,
+        query: &str,
+        compared: &mut usize,
+    ) -> Vec<Leaf> {
+        if *compared >= COMPARED_MAX {
+            let exact = query
+                .parse()
+                .ok()
+                .and_then(|slug| self.reader.leaf(publisher, &slug).ok()?);
+            return exact.into_iter().collect();
+        }
+
+        let similar = self.reader.leaves_matching(publisher, |slug| {
+            *compared += 1;
+            similarity(query, slug).is_some()
+        });
+        similar.unwrap_or_default()
     }
 
     /// Resolves a publisher name, falling back to the most similar one.
@@ -160,6 +147,35 @@ impl Suggester<'_> {
             found => found,
         };
         found.ok().map(|(id, _)| id)
+    }
+}
+
+/// Adds the publishers of those suggestions that have exactly this slug.
+fn with_publishers_of(slug: &str, failure: Failure) -> Failure {
+    let end = format!("/{slug}");
+    let publishers: Vec<_> = failure
+        .suggestions()
+        .iter()
+        .filter_map(|reference| reference.strip_suffix(&end))
+        .collect();
+    if publishers.is_empty() {
+        return failure;
+    }
+    let publishers = publishers.join(", ");
+    failure.with("publishers", publishers)
+}
+
+/// If there is an exact match, similar names in other catalogs are noise. If it is in the named
+/// catalog, so is everything else. `found` must be sorted.
+fn drop_noise(found: &mut Vec<Candidate>) {
+    let is_exact = |candidate: &Candidate| candidate.similarity == Some(Similarity::Exact);
+    let Some(best) = found.first().filter(|best| is_exact(best)) else {
+        return;
+    };
+    if best.is_elsewhere {
+        found.retain(|candidate| is_exact(candidate) || !candidate.is_elsewhere);
+    } else {
+        found.retain(|candidate| is_exact(candidate) && !candidate.is_elsewhere);
     }
 }
 

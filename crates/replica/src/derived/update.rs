@@ -11,10 +11,9 @@ use std::thread;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, parse_head};
 use kreisnetz_entries::Vouch;
-use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 use memchr::memmem::Finder;
 
@@ -130,18 +129,8 @@ fn read_publisher(
     };
     let head = reader.head_with_identity(&identity).map_err(read_failure)?;
     let conflict = reader.conflict(&identity).map_err(read_failure)?;
-
-    let history = reader
-        .history(publisher, ISSUED_MAX)
-        .map_err(read_failure)?;
     let epoch = head.as_ref().map(|head| head.epoch);
-    // Oldest first, so that the higher-ranked head wins if two share a sequence number.
-    let issued = history
-        .iter()
-        .rev()
-        .filter_map(|bytes| parse_head(bytes).ok())
-        .filter(|head| Some(head.claims().epoch) == epoch)
-        .map(|head| (head.claims().seq, head.claims().issued));
+    let issued = signing_times(publisher, epoch, reader)?;
 
     let postdated = reader
         .peer_state(&Postdated::key(publisher))
@@ -149,13 +138,32 @@ fn read_publisher(
     let mut known = KnownPublisher {
         postdated: postdated.and_then(|bytes| serde_json::from_slice(&bytes).ok()),
         head,
-        issued: Arc::new(issued.collect()),
+        issued: Arc::new(issued),
         ..KnownPublisher::new(Arc::new(identity))
     };
     if let Some(conflict) = conflict {
         known.set_conflict(conflict);
     }
     Ok(Some(known))
+}
+
+/// Returns when the publisher signed its latest heads of `epoch`, by sequence number.
+fn signing_times(
+    publisher: &PublisherId,
+    epoch: Option<u64>,
+    reader: &StoreReader,
+) -> Result<BTreeMap<u64, Timestamp>, Failure> {
+    let history = reader
+        .history(publisher, ISSUED_MAX)
+        .map_err(read_failure)?;
+    // Oldest first, so that the higher-ranked head wins if two share a sequence number.
+    let issued = history
+        .iter()
+        .rev()
+        .filter_map(|bytes| parse_head(bytes).ok())
+        .filter(|head| Some(head.claims().epoch) == epoch)
+        .map(|head| (head.claims().seq, head.claims().issued));
+    Ok(issued.collect())
 }
 
 /// Whether entries of this kind affect the derived state.
@@ -194,30 +202,15 @@ fn update_statements(
         return Ok(());
     };
 
-    let is_former = derived.former.contains_key(&subject.0);
-    // Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
-    let is_loaded = |(_, entry): &(&Leaf, Entry)| {
-        let is_adopted = |about: EntryRef| {
-            !derived
-                .adoptions
-                .for_subject(&derived.resolve(&about))
-                .is_empty()
-        };
-        !is_former
-            || entry.county().is_some()
-            || entry
-                .recall()
-                .and_then(|recall| recall.about())
-                .is_some_and(is_adopted)
-    };
-
     // Admission must not depend on conformance, which varies between program versions.
     let vouch = live
         .as_ref()
         .filter(|(leaf, _)| leaf.kind() == Kind::Vouch.name());
     let vouch = vouch.and_then(|(_, entry)| Vouch::from_entry(entry));
+
+    let is_former = derived.former.contains_key(&subject.0);
     let found = live.and_then(|(leaf, entry)| Some((leaf, readable(&known, entry)?)));
-    let found = found.filter(is_loaded);
+    let found = found.filter(|(_, entry)| !is_former || outlives_membership(entry, derived));
     let entry = found.as_ref().map(|(_, entry)| entry);
 
     if subject.1.as_str() == Kind::County.name() {
@@ -241,6 +234,19 @@ fn update_statements(
     let referrer = entry.and_then(|entry| Referrer::from_entry(subject, entry));
     derived.referrers.set(subject, referrer);
     Ok(())
+}
+
+/// Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
+/// Returns whether `entry` is the profile or such a recall.
+fn outlives_membership(entry: &Entry, derived: &Derived) -> bool {
+    if entry.county().is_some() {
+        return true;
+    }
+    let Some(about) = entry.recall().and_then(|recall| recall.about()) else {
+        return false;
+    };
+    let recalled = derived.resolve(&about);
+    !derived.adoptions.for_subject(&recalled).is_empty()
 }
 
 /// Updates `derived` after the `county` entry of `publisher` has changed to `entry`.
@@ -300,17 +306,11 @@ pub(crate) fn update_entry(
 ) -> Result<(), Failure> {
     let is_needed = needs_update(subject, leaf.map(Leaf::kind), derived);
     let is_member = !derived.former.contains_key(&subject.0);
-    let is_kind = |kind: Kind| leaf.is_some_and(|leaf| leaf.kind() == kind.name());
-    let bytes = match leaf.and_then(Leaf::entry) {
-        Some((digest, _)) => match received.get(&digest) {
-            Some(bytes) => Some(Cow::from(bytes)),
-            None => reader.entry(&digest).map_err(read_failure)?.map(Cow::from),
-        },
-        None => None,
-    };
+    let is_vouch = leaf.is_some_and(|leaf| leaf.kind() == Kind::Vouch.name());
+    let bytes = entry_bytes(leaf, received, reader)?;
 
     // Vouches never count as unsupported, because admission accepts vouches of any version.
-    if is_member && !is_kind(Kind::Vouch) && bytes.as_deref().is_some_and(needs_upgrade) {
+    if is_member && !is_vouch && bytes.as_deref().is_some_and(needs_upgrade) {
         derived.unsupported.insert(subject.clone());
     } else {
         derived.unsupported.remove(subject);
@@ -318,10 +318,25 @@ pub(crate) fn update_entry(
 
     if is_needed || (is_member && bytes.as_deref().is_some_and(may_be_linked)) {
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
-        update_statements(subject, leaf.zip(entry), derived, reader)
-    } else {
-        Ok(())
+        update_statements(subject, leaf.zip(entry), derived, reader)?;
     }
+    Ok(())
+}
+
+/// Returns the encoded entry of a live leaf, from `received` or else from the store.
+fn entry_bytes<'a>(
+    leaf: Option<&Leaf>,
+    received: &'a BTreeMap<Digest, Vec<u8>>,
+    reader: &StoreReader,
+) -> Result<Option<Cow<'a, [u8]>>, Failure> {
+    let Some((digest, _)) = leaf.and_then(Leaf::entry) else {
+        return Ok(None);
+    };
+    if let Some(bytes) = received.get(&digest) {
+        return Ok(Some(Cow::Borrowed(bytes.as_slice())));
+    }
+    let stored = reader.entry(&digest).map_err(read_failure)?;
+    Ok(stored.map(Cow::from))
 }
 
 /// Whether the encoded entry needs a newer version of this program.

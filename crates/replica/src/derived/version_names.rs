@@ -24,33 +24,36 @@ pub fn may_cover(name: &str, version: &str) -> bool {
     };
 
     let exact = number(&version);
-    let end = version.find(|c: char| !c.is_ascii_digit() && c != '.');
-    let start = || number(version[..end?].trim_end_matches('.'));
-    let Some(parts) = exact.clone().or_else(start) else {
+    let is_exact = exact.is_some();
+    let Some(parts) = exact.or_else(|| leading_number(&version)) else {
         return true;
     };
 
-    // Only the parts that both have are compared, so `2.1` covers `2.1.3`.
-    let compare = |bound: &Number| {
-        let common = parts.len().min(bound.len());
-        parts[..common].cmp(&bound[..common])
-    };
     let is_above_low = match &low {
-        Included(low) | Excluded(low) => compare(low).is_ge(),
+        Included(low) | Excluded(low) => compare(&parts, low).is_ge(),
         Unbounded => true,
     };
     let is_below_high = match &high {
-        Included(high) => compare(high).is_le(),
-        // `2.2.0-rc1` and `2` may both precede `2.2`.
-        Excluded(high) => match compare(high) {
-            Ordering::Equal => {
-                exact.is_none() || high.iter().skip(parts.len()).any(|part| *part > 0)
-            }
-            order => order.is_lt(),
-        },
+        Included(high) => compare(&parts, high).is_le(),
+        Excluded(high) => may_precede(&parts, is_exact, high),
         Unbounded => true,
     };
     is_above_low && is_below_high
+}
+
+/// Compares only the parts that both numbers have, so `2.1` covers `2.1.3`.
+fn compare(parts: &[u64], bound: &[u64]) -> Ordering {
+    let common = parts.len().min(bound.len());
+    parts[..common].cmp(&bound[..common])
+}
+
+/// Whether a version may come before `bound`. `is_exact` means that it has no suffix after `parts`.
+fn may_precede(parts: &[u64], is_exact: bool, bound: &[u64]) -> bool {
+    match compare(parts, bound) {
+        // `2.2.0-rc1` and `2` may both precede `2.2`.
+        Ordering::Equal => !is_exact || bound.iter().skip(parts.len()).any(|part| *part > 0),
+        order => order.is_lt(),
+    }
 }
 
 fn normalise(text: &str) -> String {
@@ -67,6 +70,12 @@ fn number(text: &str) -> Option<Number> {
     text.split(separator)
         .map(|part| part.parse().ok())
         .collect()
+}
+
+/// Parses the number that precedes a suffix, such as the `2.2.0` of `2.2.0-rc1`.
+fn leading_number(version: &str) -> Option<Number> {
+    let end = version.find(|c: char| !c.is_ascii_digit() && c != '.')?;
+    number(version[..end].trim_end_matches('.'))
 }
 
 fn range(name: &str) -> Option<Range> {
@@ -89,16 +98,18 @@ fn range(name: &str) -> Option<Range> {
         return Some((Included(low), Included(high)));
     }
 
-    let release = ["-rc", "-alpha", "-beta"].into_iter().find_map(|tag| {
+    let only = number(strip_prerelease(name).unwrap_or(name))?;
+    Some((Included(only.clone()), Included(only)))
+}
+
+/// Removes a suffix such as `-rc1` or `-beta.2`.
+fn strip_prerelease(name: &str) -> Option<&str> {
+    ["-rc", "-alpha", "-beta"].into_iter().find_map(|tag| {
         let (release, rest) = name.split_once(tag)?;
         let count = rest.trim_start_matches('.');
-        count
-            .bytes()
-            .all(|byte| byte.is_ascii_digit())
-            .then_some(release)
-    });
-    let only = number(release.unwrap_or(name))?;
-    Some((Included(only.clone()), Included(only)))
+        let is_numeric = count.bytes().all(|byte| byte.is_ascii_digit());
+        is_numeric.then_some(release)
+    })
 }
 
 #[cfg(test)]

@@ -229,36 +229,16 @@ impl Backlog {
             if compared == state.recorded {
                 state.arrivals = None;
             }
-            let wait = match state.shutdown_at {
-                Some(at)
-                    if state.paused
-                        || at.elapsed() > SHUTDOWN_TIMEOUT
-                        || state.indexed == state.recorded =>
-                {
-                    state.wake_all();
-                    return Work::Shutdown;
-                }
-                Some(_) => Duration::ZERO,
-                None if !state.waiters.is_empty() => Duration::ZERO,
-                None if state.paused => Duration::MAX,
-                None if is_busy => Duration::ZERO,
-                None => state.due_in(),
-            };
-            if !wait.is_zero() {
-                state = self.wait(state, wait);
-                continue;
+            if state.is_ready_to_stop() {
+                state.wake_all();
+                return Work::Shutdown;
             }
 
-            // Only a publication interrupts the work in progress.
-            let is_urgent = state
-                .waiters
-                .iter()
-                .any(|waiter| waiter.scope == Scope::Own && waiter.upto > compared);
-            if compared < state.recorded && (is_urgent || !is_busy) {
-                state.arrivals = None;
-                return Work::Compare(state.recorded);
+            let wait = state.time_until_work(is_busy);
+            if wait.is_zero() {
+                return state.take_work(compared, is_busy);
             }
-            return Work::Step;
+            state = self.wait(state, wait);
         }
     }
 
@@ -288,6 +268,43 @@ impl State {
         self.waiters
             .drain(..)
             .for_each(|waiter| (waiter.callback)());
+    }
+
+    /// Whether a shutdown was requested, and indexing is paused, out of time or done.
+    fn is_ready_to_stop(&self) -> bool {
+        self.shutdown_at.is_some_and(|at| {
+            self.paused || at.elapsed() > SHUTDOWN_TIMEOUT || self.indexed == self.recorded
+        })
+    }
+
+    /// Returns how long the index thread may sleep.
+    fn time_until_work(&self, is_busy: bool) -> Duration {
+        let is_awaited = self.shutdown_at.is_some() || !self.waiters.is_empty();
+        if is_awaited {
+            return Duration::ZERO;
+        }
+        if self.paused {
+            return Duration::MAX;
+        }
+        if is_busy {
+            Duration::ZERO
+        } else {
+            self.due_in()
+        }
+    }
+
+    /// Chooses between a new comparison and the next step of the last one.
+    fn take_work(&mut self, compared: u64, is_busy: bool) -> Work {
+        // Only a publication interrupts the work in progress.
+        let is_urgent = self
+            .waiters
+            .iter()
+            .any(|waiter| waiter.scope == Scope::Own && waiter.upto > compared);
+        if compared < self.recorded && (is_urgent || !is_busy) {
+            self.arrivals = None;
+            return Work::Compare(self.recorded);
+        }
+        Work::Step
     }
 
     /// Returns the time until background indexing is due.

@@ -27,10 +27,13 @@ pub mod hidden {
     /// The filters that select entries with files, costs or an evaluation, as `(filter name,
     /// facet)` pairs. They use separate facets so that they combine with AND.
     pub const HAS: [(&str, &str); 3] = [
-        ("files", "has_files"),
-        ("cost", "has_cost"),
-        ("evaluation", "has_evaluation"),
+        ("files", HAS_FILES),
+        ("cost", HAS_COST),
+        ("evaluation", HAS_EVALUATION),
     ];
+    pub(super) const HAS_FILES: &str = "has_files";
+    pub(super) const HAS_COST: &str = "has_cost";
+    pub(super) const HAS_EVALUATION: &str = "has_evaluation";
     /// Facet containing the slugs of an entry's adopters.
     pub const ADOPTED_BY: &str = "adopted_by";
     /// Whether `name` is a hidden facet.
@@ -65,21 +68,17 @@ pub(crate) fn document(
     derived: &Derived,
 ) -> Document {
     let updated = publisher.updated_at(leaf.rev(), Some(entry));
-    let mut facets = facets(publisher, entry);
     let is_use = entry.adoption().is_some() && entry.product().is_some();
 
+    let mut facets = entry_facets(publisher, entry);
     if is_use {
         facets.insert("kind".to_owned(), vec![PRODUCTS.to_owned()]);
     }
-    if adopters.has_costs {
-        facets.insert(hidden::HAS[1].1.to_owned(), vec![hidden::YES.to_owned()]);
-    }
-    let reached = (1..=adopters.confirmed.min(MIN_ADOPTERS_MAX)).map(|number| number.to_string());
-    facets.insert(MIN_ADOPTERS.to_owned(), reached.collect());
-    facets.insert(hidden::ADOPTED_BY.to_owned(), adopters.slugs.clone());
-    if adopters.is_evaluated {
-        facets.insert(hidden::HAS[2].1.to_owned(), vec![hidden::YES.to_owned()]);
-    }
+    add_adoption_facets(&mut facets, adopters);
+
+    let funding_keys = entry
+        .funding()
+        .map(|named| links::funding_key(&(named.publisher(), named.slug().clone())));
 
     Document {
         publisher: *publisher.identity.publisher().as_bytes(),
@@ -91,11 +90,7 @@ pub(crate) fn document(
         kind: entry.kind().map_or(OTHER_KINDS, Kind::name).to_owned(),
         texts: texts(publisher, entry),
         facets,
-        links: entry
-            .funding()
-            .map(|named| links::funding_key(&(named.publisher(), named.slug().clone())))
-            .chain(links::keys(entry))
-            .collect(),
+        links: funding_keys.chain(links::keys(entry)).collect(),
         expires: expires(entry),
         updated: i64::try_from(updated.as_seconds()).unwrap_or(i64::MAX),
         adopters_confirmed: adopters.confirmed,
@@ -106,70 +101,68 @@ pub(crate) fn document(
     }
 }
 
-fn facets(publisher: &KnownPublisher, entry: &Entry) -> BTreeMap<String, Vec<String>> {
-    let mut facets: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    let mut add = |name: &str, values: Vec<String>| {
-        if !values.is_empty() {
-            facets.insert(name.to_owned(), values);
-        }
-    };
+/// The values of a document's facets, by name.
+type Facets = BTreeMap<String, Vec<String>>;
+
+fn entry_facets(publisher: &KnownPublisher, entry: &Entry) -> Facets {
+    let mut facets = Facets::new();
     // A mirror is not its publisher's work, so no list of what a county offers contains it.
     if entry.mirror().is_none() {
         let land = publisher.identity.ags().map(|ags| ags.land().to_owned());
-        add("publisher", vec![publisher.stable_slug()]);
-        add("land", land.into_iter().collect());
-        add("level", vec![level(publisher).to_owned()]);
+        set_facet(&mut facets, "publisher", [publisher.stable_slug()]);
+        set_facet(&mut facets, "land", land);
+        set_facet(&mut facets, "level", [level(publisher)]);
     }
-    add("topic", entry.topics().map(str::to_owned).collect());
-    add("task", entry.tasks().map(str::to_owned).collect());
-    add(
-        "state",
-        entry
-            .state()
-            .map(|state| state.to_string())
-            .into_iter()
-            .collect(),
-    );
 
-    add(
-        "year",
-        entry
-            .modified()
-            .map(|day| day.year().to_string())
-            .into_iter()
-            .collect(),
-    );
-    add(
-        "funding",
-        entry
-            .funding()
-            .map(|programme| programme.slug().to_string())
-            .collect(),
-    );
-    add(
-        "lang",
-        languages(entry).into_iter().map(str::to_owned).collect(),
-    );
-    let known_licence = entry
-        .asset()
-        .and_then(|asset| asset.licence())
-        .filter(|licence| licence::is_known(licence));
-    if let Some(licence) = known_licence {
-        add(
-            "licence_family",
-            vec![licence::family(licence).name().to_owned()],
-        );
+    let state = entry.state().map(|state| state.to_string());
+    let year = entry.modified().map(|day| day.year().to_string());
+    let programmes = entry
+        .funding()
+        .map(|programme| programme.slug().to_string());
+    set_facet(&mut facets, "topic", entry.topics());
+    set_facet(&mut facets, "task", entry.tasks());
+    set_facet(&mut facets, "state", state);
+    set_facet(&mut facets, "year", year);
+    set_facet(&mut facets, "funding", programmes);
+    set_facet(&mut facets, "lang", languages(entry));
+
+    if let Some(expression) = entry.asset().and_then(|asset| asset.licence())
+        && licence::is_known(expression)
+    {
+        let family = licence::family(expression);
+        set_facet(&mut facets, "licence_family", [family.name()]);
     }
     if entry.manifest().is_some() && entry.schema().is_some_and(Schema::has_files) {
-        add("has_files", vec![hidden::YES.to_owned()]);
+        set_facet(&mut facets, hidden::HAS_FILES, [hidden::YES]);
     }
     if entry.costs().is_some() {
-        add("has_cost", vec![hidden::YES.to_owned()]);
+        set_facet(&mut facets, hidden::HAS_COST, [hidden::YES]);
     }
     for (name, values) in entry.facets() {
-        add(name, values);
+        set_facet(&mut facets, name, values);
     }
     facets
+}
+
+/// Adds the facets that depend on what others say about the entry.
+fn add_adoption_facets(facets: &mut Facets, adopters: &AdoptionSummary) {
+    let reached = (1..=adopters.confirmed.min(MIN_ADOPTERS_MAX)).map(|number| number.to_string());
+    facets.insert(MIN_ADOPTERS.to_owned(), reached.collect());
+    facets.insert(hidden::ADOPTED_BY.to_owned(), adopters.slugs.clone());
+    if adopters.has_costs {
+        set_facet(facets, hidden::HAS_COST, [hidden::YES]);
+    }
+    if adopters.is_evaluated {
+        set_facet(facets, hidden::HAS_EVALUATION, [hidden::YES]);
+    }
+}
+
+/// Sets a facet, unless there are no values.
+fn set_facet(facets: &mut Facets, name: &str, values: impl IntoIterator<Item = impl Into<String>>) {
+    let values: Vec<String> = values.into_iter().map(Into::into).collect();
+    if !values.is_empty() {
+        facets.insert(name.to_owned(), values);
+    }
 }
 
 /// Returns when the entry expires, as a Unix timestamp. This is 23:59:59 UTC on its expiry date.
@@ -212,52 +205,58 @@ fn languages(entry: &Entry) -> BTreeSet<&str> {
 }
 
 fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {
-    let get = |map: Option<LangMap<'_>>, language: &str| {
-        map.and_then(|map| map.get(language))
-            .unwrap_or_default()
-            .to_owned()
-    };
-    // Build an adoption's title from the slug of the adopted entry, not from that entry's text.
-    // This way, the adoption's document need not change when the adopted entry is erased.
-    let adoption_title = entry.adoption().and_then(|adoption| {
-        if let Some(product) = entry.product() {
-            return Some(product.name.to_owned());
-        }
-        let slug = adoption.about()?.slug().as_str().replace('-', " ");
-        Some(format!("{slug} in {}", publisher.claim().name()))
-    });
+    let fixed_title = adoption_title(publisher, entry);
     let languages = languages(entry);
-    let first = languages.get("de").or(languages.first()).copied();
-    languages
-        .iter()
-        .map(|language| {
-            // Index language-neutral text only once, under the primary language.
-            let other: Vec<String> = if first == Some(*language) {
-                neutral_terms(entry)
-            } else {
-                Vec::new()
-            };
-            let features = entry
-                .asset()
-                .map(|asset| asset.features())
-                .unwrap_or_default();
-            let features = features
-                .into_iter()
-                .filter_map(|feature| feature.get(language))
-                .map(str::to_owned);
-            LocalText {
-                lang: (*language).to_owned(),
-                title: (adoption_title.clone()).unwrap_or_else(|| get(entry.title(), language)),
-                summary: get(entry.summary(), language),
-                description: description_text(entry, language),
-                other: other
-                    .into_iter()
-                    .chain(features)
-                    .collect::<Vec<_>>()
-                    .join("\n"),
-            }
-        })
-        .collect()
+    let primary = languages.get("de").or(languages.first()).copied();
+
+    let local_text = |language: &str| {
+        let title = match &fixed_title {
+            Some(title) => title.clone(),
+            None => text_in(entry.title(), language),
+        };
+        LocalText {
+            lang: language.to_owned(),
+            title,
+            summary: text_in(entry.summary(), language),
+            description: description_text(entry, language),
+            other: other_text(entry, language, primary == Some(language)),
+        }
+    };
+    languages.into_iter().map(local_text).collect()
+}
+
+fn text_in(map: Option<LangMap<'_>>, language: &str) -> String {
+    let text = map.and_then(|map| map.get(language));
+    text.unwrap_or_default().to_owned()
+}
+
+/// Builds an adoption's title from the slug of the adopted entry, not from that entry's text. This
+/// way, the adoption's document need not change when the adopted entry is erased.
+fn adoption_title(publisher: &KnownPublisher, entry: &Entry) -> Option<String> {
+    let adoption = entry.adoption()?;
+    if let Some(product) = entry.product() {
+        return Some(product.name.to_owned());
+    }
+    let slug = adoption.about()?.slug().as_str().replace('-', " ");
+    Some(format!("{slug} in {}", publisher.claim().name()))
+}
+
+/// Returns the text for [`LocalText::other`].
+fn other_text(entry: &Entry, language: &str, is_primary: bool) -> String {
+    // Index language-neutral text only once, under the primary language.
+    let mut lines = if is_primary {
+        neutral_terms(entry)
+    } else {
+        Vec::new()
+    };
+    if let Some(asset) = entry.asset() {
+        let features = asset
+            .features()
+            .into_iter()
+            .filter_map(|feature| feature.get(language));
+        lines.extend(features.map(str::to_owned));
+    }
+    lines.join("\n")
 }
 
 fn description_text(entry: &Entry, language: &str) -> String {

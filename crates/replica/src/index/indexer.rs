@@ -11,6 +11,7 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
@@ -76,30 +77,42 @@ impl Indexer {
                 Err(IndexError::Index(why)) => why,
             };
 
-            let backoff = RETRY_MIN
-                .saturating_mul(1 << self.failures.min(16))
-                .min(RETRY_MAX);
-            self.failures = self.failures.saturating_add(1);
-            tracing::error!(
-                event = "index_failed",
-                why,
-                retry_ms = backoff.as_millis(),
-                "search index failed; the node keeps running"
-            );
-            self.view.send_modify(IndexView::mark_failed);
-            self.backlog.suspend(None);
-
-            if !self.backlog.sleep(backoff) {
+            let backoff = self.record_failure(&why);
+            if !self.wait_for_retry(backoff) {
                 return;
             }
-            // Wait for free space: a new index would fail too, and the old one still serves
-            // searches.
-            while is_full(&self.folder) {
-                if !self.backlog.sleep(DISK_POLL_INTERVAL) {
-                    return;
-                }
+        }
+    }
+
+    /// Marks the index as unavailable. Returns how long to wait before reopening it.
+    fn record_failure(&mut self, why: &str) -> Duration {
+        let backoff = RETRY_MIN
+            .saturating_mul(1 << self.failures.min(16))
+            .min(RETRY_MAX);
+        self.failures = self.failures.saturating_add(1);
+        tracing::error!(
+            event = "index_failed",
+            why,
+            retry_ms = backoff.as_millis(),
+            "search index failed; the node keeps running"
+        );
+        self.view.send_modify(IndexView::mark_failed);
+        self.backlog.suspend(None);
+        backoff
+    }
+
+    /// Waits until the index may be reopened. Returns `false` on shutdown.
+    fn wait_for_retry(&self, backoff: Duration) -> bool {
+        if !self.backlog.sleep(backoff) {
+            return false;
+        }
+        // Wait for free space: a new index would fail too, and the old one still serves searches.
+        while is_full(&self.folder) {
+            if !self.backlog.sleep(DISK_POLL_INTERVAL) {
+                return false;
             }
         }
+        true
     }
 
     /// Indexes changes until shutdown.
@@ -108,8 +121,7 @@ impl Indexer {
             Some(updater) => (0, updater),
             None => (self.backlog.recorded(), self.open()?),
         };
-        let mut purged_at = None;
-        let mut day = None;
+        let mut purges = PurgeSchedule::default();
 
         loop {
             let is_busy = updater.pending() > 0 || !updater.is_complete();
@@ -123,27 +135,34 @@ impl Indexer {
                 Work::Shutdown => return Ok(()),
             }
 
-            if self.with_context(|context| updater.step(context))? {
-                if !updater.has_own_pending() {
-                    self.backlog.set_indexed(compared, Scope::Own);
-                }
-                continue;
-            }
-
-            if self.view.borrow().state() != IndexState::Complete {
-                tracing::info!(event = "index_complete", "search index rebuild complete");
-                self.view
-                    .send_replace(IndexView::new(Some(&updater), self.backlog.clone()));
-            }
-            self.backlog.set_indexed(compared, Scope::All);
-
-            let today = self.clock.today();
-            let is_new_day = day.replace(today) != Some(today);
-            purge(&mut updater, &mut purged_at, is_new_day)?;
-            if updater.finish()? {
-                self.failures = 0;
+            let has_more = self.with_context(|context| updater.step(context))?;
+            if !has_more {
+                self.finish_run(&mut updater, compared, &mut purges)?;
+            } else if !updater.has_own_pending() {
+                self.backlog.set_indexed(compared, Scope::Own);
             }
         }
+    }
+
+    /// Announces that the first `compared` changes are searchable, and tidies up the index files.
+    fn finish_run(
+        &mut self,
+        updater: &mut IndexUpdater,
+        compared: u64,
+        purges: &mut PurgeSchedule,
+    ) -> Result<(), IndexError> {
+        if self.view.borrow().state() != IndexState::Complete {
+            tracing::info!(event = "index_complete", "search index rebuild complete");
+            self.view
+                .send_replace(IndexView::new(Some(&*updater), self.backlog.clone()));
+        }
+        self.backlog.set_indexed(compared, Scope::All);
+
+        purges.purge_if_due(updater, self.clock.today())?;
+        if updater.finish()? {
+            self.failures = 0;
+        }
+        Ok(())
     }
 
     /// Reopens the index after a failure, or rebuilds it after repeated failures.
@@ -185,31 +204,43 @@ impl Indexer {
     }
 }
 
-/// Deletes the words of removed entries from the index files: those of blocked entries immediately,
-/// those of erased ones at most every six hours, and all others when a day begins.
-fn purge(
-    updater: &mut IndexUpdater,
-    last: &mut Option<Instant>,
-    is_new_day: bool,
-) -> Result<(), IndexError> {
-    let start = Instant::now();
-    let is_due = match updater.leftovers() {
-        Leftovers::None => false,
-        Leftovers::Erased if last.is_none_or(|last| start - last >= PURGE_INTERVAL_MIN) => {
-            *last = Some(start);
-            true
-        }
-        Leftovers::Erased | Leftovers::Replaced => is_new_day,
-        Leftovers::Blocked => true,
-    };
+/// Decides when the words of removed entries are deleted from the index files.
+#[derive(Default)]
+struct PurgeSchedule {
+    /// When erased entries last caused a purge.
+    erased_at: Option<Instant>,
+    checked_on: Option<Date>,
+}
 
-    if is_due {
-        updater.purge()?;
-        tracing::info!(
-            event = "index_purged",
-            took_ms = start.elapsed().as_millis(),
-            "removed entries were deleted from the files of the search index"
-        );
+impl PurgeSchedule {
+    /// Purges blocked entries immediately, erased ones at most every six hours, and all others when
+    /// a day begins.
+    fn purge_if_due(&mut self, updater: &mut IndexUpdater, today: Date) -> Result<(), IndexError> {
+        let is_new_day = self.checked_on != Some(today);
+        self.checked_on = Some(today);
+
+        let start = Instant::now();
+        let has_interval_passed = self
+            .erased_at
+            .is_none_or(|last| start - last >= PURGE_INTERVAL_MIN);
+        let is_due = match updater.leftovers() {
+            Leftovers::None => false,
+            Leftovers::Erased if has_interval_passed => {
+                self.erased_at = Some(start);
+                true
+            }
+            Leftovers::Erased | Leftovers::Replaced => is_new_day,
+            Leftovers::Blocked => true,
+        };
+
+        if is_due {
+            updater.purge()?;
+            tracing::info!(
+                event = "index_purged",
+                took_ms = start.elapsed().as_millis(),
+                "removed entries were deleted from the files of the search index"
+            );
+        }
+        Ok(())
     }
-    Ok(())
 }

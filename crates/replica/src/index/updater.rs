@@ -19,7 +19,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{decode, is_absent, read_file};
-use kreisnetz_search::{DocumentId, SearchError};
+use kreisnetz_search::{Contents, DocumentId, SearchError};
 use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
 use kreisnetz_store::StoreReader;
 use std::any::Any;
@@ -31,6 +31,9 @@ use std::path::Path;
 /// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
 /// long a publication waits.
 const STEP_BYTES: u64 = 4 << 20;
+
+/// Allowance for the facets and labels of one document.
+const DOCUMENT_OVERHEAD_BYTES: u64 = 256;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum IndexError {
@@ -125,6 +128,22 @@ pub(crate) enum Leftovers {
     /// Erased entries, or those of a former member.
     Erased,
     Blocked,
+}
+
+impl Leftovers {
+    /// Classifies the documents in `unwanted`, which belong to no entry that is still wanted.
+    fn among(unwanted: &Contents, membership: &MembershipView) -> Self {
+        let mut blocked = membership.charter.blocked_entries.iter();
+        if blocked.any(|subject| unwanted.on_disk.contains(&id_of(subject))) {
+            Self::Blocked
+        } else if !unwanted.on_disk.is_empty() {
+            Self::Erased
+        } else if unwanted.has_removed {
+            Self::Replaced
+        } else {
+            Self::None
+        }
+    }
 }
 
 /// Name of the county's custom synonyms file, stored next to the index.
@@ -269,38 +288,15 @@ impl IndexUpdater {
             let author = hash((known.slug(), known.epoch()));
             for leaf in context.reader.leaves(publisher).map_err(read_failure)? {
                 let subject = (*publisher, leaf.slug().clone());
-                let content = match leaf.content() {
-                    _ if membership.charter.blocks_entry(publisher, leaf.slug()) => continue,
-                    Content::Withdrawn { reason } if is_deletion(reason) => continue,
-                    Content::Withdrawn { reason } if reason == RECALL => {
-                        in_use(derived, membership.own, &subject)
-                            .and_then(|adoption| derived.versions.digest(adoption))
-                    }
-                    Content::Withdrawn { .. } => None,
-                    Content::Live { digest, .. } => Some(*digest),
-                };
-
-                let id = id_of(&subject);
-                contents.on_disk.remove(&id);
-                if content.is_none() || derived.is_continued(&subject) {
+                if is_deleted(&subject, &leaf, membership) {
                     continue;
                 }
 
-                let targets = (
-                    derived.adoptions.subject_of(&subject),
-                    derived
-                        .referrers
-                        .by_entry(&subject)
-                        .map(|referrer| &referrer.about),
-                );
-                let fingerprint = hash((
-                    id,
-                    author,
-                    content,
-                    leaf.rev(),
-                    targets,
-                    adopters(&subject, context),
-                ));
+                let id = id_of(&subject);
+                contents.on_disk.remove(&id);
+                let Some(fingerprint) = fingerprint_of(&subject, &leaf, id, author, context) else {
+                    continue;
+                };
                 if contents.fingerprints.remove(&id) == Some(fingerprint) {
                     continue;
                 }
@@ -311,7 +307,7 @@ impl IndexUpdater {
                     outdated.push(Outdated {
                         subject,
                         fingerprint,
-                        bytes: 256 + leaf.entry().map_or(0, |(_, size)| size),
+                        bytes: DOCUMENT_OVERHEAD_BYTES + leaf.entry().map_or(0, |(_, size)| size),
                         is_own: *publisher == membership.own,
                     });
                 }
@@ -320,16 +316,7 @@ impl IndexUpdater {
         outdated.sort_by_key(|entry| entry.is_own);
 
         // What remains in `contents` belongs to no entry that is still wanted.
-        let mut blocked = membership.charter.blocked_entries.iter();
-        self.leftovers = if blocked.any(|subject| contents.on_disk.contains(&id_of(subject))) {
-            Leftovers::Blocked
-        } else if !contents.on_disk.is_empty() {
-            Leftovers::Erased
-        } else if contents.has_removed {
-            Leftovers::Replaced
-        } else {
-            Leftovers::None
-        };
+        self.leftovers = Leftovers::among(&contents, membership);
         self.outdated = outdated;
         self.skipped = skipped;
         self.compared = watermark(derived);
@@ -343,39 +330,12 @@ impl IndexUpdater {
             return Ok(false);
         }
 
-        let mut taken = Vec::new();
-        let mut bytes = 0;
-        while bytes < STEP_BYTES
-            && let Some(next) = self.outdated.pop()
-        {
-            bytes += next.bytes;
-            taken.push(next);
-        }
-
+        let taken = self.take_outdated();
         let gone = std::mem::take(&mut self.gone);
-        self.writer()?
-            .remove(taken.iter().map(|entry| id_of(&entry.subject)).chain(gone))?;
-
-        for Outdated {
-            subject,
-            fingerprint,
-            ..
-        } in taken
-        {
-            let Some((known, leaf, entry)) = indexable_entry(&subject, context)? else {
-                self.skipped.insert(fingerprint);
-                continue;
-            };
-            let adopters = adopters(&subject, context);
-            let document = document(
-                known,
-                &leaf,
-                &entry,
-                fingerprint,
-                &adopters,
-                context.derived,
-            );
-            self.writer()?.add(&document)?;
+        let replaced = taken.iter().map(|entry| id_of(&entry.subject));
+        self.writer()?.remove(replaced.chain(gone))?;
+        for entry in taken {
+            self.add_document(&entry, context)?;
         }
 
         let has_more = !self.outdated.is_empty();
@@ -392,6 +352,42 @@ impl IndexUpdater {
             self.outdated.shrink_to_fit();
         }
         Ok(has_more)
+    }
+
+    /// Takes as many outdated entries as one step may index.
+    fn take_outdated(&mut self) -> Vec<Outdated> {
+        let mut taken = Vec::new();
+        let mut bytes = 0;
+        while bytes < STEP_BYTES
+            && let Some(next) = self.outdated.pop()
+        {
+            bytes += next.bytes;
+            taken.push(next);
+        }
+        taken
+    }
+
+    /// Writes the document of an entry, or remembers that it has none.
+    fn add_document(
+        &mut self,
+        outdated: &Outdated,
+        context: &IndexContext<'_>,
+    ) -> Result<(), IndexError> {
+        let Some((known, leaf, entry)) = indexable_entry(&outdated.subject, context)? else {
+            self.skipped.insert(outdated.fingerprint);
+            return Ok(());
+        };
+        let adopters = adopters(&outdated.subject, context);
+        let document = document(
+            known,
+            &leaf,
+            &entry,
+            outdated.fingerprint,
+            &adopters,
+            context.derived,
+        );
+        self.writer()?.add(&document)?;
+        Ok(())
     }
 
     /// Physically deletes all removed documents from disk.
@@ -439,6 +435,43 @@ pub fn index_in_memory(
         check_cancelled()?;
     }
     Ok(updater.searcher())
+}
+
+/// Whether the entry is blocked or erased, so that its words must leave the index files.
+fn is_deleted(subject: &Subject, leaf: &Leaf, membership: &MembershipView) -> bool {
+    membership.charter.blocks_entry(&subject.0, leaf.slug())
+        || matches!(leaf.content(), Content::Withdrawn { reason } if is_deletion(reason))
+}
+
+/// Hashes everything that an entry's document is built from, or returns `None` if no document is
+/// wanted. `author` is the hash of what the document says about the publisher.
+fn fingerprint_of(
+    subject: &Subject,
+    leaf: &Leaf,
+    id: DocumentId,
+    author: u64,
+    context: &IndexContext<'_>,
+) -> Option<u64> {
+    let derived = context.derived;
+    let content = match leaf.content() {
+        Content::Live { digest, .. } => Some(*digest),
+        Content::Withdrawn { reason } if reason == RECALL => {
+            in_use(derived, context.membership.own, subject)
+                .and_then(|adoption| derived.versions.digest(adoption))
+        }
+        Content::Withdrawn { .. } => None,
+    };
+    if content.is_none() || derived.is_continued(subject) {
+        return None;
+    }
+
+    let referrer = derived.referrers.by_entry(subject);
+    let targets = (
+        derived.adoptions.subject_of(subject),
+        referrer.map(|referrer| &referrer.about),
+    );
+    let adopters = adopters(subject, context);
+    Some(hash((id, author, content, leaf.rev(), targets, adopters)))
 }
 
 /// Returns the version of the entry that should be indexed, if any.

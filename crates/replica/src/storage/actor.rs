@@ -6,9 +6,10 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_catalog::Delta;
 use kreisnetz_identity::{Delegation, Identity, PublisherId, Signed, Signer};
 use kreisnetz_protocol::StoreOutcome;
-use tokio::sync::mpsc;
+use tokio::sync::{mpsc, oneshot};
 
 use super::batch::Batch;
 use super::command::{Command, Put};
@@ -70,21 +71,32 @@ impl Storage {
             .name(THREAD_NAME.to_owned())
             .spawn(move || {
                 let _log = tracing::dispatcher::set_default(&log);
-                let backlog = self.backlog.clone();
-                let result = self.run(queue);
-                backlog.shut_down();
+                self.run_and_join(queue, index)
+            })
+            .map_err(Failure::internal)?;
+        Ok((handle, thread))
+    }
 
-                if index.is_some_and(|index| index.join().is_err()) {
-                    tracing::error!(
-                        event = "index_failed",
-                        "index thread panicked; the index will catch up at the next start"
-                    );
-                }
-                result.and_then(|()| backlog.failure().map_or(Ok(()), Err))
-            });
-        thread
-            .map(|thread| (handle, thread))
-            .map_err(Failure::internal)
+    /// Runs until the queue closes or either thread fails, then waits for the `index` thread.
+    fn run_and_join(
+        self,
+        queue: mpsc::Receiver<Command>,
+        index: Option<JoinHandle<()>>,
+    ) -> Result<(), Failure> {
+        let backlog = self.backlog.clone();
+        let result = self.run(queue);
+        backlog.shut_down();
+
+        if let Some(index) = index
+            && index.join().is_err()
+        {
+            tracing::error!(
+                event = "index_failed",
+                "index thread panicked; the index will catch up at the next start"
+            );
+        }
+        result?;
+        backlog.failure().map_or(Ok(()), Err)
     }
 
     fn run(mut self, mut queue: mpsc::Receiver<Command>) -> Result<(), Failure> {
@@ -122,29 +134,8 @@ impl Storage {
                     self.dispatch(command, batch)?;
                 }
             }
-            Command::PutUnverified { delta, reply } if delta.head.publisher == self.own() => {
-                self.commit_batch(std::mem::take(batch))?;
-                match self.repair(*delta) {
-                    Ok(outcome) => respond(reply, outcome)?,
-                    Err(failure) => return ControlFlow::Break(failure),
-                }
-            }
-            Command::PutUnverified { delta, reply } => {
-                match verify(self.store.reader(), *delta).map(Box::new) {
-                    Ok(checked) => self.dispatch(Command::Put(Put { checked, reply }), batch)?,
-                    Err(outcome) => drop(reply.send(*outcome)),
-                }
-            }
-            Command::Put(put) if self.disk_space.level() == SpaceLevel::Plenty => {
-                if let Some(refusal) = self.refusal(None, &put.checked.update) {
-                    return respond(put.reply, refusal);
-                }
-                if !batch.can_accept(&put) {
-                    self.commit_batch(std::mem::take(batch))?;
-                }
-                batch.push(put);
-            }
-            Command::Put(put) => drop(put.reply.send(StoreOutcome::Failed)),
+            Command::PutUnverified { delta, reply } => self.put_unverified(*delta, reply, batch)?,
+            Command::Put(put) => self.put_verified(put, batch)?,
             Command::PutIdentity(put) if self.disk_space.can_write() => batch.push_identity(put),
             Command::PutIdentity(put) => {
                 drop(put.reply.send(Err(Failure::new(ErrorCode::DiskFull))))
@@ -154,6 +145,43 @@ impl Storage {
                 job(self)?;
             }
         }
+        ControlFlow::Continue(())
+    }
+
+    /// Merges a version of our own catalog, or verifies another publisher's and adds it to `batch`.
+    fn put_unverified(
+        &mut self,
+        delta: Delta,
+        reply: oneshot::Sender<StoreOutcome>,
+        batch: &mut Batch,
+    ) -> Step {
+        if delta.head.publisher == self.own() {
+            self.commit_batch(std::mem::take(batch))?;
+            return match self.repair(delta) {
+                Ok(outcome) => respond(reply, outcome),
+                Err(failure) => ControlFlow::Break(failure),
+            };
+        }
+
+        match verify(self.store.reader(), delta).map(Box::new) {
+            Ok(checked) => self.put_verified(Put { checked, reply }, batch),
+            Err(outcome) => respond(reply, *outcome),
+        }
+    }
+
+    /// Adds a catalog to `batch`, unless it is refused or disk space is short.
+    fn put_verified(&mut self, put: Put, batch: &mut Batch) -> Step {
+        if self.disk_space.level() != SpaceLevel::Plenty {
+            return respond(put.reply, StoreOutcome::Failed);
+        }
+        if let Some(refusal) = self.refusal(None, &put.checked.update) {
+            return respond(put.reply, refusal);
+        }
+
+        if !batch.can_accept(&put) {
+            self.commit_batch(std::mem::take(batch))?;
+        }
+        batch.push(put);
         ControlFlow::Continue(())
     }
 
@@ -210,25 +238,26 @@ impl Storage {
     pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
         let before = self.membership.borrow().clone();
         let after = Arc::new(self.admission.view(before.own));
+        let has_changed = before.admission != after.admission;
 
-        if self
+        let has_outdated_disputes = self
             .derived
             .borrow()
-            .has_outdated_disputes(&after.admission)
-        {
+            .has_outdated_disputes(&after.admission);
+        if has_outdated_disputes {
             self.modify_derived(|derived| derived.mark_disputes(&after.admission));
         }
-        if before.admission != after.admission {
+        if has_changed {
             self.modify_derived(|derived| derived.redirect(&after));
         }
 
         self.membership.send_replace(Arc::clone(&after));
-        if before.admission != after.admission {
+        if has_changed {
             admission::log_changes(&before.admission, &after.admission);
         }
-        if !before.admission.has_same_outcome(&after.admission)
-            || before.charter.digest() != after.charter.digest()
-        {
+        let affects_index = !before.admission.has_same_outcome(&after.admission)
+            || before.charter.digest() != after.charter.digest();
+        if affects_index {
             self.backlog.record(1);
         }
 

@@ -151,13 +151,23 @@ impl Storage {
         if former == *derived.former || !self.disk_space.can_write() {
             return Ok(());
         }
+        self.replace_former_members(&derived.former, former)
+    }
+
+    /// Stores the new list of former members, and reloads the catalogs that enter or leave it.
+    fn replace_former_members(
+        &mut self,
+        previous: &BTreeMap<PublisherId, Timestamp>,
+        former: BTreeMap<PublisherId, Timestamp>,
+    ) -> Result<(), Failure> {
         self.store
             .set_former_members(&former)
             .map_err(|error| storage_failure(&error))?;
 
-        let before: BTreeSet<_> = derived.former.keys().copied().collect();
+        let before: BTreeSet<_> = previous.keys().copied().collect();
         let after: BTreeSet<_> = former.keys().copied().collect();
         let readmitted = before.difference(&after).map(|id| (*id, Instant::now()));
+        let reloaded = &mut self.erasure.reloaded;
         let room = MUNICIPALITY_VOUCHES_MAX.saturating_sub(reloaded.len());
         reloaded.extend(readmitted.take(room));
 
@@ -187,20 +197,10 @@ impl Storage {
         let day = |time: Timestamp| time.as_seconds() / DAY;
         let mut former: Vec<_> = derived.former.iter().collect();
         former.sort_by_key(|(_, since)| **since);
+        let excess = excess_municipalities(&derived, former.iter().map(|(id, _)| *id));
 
-        let mut counts = BTreeMap::new();
         for (publisher, since) in former {
-            let municipality = derived
-                .publisher(publisher)
-                .filter(|known| known.identity.class() == Class::Municipality);
-            let count = counts
-                .entry(municipality.map(KnownPublisher::voice))
-                .or_insert(0);
-            if municipality.is_some() {
-                *count += 1;
-            }
-
-            if *count > MUNICIPALITY_VOUCHES_MAX {
+            if excess.contains(publisher) {
                 self.delete_catalog(publisher, "too many former municipalities of one county")?;
             } else if day(earliest) >= day(*since) + FORMER_MEMBER_RETENTION_DAYS {
                 self.delete_catalog(publisher, "not a member for a year")?;
@@ -218,37 +218,12 @@ impl Storage {
         }
 
         let start = Instant::now();
-        let path = self.erasure.home.store();
         let was_overdue = self.erasure.is_overdue.load(Ordering::Relaxed);
         if start < self.erasure.rewrite_after {
             return Ok(!was_overdue);
         }
 
-        let copied = self.prepare_rewrite().and_then(|()| {
-            let copied = self.store.rewrite(&path);
-            copied.map_err(|error| open_failure(&path, &error))
-        });
-        let is_done = match copied {
-            Ok(copy) => {
-                let replaced = self.files.replace(|| copy.install());
-                let replaced = replaced.map_err(|fault| storage_failure(&fault))?;
-                self.erasure.replaced.push((Instant::now(), replaced));
-                let millis = start.elapsed().as_millis();
-                tracing::info!(
-                    event = "store_rewritten",
-                    millis,
-                    "purged deleted entries from the store file"
-                );
-                true
-            }
-            Err(failure) => {
-                if !was_overdue {
-                    tracing::error!(event = "erasure_overdue", %failure, "deleted entries are still in the store's file; the node keeps trying");
-                }
-                false
-            }
-        };
-
+        let is_done = self.replace_store_file(start, was_overdue)?;
         let pause = if is_done {
             self.erasure.rewrite_pause
         } else {
@@ -256,6 +231,36 @@ impl Storage {
         };
         self.erasure.rewrite_after = Instant::now() + pause_after(start.elapsed(), pause);
         Ok(is_done)
+    }
+
+    /// Replaces the store file with a copy. Returns `false` if copying fails, and an error if the
+    /// copy cannot be installed.
+    fn replace_store_file(&mut self, start: Instant, was_overdue: bool) -> Result<bool, Failure> {
+        let path = self.erasure.home.store();
+        let copied = self.prepare_rewrite().and_then(|()| {
+            let copied = self.store.rewrite(&path);
+            copied.map_err(|error| open_failure(&path, &error))
+        });
+        let copy = match copied {
+            Ok(copy) => copy,
+            Err(failure) => {
+                if !was_overdue {
+                    tracing::error!(event = "erasure_overdue", %failure, "deleted entries are still in the store's file; the node keeps trying");
+                }
+                return Ok(false);
+            }
+        };
+
+        let replaced = self.files.replace(|| copy.install());
+        let replaced = replaced.map_err(|fault| storage_failure(&fault))?;
+        self.erasure.replaced.push((Instant::now(), replaced));
+        let millis = start.elapsed().as_millis();
+        tracing::info!(
+            event = "store_rewritten",
+            millis,
+            "purged deleted entries from the store file"
+        );
+        Ok(true)
     }
 
     fn prepare_rewrite(&mut self) -> Result<(), Failure> {
@@ -291,6 +296,28 @@ fn delete_store_leftovers(home: &Home) -> Result<(), Failure> {
         }
     }
     Ok(())
+}
+
+/// Returns the municipalities among `publishers` that come after as many of the same county as a
+/// county may admit.
+fn excess_municipalities<'a>(
+    derived: &Derived,
+    publishers: impl Iterator<Item = &'a PublisherId>,
+) -> BTreeSet<PublisherId> {
+    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+    let mut excess = BTreeSet::new();
+    for publisher in publishers {
+        if let Some(known) = derived.publisher(publisher)
+            && known.identity.class() == Class::Municipality
+        {
+            let count = counts.entry(known.voice()).or_default();
+            *count += 1;
+            if *count > MUNICIPALITY_VOUCHES_MAX {
+                excess.insert(*publisher);
+            }
+        }
+    }
+    excess
 }
 
 fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {

@@ -68,32 +68,45 @@ impl Storage {
             }
         }
 
-        let outcomes = self.write_all(&others);
-        let mut outcomes = outcomes.map_err(|error| store::storage_failure(&error))?;
-        let stored = others
-            .iter()
-            .zip(&outcomes)
-            .filter(|(_, outcome)| outcome.head().is_some());
-        self.apply_stored(
-            others.iter().map(|(identity, _)| Arc::clone(identity)),
-            stored.map(|((_, update), _)| update),
-        )?;
-        self.expire_losers()?;
-
+        let mut outcomes = self.import_others(&others)?;
         for (index, delta) in own {
-            let outcome = match self.repair(*delta)? {
-                StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => {
-                    ImportOutcome::Stored(head)
-                }
-                StoreOutcome::Superseded => ImportOutcome::AlreadyStored,
-                StoreOutcome::RootMismatch
-                | StoreOutcome::BadCatalog
-                | StoreOutcome::Incomplete => ImportOutcome::Rejected("hash_mismatch"),
-                StoreOutcome::Failed => ImportOutcome::Rejected("internal"),
-            };
-            outcomes.insert(index, outcome);
+            outcomes.insert(index, self.import_own(*delta)?);
         }
         Ok(outcomes)
+    }
+
+    /// Stores other publishers' catalogs in one transaction. Returns their outcomes, in order.
+    fn import_others(
+        &mut self,
+        catalogs: &[(Arc<Identity>, VerifiedUpdate)],
+    ) -> Result<Vec<ImportOutcome>, Failure> {
+        let outcomes = self
+            .write_all(catalogs)
+            .map_err(|error| store::storage_failure(&error))?;
+
+        let identities = catalogs.iter().map(|(identity, _)| Arc::clone(identity));
+        let stored = catalogs
+            .iter()
+            .zip(&outcomes)
+            .filter(|(_, outcome)| outcome.head().is_some())
+            .map(|((_, update), _)| update);
+        self.apply_stored(identities, stored)?;
+        self.expire_losers()?;
+        Ok(outcomes)
+    }
+
+    /// Merges a version of our own catalog with the stored one.
+    fn import_own(&mut self, delta: Delta) -> Result<ImportOutcome, Failure> {
+        Ok(match self.repair(delta)? {
+            StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => {
+                ImportOutcome::Stored(head)
+            }
+            StoreOutcome::Superseded => ImportOutcome::AlreadyStored,
+            StoreOutcome::RootMismatch | StoreOutcome::BadCatalog | StoreOutcome::Incomplete => {
+                ImportOutcome::Rejected("hash_mismatch")
+            }
+            StoreOutcome::Failed => ImportOutcome::Rejected("internal"),
+        })
     }
 
     fn write_all(

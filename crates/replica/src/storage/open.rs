@@ -7,6 +7,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Signer;
+use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
 use super::erasure_state::ErasureState;
@@ -58,12 +59,7 @@ pub fn open_with_lag(
     home.require_initialised()?;
     let mut store = store::open(home)?;
     charter_file::require_network(&charter, store.reader().network())?;
-    let signer = if home.is_reader() {
-        None
-    } else {
-        let identity = store::read_own_identity(store.reader())?;
-        Some(home.read_signer(Arc::new(identity))?)
-    };
+    let signer = read_signer(home, store.reader())?;
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
 
     let mut derived = derive(store.reader())?;
@@ -87,16 +83,10 @@ pub fn open_with_lag(
         today: clock.today(),
     };
     let backlog = Backlog::default();
-    let updater = match catch_panic(|| open_index(&home.index(), &context, lag_max)) {
-        Ok(updater) => Some(updater),
-        Err(IndexError::Store(failure)) => return Err(failure),
-        Err(error @ IndexError::Index(_)) => {
-            tracing::error!(event = "index_failed", %error, "starting without a search index; will retry");
-            None
-        }
-    };
+    let updater = open_index_if_possible(&home.index(), &context, lag_max)?;
+    let pending = updater.as_ref().map_or(0, IndexUpdater::pending);
     // The date or the local policy may have changed while the node was off.
-    backlog.record(1 + updater.as_ref().map_or(0, IndexUpdater::pending) as u64);
+    backlog.record(1 + pending as u64);
 
     let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
     let (forks, forks_rx) = watch::channel(());
@@ -148,6 +138,31 @@ pub fn open_with_lag(
         is_erasure_overdue: storage.erasure.is_overdue.clone(),
     };
     Ok((storage, store_view))
+}
+
+/// Returns the signer for our catalog, or `None` on a reader.
+fn read_signer(home: &Home, reader: &StoreReader) -> Result<Option<Signer>, Failure> {
+    if home.is_reader() {
+        return Ok(None);
+    }
+    let identity = store::read_own_identity(reader)?;
+    Ok(Some(home.read_signer(Arc::new(identity))?))
+}
+
+/// Like [`open_index`], but returns `None` if the index fails. Only an unreadable store is an error.
+fn open_index_if_possible(
+    folder: &Path,
+    context: &IndexContext<'_>,
+    lag_max: usize,
+) -> Result<Option<IndexUpdater>, Failure> {
+    match catch_panic(|| open_index(folder, context, lag_max)) {
+        Ok(updater) => Ok(Some(updater)),
+        Err(IndexError::Store(failure)) => Err(failure),
+        Err(error @ IndexError::Index(_)) => {
+            tracing::error!(event = "index_failed", %error, "starting without a search index; will retry");
+            Ok(None)
+        }
+    }
 }
 
 /// Opens the index and brings it up to date. If it is more than `lag_max` changes behind the store,

@@ -100,26 +100,12 @@ impl Storage {
         };
 
         let target = (about.publisher(), about.slug().clone());
-        let derived = self.derived.borrow().clone();
-        let subject = derived.adoptions.subject_of(&key);
-        let mut adoptions = subject
-            .into_iter()
-            .flat_map(|subject| derived.adoptions.for_subject(subject));
-        let before = adoptions.find(|other| other.adopter == key.0 && other.target == target);
-
-        let mut record = match (private.get(&key, &target), before) {
-            (Some(record), _) => record.clone(),
-            // If the record was lost, the current entry says nothing about the adopted one.
-            (None, Some(before)) => VersionInUse {
-                pin: before.pin(),
+        let mut record = match private.get(&key, &target) {
+            Some(record) => record.clone(),
+            None => VersionInUse {
+                pin: self.unrecorded_pin(&key, &target)?,
                 name: None,
             },
-            (None, None) => {
-                let leaf = self.store.reader().leaf(&target.0, &target.1);
-                let leaf = leaf.map_err(store::read_failure)?;
-                let pin = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
-                VersionInUse { pin, name: None }
-            }
         };
         // A published version supersedes the recorded one, which must not come back later.
         if adoption.as_ref().and_then(|view| view.version()).is_some() {
@@ -129,6 +115,28 @@ impl Storage {
         let pinned = version(&about.clone().with_pin(record.pin));
         private.set(key, target, record);
         Ok(pinned)
+    }
+
+    /// Returns the version of `target` that our adoption `key` refers to if it has no private record.
+    fn unrecorded_pin(
+        &self,
+        key: &Subject,
+        target: &Subject,
+    ) -> Result<Option<(u64, Digest)>, Failure> {
+        let derived = self.derived.borrow().clone();
+        let subject = derived.adoptions.subject_of(key);
+        let before = subject
+            .into_iter()
+            .flat_map(|subject| derived.adoptions.for_subject(subject))
+            .find(|other| other.adopter == key.0 && other.target == *target);
+        // If the record was lost, the current entry says nothing about the adopted one.
+        if let Some(before) = before {
+            return Ok(before.pin());
+        }
+
+        let leaf = self.store.reader().leaf(&target.0, &target.1);
+        let leaf = leaf.map_err(store::read_failure)?;
+        Ok(leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0))))
     }
 
     /// Records which version of the entry `about` we use, without publishing that information.

@@ -74,6 +74,26 @@ impl Storage {
         })
     }
 
+    /// Fails unless we may sign a successor of `based_on`, and the store file is still in place.
+    fn check_publishable(&self, based_on: Option<Rank>) -> Result<(), Failure> {
+        self.next_position()?;
+
+        let current = self.derived.borrow().head(&self.own()).map(Ranked::rank);
+        if current != based_on {
+            return Err(unexpected_head(
+                based_on.map(Rank::position),
+                current.map(Rank::position),
+            ));
+        }
+        if let Some(lost) = self.files.lost().first() {
+            return Err(Failure::new(ErrorCode::StoreDamaged)
+                .detail("lost")
+                .hint("lost")
+                .with("path", lost.display()));
+        }
+        Ok(())
+    }
+
     /// Signs and stores a new version of our catalog. Replies once it is durable, without waiting
     /// for the index.
     pub(super) fn publish(
@@ -85,26 +105,10 @@ impl Storage {
             return respond(reply, Err(ErrorCode::DiskFull.into()));
         }
 
-        let derived = self.derived.borrow().clone();
-        let own = self.own();
         let based_on = request.based_on;
-        if let Err(failure) = self.next_position() {
+        if let Err(failure) = self.check_publishable(based_on) {
             return respond(reply, Err(failure));
         }
-        let current = derived.head(&own).map(Ranked::rank);
-        if current != based_on {
-            let failure =
-                unexpected_head(based_on.map(Rank::position), current.map(Rank::position));
-            return respond(reply, Err(failure));
-        }
-        if let Some(lost) = self.files.lost().first() {
-            let failure = Failure::new(ErrorCode::StoreDamaged)
-                .detail("lost")
-                .hint("lost")
-                .with("path", lost.display());
-            return respond(reply, Err(failure));
-        }
-
         if let Err(failure) = self.pin_referenced(&request.changes) {
             return respond_and_stop(reply, failure);
         }
@@ -116,20 +120,23 @@ impl Storage {
         let Some(signer) = &self.signer else {
             return respond(reply, Err(store::needs_identity()));
         };
-        match Failpoint::Publication.during(|| publish(&mut self.store, signer, publication)) {
-            Ok(update) => {
-                let applied = self
-                    .apply_stored([], [&update])
-                    .and_then(|()| self.unpin_unreferenced());
-                let _ = reply.send(Ok(PublishedHead {
-                    head: update.head().clone(),
-                    change: based_on
-                        .and_then(|current| SmallDelta::for_gossip(&update, current.seq)),
-                }));
-                applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
+        let published =
+            Failpoint::Publication.during(|| publish(&mut self.store, signer, publication));
+        let update = match published {
+            Ok(update) => update,
+            Err(error @ PublishError::Storage(_)) => {
+                return respond_and_stop(reply, failure(error));
             }
-            Err(error @ PublishError::Storage(_)) => respond_and_stop(reply, failure(error)),
-            Err(error) => respond(reply, Err(failure(error))),
-        }
+            Err(error) => return respond(reply, Err(failure(error))),
+        };
+
+        let applied = self
+            .apply_stored([], [&update])
+            .and_then(|()| self.unpin_unreferenced());
+        // The head is durable, so the caller gets it even if the thread must stop.
+        let head = update.head().clone();
+        let change = based_on.and_then(|previous| SmallDelta::for_gossip(&update, previous.seq));
+        let _ = reply.send(Ok(PublishedHead { head, change }));
+        applied.map_or_else(ControlFlow::Break, ControlFlow::Continue)
     }
 }

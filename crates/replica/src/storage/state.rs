@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::VerifiedUpdate;
-use kreisnetz_identity::{Identity, PublisherId, Signer};
+use kreisnetz_catalog::{Head, VerifiedUpdate};
+use kreisnetz_identity::{Identity, PublisherId, Signer, Verified};
 use kreisnetz_store::Store;
 use tokio::sync::{oneshot, watch};
 
@@ -73,14 +73,7 @@ impl Storage {
         for update in stored {
             let publisher = update.head().publisher;
             if let Some(known) = derived.publishers.get_mut(&publisher) {
-                if let Some(silence) = Silence::ended(known, self.clock.now()) {
-                    self.store_note(&Silence::key(&publisher), &silence)?;
-                }
-                known.set_head(update.head().clone(), self.clock.unix_ms());
-                if let Some(postdated) = Postdated::from_head(update.head(), self.clock.now()) {
-                    known.postdated = Some(postdated);
-                    self.store_note(&Postdated::key(&publisher), &postdated)?;
-                }
+                self.advance_head(known, update.head())?;
             }
             changed_publishers.insert(publisher);
             self.apply_update(update, &mut derived)?;
@@ -93,6 +86,23 @@ impl Storage {
             .update(&changed_publishers, &self.derived.borrow());
         self.record_changes(changes);
         self.run_daily_tasks()
+    }
+
+    /// Sets a publisher's new head, and notes whether it ends a silence or is postdated.
+    fn advance_head(
+        &mut self,
+        known: &mut KnownPublisher,
+        head: &Verified<Head>,
+    ) -> Result<(), Failure> {
+        if let Some(silence) = Silence::ended(known, self.clock.now()) {
+            self.store_note(&Silence::key(&head.publisher), &silence)?;
+        }
+        known.set_head(head.clone(), self.clock.unix_ms());
+        if let Some(postdated) = Postdated::from_head(head, self.clock.now()) {
+            known.postdated = Some(postdated);
+            self.store_note(&Postdated::key(&head.publisher), &postdated)?;
+        }
+        Ok(())
     }
 
     /// Reads `subjects` into the derived state again, after they were deleted, unloaded or readmitted.

@@ -4,7 +4,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::publiccode;
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, AUDIENCE, REPORT_TYPE, TOPIC};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, AUDIENCE, REPORT_TYPE, TOPIC, Term};
 use kreisnetz_identity::Class;
 
 use crate::derived::KnownPublisher;
@@ -29,52 +29,48 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
     if let Some(kind) = entry.kind() {
         labels.extend([kind.label("de"), kind.label("en")]);
     }
-
-    let mut terms: Vec<_> = entry.topics().map(|topic| TOPIC.term(topic)).collect();
-    let audience = entry
-        .body()
-        .into_iter()
-        .flat_map(|body| body.texts("audience"));
-    terms.extend(audience.map(|audience| AUDIENCE.term(audience)));
-    let report_type = entry.report().and_then(|report| report.report_type());
-    terms.extend(report_type.map(|value| REPORT_TYPE.term(value.value())));
-    if let Some(asset) = entry.asset() {
-        terms.extend(
-            asset
-                .asset_type()
-                .map(|value| ASSET_TYPE.term(value.value())),
-        );
-        if let Some(licence) = asset.licence() {
-            labels.extend([licence, licence_names(licence)]);
-        }
+    if let Some(licence) = entry.asset().and_then(|asset| asset.licence()) {
+        labels.extend([licence, licence_names(licence)]);
     }
-    labels.extend(
-        terms
-            .into_iter()
-            .flatten()
-            .flat_map(|term| [term.de, term.en]),
-    );
 
-    labels.extend(
-        entry
-            .tasks()
-            .flat_map(|id| ["de", "en"].map(|language| task::label(id, language))),
-    );
+    for term in vocabulary_terms(entry) {
+        labels.extend([term.de, term.en]);
+    }
+    for id in entry.tasks() {
+        labels.extend([task::label(id, "de"), task::label(id, "en")]);
+    }
     if let Some(software) = entry.asset().and_then(|asset| asset.software()) {
         let categories = software
             .texts("categories")
             .filter_map(publiccode::category);
         let scopes = software.texts("scopes").filter_map(publiccode::scope);
-        labels.extend(
-            categories
-                .chain(scopes)
-                .flat_map(|known| [known.term.de, known.synonyms]),
-        );
+        for field in categories.chain(scopes) {
+            labels.extend([field.term.de, field.synonyms]);
+        }
     }
 
     let programmes: Vec<_> = entry.funding().collect();
     labels.extend(programmes.iter().map(|programme| programme.slug().as_str()));
     labels.join("\n")
+}
+
+/// Returns the known terms for an entry's topics, audiences and type.
+fn vocabulary_terms(entry: &Entry) -> Vec<&'static Term> {
+    let mut terms: Vec<&'static Term> = entry
+        .topics()
+        .filter_map(|topic| TOPIC.term(topic))
+        .collect();
+    if let Some(body) = entry.body() {
+        let audiences = body.texts("audience");
+        terms.extend(audiences.filter_map(|audience| AUDIENCE.term(audience)));
+    }
+    if let Some(report_type) = entry.report().and_then(|report| report.report_type()) {
+        terms.extend(REPORT_TYPE.term(report_type.value()));
+    }
+    if let Some(asset_type) = entry.asset().and_then(|asset| asset.asset_type()) {
+        terms.extend(ASSET_TYPE.term(asset_type.value()));
+    }
+    terms
 }
 
 fn land_abbreviation(code: &str) -> &str {
