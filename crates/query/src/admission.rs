@@ -173,27 +173,33 @@ impl QueryView {
         own: &KnownPublisher,
         is_running: bool,
     ) {
-        let id = self.membership.own;
-        let admission = &self.membership.admission;
-        if !admission.membership(&id).is_member() {
-            let rival = own
-                .identity
-                .ags()
-                .and_then(|ags| admission.with_ags(ags).first());
-            let cause = match admission.reason(&id) {
-                Some(MembershipReason::Blocked { by_charter: true }) => "charter",
-                _ if self.membership.charter.trustees.is_empty() => "unfounded",
-                _ if rival.is_some() => "rival",
-                _ if !is_running => "stopped",
-                _ => "vouches",
-            };
-            let rival = rival.map(ToString::to_string).unwrap_or_default();
-            checks.report(
-                CheckId::NotAdmitted,
-                &args!["cause" => cause, "rival" => rival],
-            );
+        let membership = &self.membership;
+        if !membership.admission.membership(&membership.own).is_member() {
+            self.report_not_admitted(checks, own, is_running);
         }
+        self.check_disputes(checks);
+    }
 
+    /// Reports that we are not a member, with the first cause that applies.
+    fn report_not_admitted(&self, checks: &mut Checks, own: &KnownPublisher, is_running: bool) {
+        let rival = self.member_with_ags(own);
+        let cause = match self.membership.admission.reason(&self.membership.own) {
+            Some(MembershipReason::Blocked { by_charter: true }) => "charter",
+            _ if self.membership.charter.trustees.is_empty() => "unfounded",
+            _ if rival.is_some() => "rival",
+            _ if !is_running => "stopped",
+            _ => "vouches",
+        };
+        let rival = rival.map(ToString::to_string).unwrap_or_default();
+        checks.report(
+            CheckId::NotAdmitted,
+            &args!["cause" => cause, "rival" => rival],
+        );
+    }
+
+    /// Warns if our identity, or one that we vouch for, is disputed.
+    fn check_disputes(&self, checks: &mut Checks) {
+        let id = self.membership.own;
         let vouched = self
             .derived
             .vouches
@@ -317,19 +323,25 @@ impl QueryView {
             PendingStatus::Pending | PendingStatus::Lapsed => {
                 // We vouch for only one identity per AGS. We switch to another identity only if
                 // that county requests it.
-                let ags = known.identity.ags();
-                let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
-                let mut own_vouches = self.derived.vouches.by_author(&self.membership.own);
-                let is_taken = self.member_with_ags(known).is_some()
-                    || is_same(self.membership.own, own.identity.ags())
-                    || own_vouches.any(|(_, vouch)| is_same(vouch.publisher(), vouch.ags()));
-                (own.may_vouch_for(known) && !is_taken).then(|| format!("kreisnetz vouch {name}"))
+                let may_vouch = own.may_vouch_for(known) && !self.is_taken(known, own);
+                may_vouch.then(|| format!("kreisnetz vouch {name}"))
             }
             PendingStatus::Blocked => Some(format!("kreisnetz trust {name} --forget")),
             PendingStatus::Replaced | PendingStatus::BlockedByCharter | PendingStatus::Unknown => {
                 None
             }
         }
+    }
+
+    /// Whether a member, we ourselves or one of our vouches already stands for `known` or its AGS.
+    fn is_taken(&self, known: &KnownPublisher, own: &KnownPublisher) -> bool {
+        let id = known.identity.publisher();
+        let ags = known.identity.ags();
+        let is_same = |other, other_ags| other == id || (ags.is_some() && other_ags == ags);
+        let mut own_vouches = self.derived.vouches.by_author(&self.membership.own);
+        self.member_with_ags(known).is_some()
+            || is_same(self.membership.own, own.identity.ags())
+            || own_vouches.any(|(_, vouch)| is_same(vouch.publisher(), vouch.ags()))
     }
 }
 

@@ -37,12 +37,7 @@ impl QueryView {
             // The publisher of a withdrawn entry still needs to see its adopters.
             Err(failure) if failure.code() == ErrorCode::Withdrawn => {
                 let subject = self.subject(&request.reference)?;
-                let publisher = self
-                    .derived
-                    .publisher(&subject.0)
-                    .map(|known| known.slug())
-                    .unwrap_or_default();
-                let reference = format!("{publisher}/{}", subject.1);
+                let reference = self.qualified_name(&subject.0, &subject.1);
                 (subject, reference, CostSummary::default())
             }
             Err(failure) => return Err(failure),
@@ -52,25 +47,24 @@ impl QueryView {
         items.retain(|item| request.all || item.stage != Stage::Ended);
         let counts = self.adoption_counts(&subject);
 
-        let leaf = self
-            .reader
-            .leaf(&subject.0, &subject.1)
-            .map_err(read_failure)?;
-        let is_recalled = leaf.is_some_and(
-            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
-        );
-
         let response = self.respond(AdoptersData {
             reference: reference.clone(),
             items,
             counts,
             costs,
         });
-        Ok(if is_recalled {
+        Ok(if self.is_withdrawn_by_recall(&subject)? {
             response.warn("recalled", Some(reference))
         } else {
             response
         })
+    }
+
+    fn is_withdrawn_by_recall(&self, (publisher, slug): &Subject) -> Result<bool, Failure> {
+        let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
+        Ok(leaf.is_some_and(
+            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
+        ))
     }
 
     /// Returns the users of `found`. An adoption has none: they belong to what it adopts.
@@ -110,11 +104,10 @@ impl QueryView {
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<Adopter>, Failure> {
-        let found = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
-        let Some((found, view)) = found
-            .as_ref()
-            .and_then(|found| Some((found, found.entry.adoption()?)))
-        else {
+        let Some(found) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
+            return Ok(None);
+        };
+        let Some(view) = found.entry.adoption() else {
             return Ok(None);
         };
 
@@ -139,7 +132,7 @@ impl QueryView {
             effort_days: view.effort_days(),
             note: best_text(found.entry.description(), lang),
             experience: best_text(view.experience(), lang),
-            contact: self.contact(found, lang)?,
+            contact: self.contact(&found, lang)?,
         }))
     }
 }

@@ -1,6 +1,7 @@
 //! The `adoptions` query: the entries this county has adopted, and upstream changes to them.
 
 use jiff::ToSpan;
+use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
@@ -66,22 +67,24 @@ impl QueryView {
         subject: &Subject,
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
-        let upstream = self.live_entry(subject)?;
+        let live = self.live_entry(subject)?;
         let upstream = if adoption.is_product() {
             None
         } else {
-            upstream
+            live.as_ref()
         };
         let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
-        let view = own.as_ref().and_then(|own| own.entry.adoption());
-        let confirm_by = match adoption.stage {
-            Stage::Operation => adoption
-                .confirmed_on
-                .and_then(|day| day.checked_add(RECONFIRM_MONTHS.months()).ok()),
-            _ => None,
-        };
+        let own_entry = own.as_ref().map(|own| &own.entry);
+        let view = own_entry.and_then(|entry| entry.adoption());
+
         let version = self.own_version(adoption)?;
         let is_recalled = self.is_version_recalled(subject, version.as_ref())?;
+        let newer = match upstream {
+            Some(upstream) => self.is_newer(upstream, adoption)?,
+            None => false,
+        };
+        let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());
+        let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
 
         Ok(AdoptionItem {
             reference: self.solution_name(subject),
@@ -89,44 +92,25 @@ impl QueryView {
             publisher: self.upstream_publisher(subject),
             stage: adoption.stage,
             since: adoption.since.map(Day::from),
-            newer: match &upstream {
-                Some(upstream) => self.is_newer(upstream, adoption)?,
-                None => false,
-            },
+            newer,
             notices: self.notices(subject, adoption, LANGUAGE)?,
             version,
-            latest_version: upstream
-                .as_ref()
-                .and_then(|upstream| upstream.entry.content_version())
-                .map(UntrustedText::from),
-            confirm_by: confirm_by.map(Day::from),
-            note: own
-                .as_ref()
-                .and_then(|own| best_text(own.entry.description(), LANGUAGE)),
-            product: own
-                .as_ref()
-                .and_then(|own| Some(own.entry.product()?.name.into())),
+            latest_version: latest_version.map(UntrustedText::from),
+            confirm_by: confirm_by(adoption).map(Day::from),
+            note: own_entry.and_then(|entry| best_text(entry.description(), LANGUAGE)),
+            product: own_entry.and_then(|entry| Some(entry.product()?.name.into())),
             contract: view
                 .as_ref()
                 .map(super::adopters::contract)
                 .unwrap_or_default(),
-            costs: own
-                .as_ref()
-                .and_then(|own| super::costs::stated(&own.entry, LANGUAGE))
+            costs: own_entry
+                .and_then(|entry| super::costs::stated(entry, LANGUAGE))
                 .unwrap_or_default(),
             effort_days: view.as_ref().and_then(AdoptionView::effort_days),
             held_bytes: 0,
-            total_bytes: upstream.as_ref().and_then(total_bytes).unwrap_or_default(),
-            silent_since: upstream
-                .as_ref()
-                .and_then(|upstream| upstream.known.silent_since(self.now))
-                .map(moment_of),
-            provider_state: self.provider_state(
-                subject,
-                adoption,
-                upstream.as_ref(),
-                is_recalled,
-            )?,
+            total_bytes: upstream.and_then(total_bytes).unwrap_or_default(),
+            silent_since: silent_since.map(moment_of),
+            provider_state: self.provider_state(subject, adoption, upstream, is_recalled)?,
         })
     }
 
@@ -157,7 +141,8 @@ impl QueryView {
             return Ok(Some(NOT_ADMITTED.to_owned()));
         }
 
-        if adoption.target != *subject || !is_member {
+        let has_moved = adoption.target != *subject;
+        if has_moved || !is_member {
             let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
             // The entry is missing, but was not withdrawn. Report no state, since a notice
             // explains why it is unavailable.
@@ -209,4 +194,13 @@ impl Query for AdoptionsRequest {
 
 fn total_bytes(upstream: &ResolvedEntry<'_>) -> Option<u64> {
     Some(upstream.entry.manifest()?.bytes())
+}
+
+/// Returns the day by which an adoption in operation must be reconfirmed.
+fn confirm_by(adoption: &Adoption) -> Option<Date> {
+    if adoption.stage != Stage::Operation {
+        return None;
+    }
+    let confirmed_on = adoption.confirmed_on?;
+    confirmed_on.checked_add(RECONFIRM_MONTHS.months()).ok()
 }

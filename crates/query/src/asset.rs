@@ -3,7 +3,6 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::QueryView;
@@ -24,51 +23,54 @@ impl QueryView {
     /// `blocked`, `not_admitted` or `encoding_invalid` if access is denied;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
-        let (mut known, mut reference) = self.current_reference(text)?;
-
-        // The adopted version may belong to a predecessor or an earlier identity.
-        let subject = (known.identity.publisher(), reference.slug().clone());
-        let adoption = in_use(&self.derived, self.membership.own, &subject);
-        let digest = digest.or_else(|| {
-            if self.membership.is_member_or_own(&subject.0) {
-                return None;
-            }
-            self.derived.versions.digest(adoption?)
-        });
-        if let Some(adoption) = adoption
-            && digest.is_some()
-            && digest == self.derived.versions.digest(adoption)
-            && let Some(named) = self.derived.publisher(&adoption.target.0)
-        {
-            known = named;
-            reference = Reference::new(None, adoption.target.1.clone());
-        }
-
-        let name = format!("{}/{}", known.slug(), reference.slug());
-        let subject = (known.identity.publisher(), reference.slug().clone());
-        // An adopted version stays accessible if its publisher is blocked, but not if the entry is.
-        if adoption.is_none()
-            || digest.is_none()
-            || self.membership.charter.blocks_entry(&subject.0, &subject.1)
-        {
-            self.membership.require_unblocked(&subject, &name)?;
-        }
-
-        let entry = match digest {
-            None => self.find_entry(text)?.entry,
-            Some(digest) => {
-                let entry = Entry::parse(&self.entry_bytes(&digest)?)
-                    .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", &name))?;
-                if entry.slug() != reference.slug() {
-                    return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
-                }
-                entry
-            }
+        let (current, reference) = self.current_reference(text)?;
+        let requested = (current.identity.publisher(), reference.slug().clone());
+        let adoption = in_use(&self.derived, self.membership.own, &requested);
+        let adopted_digest = adoption.and_then(|adoption| self.derived.versions.digest(adoption));
+        let digest = if self.membership.is_member_or_own(&requested.0) {
+            digest
+        } else {
+            digest.or(adopted_digest)
         };
 
-        self.check_file_access(known, &entry, &name)?;
+        // The adopted version may belong to a predecessor or an earlier identity.
+        let is_adopted_version = digest.is_some() && digest == adopted_digest;
+        let (known, slug) = if is_adopted_version
+            && let Some(adoption) = adoption
+            && let Some(original) = self.derived.publisher(&adoption.target.0)
+        {
+            (original, &adoption.target.1)
+        } else {
+            (current, reference.slug())
+        };
         let publisher = known.identity.publisher();
+        let name = format!("{}/{slug}", known.slug());
+
+        // An adopted version stays accessible if its publisher is blocked, but not if the entry is.
+        let is_exempt = adoption.is_some()
+            && digest.is_some()
+            && !self.membership.charter.blocks_entry(&publisher, slug);
+        if !is_exempt {
+            self.membership
+                .require_unblocked(&(publisher, slug.clone()), &name)?;
+        }
+
+        let entry = match &digest {
+            None => self.find_entry(text)?.entry,
+            Some(digest) => self.load_version(digest, slug, &name)?,
+        };
+        self.check_file_access(known, &entry, &name)?;
         Ok(NamedAsset::new(name, publisher, &entry, digest))
+    }
+
+    /// Loads the entry with `digest`, which must be a version of `slug`.
+    fn load_version(&self, digest: &Digest, slug: &Slug, name: &str) -> Result<Entry, Failure> {
+        let entry = Entry::parse(&self.entry_bytes(digest)?)
+            .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", name))?;
+        if entry.slug() != slug {
+            return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
+        }
+        Ok(entry)
     }
 
     /// Looks up an exportable asset in the own catalog. Unlike [`Self::asset`], it does not follow

@@ -45,37 +45,48 @@ impl QueryView {
         &self,
         operation: &CharterOperation,
     ) -> Result<(ApiResponse<CharterData>, Option<Update>), Failure> {
-        let (data, update) = match operation {
-            CharterOperation::Examine(contents) => (self.examine(&self.decode(contents)?), None),
-            CharterOperation::Propose(request) => {
-                let merged = request
-                    .merge
-                    .as_deref()
-                    .map(|contents| self.decode(contents));
-                let merged = merged.transpose()?;
-                let published = |id: &PublisherId| self.published_addresses(id);
-                let chain = proposal::propose(
-                    &self.derived,
-                    &self.membership,
-                    request,
-                    merged.as_ref(),
-                    published,
-                )?;
-                self.require_entries(request)?;
-
-                let data = CharterData {
-                    contents: Some(hex::encode(chain.encode())),
-                    ..self.examine(&chain)
-                };
-                let mut response = self.warn_missing_addresses(self.respond(data));
-                if chain.county_trustees().count() == 2 {
-                    response = response.warn("charter_two_trustees", None);
-                }
-                return Ok((response, None));
+        match operation {
+            CharterOperation::Examine(contents) => {
+                let chain = self.decode(contents)?;
+                Ok((self.respond(self.examine(&chain)), None))
             }
-            CharterOperation::Take(request) => self.plan_apply(request)?,
+            CharterOperation::Propose(request) => Ok((self.propose_charter(request)?, None)),
+            CharterOperation::Take(request) => {
+                let (data, update) = self.plan_apply(request)?;
+                Ok((self.respond(data), update))
+            }
+        }
+    }
+
+    /// Builds and describes the charter version that `request` asks for.
+    fn propose_charter(
+        &self,
+        request: &CharterProposal,
+    ) -> Result<ApiResponse<CharterData>, Failure> {
+        let merged = request
+            .merge
+            .as_deref()
+            .map(|contents| self.decode(contents))
+            .transpose()?;
+        let published = |id: &PublisherId| self.published_addresses(id);
+        let chain = proposal::propose(
+            &self.derived,
+            &self.membership,
+            request,
+            merged.as_ref(),
+            published,
+        )?;
+        self.require_entries(request)?;
+
+        let data = CharterData {
+            contents: Some(hex::encode(chain.encode())),
+            ..self.examine(&chain)
         };
-        Ok((self.respond(data), update))
+        let mut response = self.warn_missing_addresses(self.respond(data));
+        if chain.county_trustees().count() == 2 {
+            response = response.warn("charter_two_trustees", None);
+        }
+        Ok(response)
     }
 
     /// Returns the network addresses that a member has published.
@@ -161,100 +172,74 @@ impl QueryView {
         if !charter_file::is_founded(&chain) {
             return Err(Failure::new(ErrorCode::Usage).detail("charter_unfounded"));
         }
-        if !request.without_majority
-            && let Some(approval) = missing_approval(&chain)
-        {
-            return Err(Failure::new(ErrorCode::SignaturesMissing)
-                .detail("charter_majority")
-                .hint("charter_majority")
-                .with("name", &approval.predecessor.name)
-                .with("version", approval.predecessor.number())
-                .with("have", approval.signers.len())
-                .with("need", approval.needed));
+        if !request.without_majority {
+            require_majority(&chain)?;
         }
 
         if request.dry_run {
             return Ok((data, None));
         }
-        let update = match &request.replaces {
-            _ if !needs_confirmation(relation, &chain) => Update::Extend(Arc::new(chain)),
-            Some(seen) if *seen == current.digest().to_string() => Update::Replace {
-                expected: current.digest(),
-                chain: Arc::new(chain),
-            },
-            Some(_) => return Err(charter_file::concurrent_change()),
-            None => return Err(Failure::new(ErrorCode::MissingInput).with("flag", "replaces")),
+        if !needs_confirmation(relation, &chain) {
+            return Ok((data, Some(Update::Extend(Arc::new(chain)))));
+        }
+
+        let Some(seen) = &request.replaces else {
+            return Err(Failure::new(ErrorCode::MissingInput).with("flag", "replaces"));
+        };
+        if *seen != current.digest().to_string() {
+            return Err(charter_file::concurrent_change());
+        }
+        let update = Update::Replace {
+            expected: current.digest(),
+            chain: Arc::new(chain),
         };
         Ok((data, Some(update)))
     }
 
     fn examine(&self, chain: &Chain) -> CharterData {
         let current = &self.membership.charter;
-        let own = self.membership.own;
         let names = NameResolver::new(&self.derived, &self.membership, &[chain]);
         let relation = relation(current, chain);
-        let is_new_version = relation != CharterRelation::Held;
-        let is_compared = is_new_version
-            && charter_file::is_founded(current)
-            && !chain.predecessors().contains(&current.digest());
 
-        let ags = self
-            .derived
-            .publisher(&own)
-            .and_then(|known| known.identity.ags());
-        let mut others = chain
-            .trustees
-            .iter()
-            .filter(|trustee| trustee.publisher() != own);
-
-        let effect = CharterEffect {
+        let mut effect = CharterEffect {
             held: current.digest().to_string(),
             relation,
-            by_hand: is_new_version && needs_confirmation(relation, chain),
-            changes: if is_compared {
-                names.changes(current, chain)
-            } else {
-                Vec::new()
-            },
-            lapsing: if is_new_version {
-                names.lapsing_under(chain)
-            } else {
-                Vec::new()
-            },
-            other_identity: ags.is_some() && others.any(|trustee| trustee.ags() == ags),
+            by_hand: false,
+            changes: Vec::new(),
+            lapsing: Vec::new(),
+            other_identity: self.has_other_trustee_with_own_ags(chain),
         };
+        if relation != CharterRelation::Held {
+            effect.by_hand = needs_confirmation(relation, chain);
+            effect.lapsing = names.lapsing_under(chain);
+            // The description already lists the changes from each direct predecessor.
+            let is_predecessor = chain.predecessors().contains(&current.digest());
+            if charter_file::is_founded(current) && !is_predecessor {
+                effect.changes = names.changes(current, chain);
+            }
+        }
+
         CharterData {
             effect: Some(effect),
             ..names.describe(chain)
         }
     }
 
+    fn has_other_trustee_with_own_ags(&self, chain: &Chain) -> bool {
+        let own = self.membership.own;
+        let ags = self
+            .derived
+            .publisher(&own)
+            .and_then(|known| known.identity.ags());
+        let mut trustees = chain.trustees.iter();
+        ags.is_some() && trustees.any(|trustee| trustee.publisher() != own && trustee.ags() == ags)
+    }
+
     pub fn charter_status(&self) -> CharterStatus {
         let chain = &self.membership.charter;
         let trustees = chain.trustees.iter().map(|trustee| &*trustee.identity);
         let (trustee_counties, trustee_laender) = proposal::count_counties_and_laender(trustees);
-        let members = self
-            .derived
-            .publishers
-            .iter()
-            .filter(|(id, _)| self.membership.admission.membership(id).is_member())
-            .map(|(_, known)| &*known.identity);
-        let (member_counties, member_laender) = proposal::count_counties_and_laender(members);
-
-        let meets_threshold = |counties: usize, laender: usize| {
-            counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED
-        };
-        let trustees_advised = if !meets_threshold(trustee_counties, trustee_laender)
-            && meets_threshold(member_counties, member_laender)
-        {
-            Some(TRUSTEES_ADVISED)
-        } else {
-            // Two trustees are stuck when one falls silent.
-            let is_due = trustee_counties == 2
-                || (trustee_counties == 1 && member_counties >= TRUSTEES_FIRST);
-            is_due.then_some(TRUSTEES_FIRST)
-        };
-
+        let trustees_advised = self.trustees_advised(trustee_counties, trustee_laender);
         let sole_trustee = match chain.county_trustees().next() {
             Some(trustee) if trustee_counties == 1 => self.derived.publisher(&trustee.publisher()),
             _ => None,
@@ -266,6 +251,33 @@ impl QueryView {
             trustees: chain.trustees.len() as u64,
             trustees_advised: trustees_advised.map(|count| count as u64),
             sole_trustee: sole_trustee.map(|known| self.membership.publisher(known)),
+        }
+    }
+
+    /// Returns the number of trustees that the network should grow to, if it has too few.
+    fn trustees_advised(&self, trustee_counties: usize, trustee_laender: usize) -> Option<usize> {
+        let members = self
+            .derived
+            .publishers
+            .iter()
+            .filter(|(id, _)| self.membership.admission.membership(id).is_member())
+            .map(|(_, known)| &*known.identity);
+        let (member_counties, member_laender) = proposal::count_counties_and_laender(members);
+
+        let meets_threshold = |counties: usize, laender: usize| {
+            counties >= TRUSTEES_ADVISED && laender >= LAENDER_ADVISED
+        };
+        if !meets_threshold(trustee_counties, trustee_laender)
+            && meets_threshold(member_counties, member_laender)
+        {
+            return Some(TRUSTEES_ADVISED);
+        }
+
+        match trustee_counties {
+            1 if member_counties >= TRUSTEES_FIRST => Some(TRUSTEES_FIRST),
+            // Two trustees are stuck when one falls silent.
+            2 => Some(TRUSTEES_FIRST),
+            _ => None,
         }
     }
 
@@ -327,6 +339,19 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
     let mut approvals = chain.approvals().into_iter();
     approvals.find(|approval| approval.signers.len() < approval.needed)
+}
+
+fn require_majority(chain: &Chain) -> Result<(), Failure> {
+    let Some(approval) = missing_approval(chain) else {
+        return Ok(());
+    };
+    Err(Failure::new(ErrorCode::SignaturesMissing)
+        .detail("charter_majority")
+        .hint("charter_majority")
+        .with("name", &approval.predecessor.name)
+        .with("version", approval.predecessor.number())
+        .with("have", approval.signers.len())
+        .with("need", approval.needed))
 }
 
 fn needs_confirmation(relation: CharterRelation, chain: &Chain) -> bool {

@@ -14,7 +14,8 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
-use kreisnetz_replica::derived::AdoptionClass;
+use kreisnetz_identity::{PublisherId, Voice};
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
 
 use super::QueryView;
 use super::costs::{five_years, price};
@@ -27,6 +28,15 @@ const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
 
 /// One entry's column in a comparison, as `(row key, value)` pairs in display order.
 type Cells = Vec<(&'static str, Option<FactValue>)>;
+
+/// What a county has published, not counting mirrors.
+#[derive(Default)]
+struct OwnWork {
+    services: usize,
+    assets: usize,
+    /// The counties whose adoption of one of these entries has not ended.
+    adopters: BTreeSet<Voice>,
+}
 
 impl QueryView {
     /// Compares 2 to 6 entries.
@@ -42,16 +52,7 @@ impl QueryView {
                 .with("number", request.references.len()));
         }
 
-        let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
-        for name in &request.references {
-            let one = self.as_solution(self.find(name)?);
-            let is_repeated = found
-                .iter()
-                .any(|other| other.reference() == one.reference());
-            if !is_repeated {
-                found.push(one);
-            }
-        }
+        let found = self.distinct_solutions(&request.references)?;
         check_comparable(&found)?;
 
         let has_mirror = found
@@ -80,6 +81,21 @@ impl QueryView {
         Ok(self.warn_if_out_of_touch(response, is_silent))
     }
 
+    /// Resolves `references` and drops those that name the same solution as an earlier one.
+    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
+        let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
+        for name in references {
+            let one = self.as_solution(self.find(name)?);
+            let is_repeated = found
+                .iter()
+                .any(|other| other.reference() == one.reference());
+            if !is_repeated {
+                found.push(one);
+            }
+        }
+        Ok(found)
+    }
+
     fn cells(
         &self,
         found: &ResolvedEntry<'_>,
@@ -94,40 +110,7 @@ impl QueryView {
 
     fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
-        let leaves = self
-            .reader
-            .leaves(&id)
-            .map_err(kreisnetz_home::store::read_failure)?;
-
-        let mut services = 0;
-        let mut assets = 0;
-        let mut adopters = BTreeSet::new();
-        for leaf in leaves {
-            let subject = (id, leaf.slug().clone());
-            let counter = match leaf.kind().parse() {
-                Ok(Kind::Service) => &mut services,
-                Ok(Kind::Asset) => &mut assets,
-                _ => continue,
-            };
-            let Some(live) = self.live_entry(&subject)? else {
-                continue;
-            };
-            if live.entry.mirror().is_some() {
-                continue;
-            }
-            *counter += 1;
-
-            let counted = self
-                .derived
-                .direct_adoptions(&subject, &self.membership, self.today());
-            adopters.extend(
-                counted
-                    .into_iter()
-                    .filter(|(_, _, class)| *class != AdoptionClass::Ended)
-                    .map(|(known, _, _)| known.voice()),
-            );
-        }
-
+        let work = self.own_work(id)?;
         let adopted = self
             .derived
             .adoptions
@@ -146,11 +129,45 @@ impl QueryView {
             ("density", density.map(Decimal)),
             ("land", land.map(FactValue::text)),
             ("programmes", texts(programmes)),
-            ("services", count(services)),
-            ("assets", count(assets)),
+            ("services", count(work.services)),
+            ("assets", count(work.assets)),
             ("adopted", count(adopted)),
-            ("adopted_by", count(adopters.len())),
+            ("adopted_by", count(work.adopters.len())),
         ])
+    }
+
+    fn own_work(&self, id: PublisherId) -> Result<OwnWork, Failure> {
+        let leaves = self
+            .reader
+            .leaves(&id)
+            .map_err(kreisnetz_home::store::read_failure)?;
+
+        let mut work = OwnWork::default();
+        for leaf in leaves {
+            let Ok(kind @ (Kind::Service | Kind::Asset)) = leaf.kind().parse::<Kind>() else {
+                continue;
+            };
+            let subject = (id, leaf.slug().clone());
+            let live = self.live_entry(&subject)?;
+            if live.is_none_or(|live| live.entry.mirror().is_some()) {
+                continue;
+            }
+
+            if kind == Kind::Service {
+                work.services += 1;
+            } else {
+                work.assets += 1;
+            }
+            let adoptions = self
+                .derived
+                .direct_adoptions(&subject, &self.membership, self.today());
+            for (known, _, class) in adoptions {
+                if class != AdoptionClass::Ended {
+                    work.adopters.insert(known.voice());
+                }
+            }
+        }
+        Ok(work)
     }
 
     fn solution_cells(
@@ -160,84 +177,71 @@ impl QueryView {
     ) -> Result<Cells, Failure> {
         let users = self.users(found);
         let usage = self.usage(found, &item.lang)?;
-        let is_similar = |known| {
-            self.own()
-                .ok()
-                .and_then(|own| distance(own, known))
-                .is_some_and(|distance| distance.is_similar())
-        };
-        let like_mine = users.iter().filter(|(known, adoption)| {
-            adoption.stage == Stage::Operation
-                && adoption.adopter != self.membership.own
-                && is_similar(known)
-        });
+        let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
+        let five_year_price = price(&users, five_years);
 
         let asset = if found.is_product {
             None
         } else {
             found.entry.asset()
         };
+        let asset_type = asset.and_then(|asset| asset.asset_type());
+        let asset_type = asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value()));
         let mut body = asset
             .and(found.entry.body())
             .map(|body| self.body(body))
             .unwrap_or_default();
         let mut field = |name| (name, body.remove(name).map(Json));
-        let text = |text: &UntrustedText| FactValue::Text(text.clone());
-        let offered = (!found.is_product).then_some(item);
-        let asset_type = asset.and_then(|asset| asset.asset_type());
 
+        let publisher = (!item.is_outside()).then_some(&item.publisher.name);
+        let vendor = item
+            .product
+            .as_ref()
+            .and_then(|product| product.vendor.as_ref());
+        let tasks = item.tasks.iter().cloned().map(FactValue::Task);
+        let email = usage.contact.as_ref().map(|contact| &contact.email);
+        let updated = (!found.is_product).then_some(item.updated);
+        let costs = usage.costs;
+
+        let text = |text: &UntrustedText| FactValue::Text(text.clone());
         Ok(vec![
             ("title", Some(text(&item.title))),
-            (
-                "publisher",
-                (!item.is_outside()).then(|| text(&item.publisher.name)),
-            ),
-            (
-                "vendor",
-                item.product
-                    .as_ref()
-                    .and_then(|product| product.vendor.as_ref())
-                    .map(text),
-            ),
+            ("publisher", publisher.map(text)),
+            ("vendor", vendor.map(text)),
             ("kind", Some(FactValue::Kind(item.kind.clone()))),
-            (
-                "type",
-                asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value())),
-            ),
-            (
-                "tasks",
-                FactValue::list(item.tasks.iter().cloned().map(FactValue::Task)),
-            ),
+            ("type", asset_type),
+            ("tasks", FactValue::list(tasks)),
             ("state", item.state.map(|state| term(&STATE, state.value()))),
             field("period"),
             ("in_use", Some(Adoptions(item.adopters))),
             ("used_by", texts(usage.used_by.iter().cloned())),
-            (
-                "like_mine",
-                (!self.is_reader()).then(|| Counties(like_mine.count() as u64)),
-            ),
-            ("year", usage.costs.year.map(FactValue::Price)),
-            ("once", usage.costs.once.map(FactValue::Price)),
-            (
-                "five_years",
-                price(&users, five_years).map(FactValue::Price),
-            ),
-            (
-                "publisher_costs",
-                usage.costs.publisher.map(FactValue::Costs),
-            ),
-            ("free", usage.costs.is_free.then_some(Bool(true))),
+            ("like_mine", like_mine.map(Counties)),
+            ("year", costs.year.map(FactValue::Price)),
+            ("once", costs.once.map(FactValue::Price)),
+            ("five_years", five_year_price.map(FactValue::Price)),
+            ("publisher_costs", costs.publisher.map(FactValue::Costs)),
+            ("free", costs.is_free.then_some(Bool(true))),
             ("licence", item.licence.as_ref().map(text)),
             field("privacy"),
             field("accessibility"),
             field("maintained_until"),
-            (
-                "contact",
-                usage.contact.as_ref().map(|contact| text(&contact.email)),
-            ),
-            ("updated", offered.map(|item| Time(item.updated))),
+            ("contact", email.map(text)),
+            ("updated", updated.map(Time)),
             ("evaluations", Some(Number(item.evaluations))),
         ])
+    }
+
+    /// Counts the other `users` that are similar to our county and have the solution in operation.
+    fn count_similar_operators(&self, users: &[(&KnownPublisher, &Adoption)]) -> u64 {
+        let Ok(own) = self.own() else {
+            return 0;
+        };
+        let operators = users.iter().filter(|(known, adoption)| {
+            adoption.stage == Stage::Operation
+                && adoption.adopter != self.membership.own
+                && distance(own, known).is_some_and(|distance| distance.is_similar())
+        });
+        operators.count() as u64
     }
 
     /// Returns one row per field, in schema order.
@@ -274,17 +278,10 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
         return Err(usage("compare_same").with("ref", only.reference()));
     }
 
-    let group = compared_kind;
-    let size = |kind| found.iter().filter(|one| group(one) == Some(kind)).count();
-    // Reversed because `max_by_key` returns the last element on a tie.
-    let largest = found
-        .iter()
-        .rev()
-        .filter_map(group)
-        .max_by_key(|kind| (size(*kind), *kind == Kind::Asset));
+    let most_common = most_common_kind(found);
     let (comparable, odd): (Vec<_>, Vec<_>) = found
         .iter()
-        .partition(|one| largest.is_some() && group(one) == largest);
+        .partition(|one| most_common.is_some() && compared_kind(one) == most_common);
     if odd.is_empty() {
         return Ok(());
     }
@@ -308,6 +305,16 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
             .hint("compare_drop")
             .with("refs", names(&comparable).join(" ")),
     })
+}
+
+/// Returns the kind that most entries are compared as. Assets win a tie, or else the first kind.
+fn most_common_kind(found: &[ResolvedEntry<'_>]) -> Option<Kind> {
+    let kinds = || found.iter().filter_map(compared_kind);
+    let frequency = |kind: Kind| kinds().filter(|other| *other == kind).count();
+    // Reversed because `max_by_key` returns the last element on a tie.
+    kinds()
+        .rev()
+        .max_by_key(|kind| (frequency(*kind), *kind == Kind::Asset))
 }
 
 fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {

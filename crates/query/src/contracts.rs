@@ -2,7 +2,7 @@
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ContractNotice, InboxItem, InboxKind};
+use kreisnetz_api::{ContractNotice, InboxItem, InboxKind, KnownSolution};
 use kreisnetz_replica::derived::{Adoption, Subject};
 use kreisnetz_system::clock::midnight;
 
@@ -74,14 +74,7 @@ impl QueryView {
         others.retain(|(known, adoption)| known.voice() != voice && adoption.stage.is_in_use());
         let year = price(&others, |amounts| amounts.yearly);
 
-        let near = ours
-            .contract_until
-            .map(|day| day.saturating_sub(1.year())..=day.saturating_add(1.year()));
-        others.retain(|(_, adoption)| {
-            near.as_ref()
-                .zip(adoption.contract_until)
-                .is_some_and(|(near, day)| near.contains(&day))
-        });
+        others.retain(|(_, adoption)| ends_within_a_year_of(ours, adoption));
         others.dedup_by_key(|(known, _)| known.voice());
         let also_ending = others.iter().filter_map(|(known, adoption)| {
             Some((
@@ -90,11 +83,23 @@ impl QueryView {
             ))
         });
 
+        Ok(Some(ContractNotice {
+            year,
+            alternatives: self.contract_alternatives(subject, ours, lang)?,
+            also_ending: also_ending.take(LISTED_MAX).collect(),
+        }))
+    }
+
+    /// Returns the solutions besides `subject` that other members use for a task of `ours`.
+    fn contract_alternatives(
+        &self,
+        subject: &Subject,
+        ours: &Adoption,
+        lang: &str,
+    ) -> Result<Vec<KnownSolution>, Failure> {
         let lead = self.derived.products.lead(subject);
         let rivals = self.derived.adoptions.all().filter(|(other, adoption)| {
-            adoption
-                .tasks()
-                .any(|task| !task.is_general() && ours.tasks().any(|own| own.id() == task.id()))
+            shares_specific_task(ours, adoption)
                 && adoption.stage.is_in_use()
                 && adoption.adopter != ours.adopter
                 && self.membership.is_member_or_own(&adoption.adopter)
@@ -102,11 +107,21 @@ impl QueryView {
         });
         let mut alternatives = self.known_solutions(rivals.map(|(other, _)| other), lang)?;
         alternatives.truncate(LISTED_MAX);
-
-        Ok(Some(ContractNotice {
-            year,
-            alternatives,
-            also_ending: also_ending.take(LISTED_MAX).collect(),
-        }))
+        Ok(alternatives)
     }
+}
+
+/// Whether the contract of `other` ends at most a year before or after `ours`.
+fn ends_within_a_year_of(ours: &Adoption, other: &Adoption) -> bool {
+    let (Some(our_end), Some(other_end)) = (ours.contract_until, other.contract_until) else {
+        return false;
+    };
+    let near = our_end.saturating_sub(1.year())..=our_end.saturating_add(1.year());
+    near.contains(&other_end)
+}
+
+fn shares_specific_task(ours: &Adoption, other: &Adoption) -> bool {
+    other
+        .tasks()
+        .any(|task| !task.is_general() && ours.tasks().any(|own| own.id() == task.id()))
 }

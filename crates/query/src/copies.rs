@@ -9,8 +9,9 @@ use kreisnetz_api::i18n::args;
 use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_entries::schema::{self, Schema};
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
-use kreisnetz_replica::derived::in_use;
+use kreisnetz_replica::derived::{Subject, in_use};
 use kreisnetz_system::clock::moment_of;
 
 /// Grace period before warning that an asset has too few copies. It gives other nodes time to fetch
@@ -33,31 +34,22 @@ impl QueryView {
     /// Warns if published or adopted assets have too few copies.
     pub(super) fn check_copies(&self, checks: &mut Checks) {
         let own = self.membership.own;
-        let adopted = self
+        let mut subjects: Vec<Subject> = self
             .derived
             .adoptions
             .by_adopter(own)
-            .map(|(subject, _)| subject);
-        let adopted = adopted.filter(|subject| in_use(&self.derived, own, subject).is_some());
-        let mut subjects: Vec<_> = adopted.cloned().collect();
+            .map(|(subject, _)| subject)
+            .filter(|subject| in_use(&self.derived, own, subject).is_some())
+            .cloned()
+            .collect();
+
         let publishers: BTreeSet<_> = subjects.iter().map(|(id, _)| *id).chain([own]).collect();
-
-        let mut low = BTreeSet::new();
-        for id in publishers {
-            let audits = copies::read(&self.reader, &id).into_iter();
-            let found = audits.filter(|(_, audit)| self.is_low(audit));
-            low.extend(found.map(|(digest, _)| (id, digest)));
-        }
-
-        if low.iter().any(|(id, _)| *id == own) {
-            let leaves = self.reader.leaves(&own).unwrap_or_default();
-            let assets = leaves
-                .iter()
-                .filter(|leaf| schema::by_name(leaf.kind()).is_some_and(Schema::has_files));
-            subjects.extend(assets.map(|leaf| (own, leaf.slug().clone())));
-        }
+        let low = self.manifests_with_few_copies(publishers);
         if low.is_empty() {
             return;
+        }
+        if low.iter().any(|(id, _)| *id == own) {
+            subjects.extend(self.own_subjects_with_files());
         }
 
         let names: Vec<String> = subjects
@@ -74,6 +66,33 @@ impl QueryView {
             let args = args!["first" => first, "names" => named, "count" => names.len()];
             checks.report(CheckId::FewCopies, &args);
         }
+    }
+
+    /// Returns the publisher and the digest of each manifest whose files have too few copies.
+    fn manifests_with_few_copies(
+        &self,
+        publishers: BTreeSet<PublisherId>,
+    ) -> BTreeSet<(PublisherId, Digest)> {
+        let mut low = BTreeSet::new();
+        for id in publishers {
+            for (digest, audit) in copies::read(&self.reader, &id) {
+                if self.is_low(&audit) {
+                    low.insert((id, digest));
+                }
+            }
+        }
+        low
+    }
+
+    /// Returns our entries of the kinds that can have files.
+    fn own_subjects_with_files(&self) -> Vec<Subject> {
+        let own = self.membership.own;
+        let leaves = self.reader.leaves(&own).unwrap_or_default();
+        leaves
+            .iter()
+            .filter(|leaf| schema::by_name(leaf.kind()).is_some_and(Schema::has_files))
+            .map(|leaf| (own, leaf.slug().clone()))
+            .collect()
     }
 
     /// Whether the files have had too few copies for longer than the grace period.

@@ -21,6 +21,7 @@ use kreisnetz_replica::files::{AssetFiles, write_failure};
 /// A publisher and its entries selected for export.
 struct Selection<'a> {
     known: &'a KnownPublisher,
+    name: String,
     county: Option<Entry>,
     node: Option<Entry>,
     entries: Vec<ExportedEntry>,
@@ -56,6 +57,24 @@ impl QueryView {
     /// `too_large`, `store_damaged`.
     pub fn dcat(&self, request: &DcatRequest) -> Result<Rdf, Failure> {
         let format = parse_format(request.format.as_deref())?;
+        let selections = self.select_requested(request)?;
+        let mut catalogs: Vec<Catalog<'_>> = selections.iter().map(Selection::to_catalog).collect();
+        if let Some(slug) = &request.slug
+            && !catalogs.iter().any(Catalog::has_datasets)
+        {
+            return Err(Failure::new(ErrorCode::NotFound).with("ref", slug));
+        }
+
+        let left_out = dcat::count_omitted_files(&catalogs);
+        Ok(Rdf {
+            bytes: self.write_rdf(&mut catalogs, request.after.as_deref(), format)?,
+            media_type: format.media_type().to_owned(),
+            left_out,
+        })
+    }
+
+    /// Selects the publishers and entries that `request` asks for.
+    fn select_requested(&self, request: &DcatRequest) -> Result<Vec<Selection<'_>>, Failure> {
         let kinds = request
             .kind
             .iter()
@@ -74,46 +93,28 @@ impl QueryView {
                 None => selections.extend(self.selection(known, &kinds, programme.as_ref())?),
             }
         }
+        Ok(selections)
+    }
 
-        let names: Vec<String> = selections
-            .iter()
-            .map(|selection| {
-                self.membership
-                    .publisher(selection.known)
-                    .name
-                    .as_untrusted()
-                    .to_owned()
-            })
-            .collect();
-        let mut catalogs: Vec<Catalog<'_>> = selections
-            .iter()
-            .zip(&names)
-            .map(|(selection, name)| selection.to_catalog(name))
-            .collect();
-        if let Some(slug) = &request.slug
-            && !catalogs.iter().any(Catalog::has_datasets)
+    /// Serialises `catalogs`. Only a single catalog can be paged with `after`.
+    fn write_rdf(
+        &self,
+        catalogs: &mut [Catalog<'_>],
+        after: Option<&str>,
+        format: Format,
+    ) -> Result<Vec<u8>, Failure> {
+        if let Some(after) = after
+            && let [catalog] = &*catalogs
         {
-            return Err(Failure::new(ErrorCode::NotFound).with("ref", slug));
+            let mut page = Page::after(after, catalog.clone());
+            self.attach_manifests(&mut page.catalog)?;
+            return page.write(format).map_err(export_failure);
         }
 
-        let left_out = dcat::count_omitted_files(&catalogs);
-        let written = match (&request.after, &mut catalogs[..]) {
-            (Some(after), [catalog]) => {
-                let mut page = Page::after(after, catalog.clone());
-                self.attach_manifests(&mut page.catalog)?;
-                page.write(format)
-            }
-            (_, all) => {
-                all.iter_mut()
-                    .try_for_each(|catalog| self.attach_manifests(catalog))?;
-                dcat::export(all, format)
-            }
-        };
-        Ok(Rdf {
-            bytes: written.map_err(export_failure)?,
-            media_type: format.media_type().to_owned(),
-            left_out,
-        })
+        for catalog in catalogs.iter_mut() {
+            self.attach_manifests(catalog)?;
+        }
+        dcat::export(catalogs, format).map_err(export_failure)
     }
 
     /// Attaches the manifests of our own entries. Another publisher could make us load thousands of
@@ -181,9 +182,11 @@ impl QueryView {
         }
 
         // If a filter is set, omit publishers without matching entries.
-        let is_requested =
-            (kinds.is_empty() && programme.is_none()) || !selected.entries.is_empty();
-        Ok(is_requested.then_some(selected))
+        let is_filtered = !kinds.is_empty() || programme.is_some();
+        if is_filtered && selected.entries.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(selected))
     }
 
     /// Selects a single entry for export.
@@ -211,8 +214,10 @@ impl QueryView {
             ),
             _ => Ok(None),
         };
+        let publisher = self.membership.publisher(known);
         Ok(Selection {
             known,
+            name: publisher.name.as_untrusted().to_owned(),
             county: only(Kind::County)?,
             node: only(Kind::Node)?,
             entries: Vec::new(),
@@ -228,12 +233,12 @@ impl QueryView {
 }
 
 impl Selection<'_> {
-    fn to_catalog<'c>(&'c self, name: &'c str) -> Catalog<'c> {
+    fn to_catalog(&self) -> Catalog<'_> {
         Catalog {
             id: self.known.identity.publisher(),
             class: self.known.identity.class(),
             ags: self.known.identity.ags(),
-            name,
+            name: &self.name,
             export_url: self
                 .node
                 .as_ref()

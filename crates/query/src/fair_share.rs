@@ -86,18 +86,27 @@ pub(super) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
 
     let mut turns = Vec::new();
     for ((urgency, _), mut queue) in queues {
-        if urgency.is_none() && queue.len() > MESSAGES_MAX {
-            let held_back = queue.split_off(MESSAGES_MAX);
-            let unread = held_back.iter().filter(|(_, item)| !item.read);
-            let (_, last_shown) = &mut queue[MESSAGES_MAX - 1];
-            last_shown.more = unread.count() as u64;
+        let is_informational = urgency.is_none();
+        if is_informational {
+            hold_back_excess(&mut queue);
         }
         for (turn, (position, item)) in queue.into_iter().enumerate() {
-            let order = (urgency.is_none(), urgency, turn, position);
+            let order = (is_informational, urgency, turn, position);
             turns.push((order, item));
         }
     }
 
     turns.sort_by_key(|(order, _)| *order);
     turns.into_iter().map(|(_, item)| item).collect()
+}
+
+/// Cuts a county's queue down to its share. The last message counts the unread ones that were cut.
+fn hold_back_excess(queue: &mut Vec<(usize, InboxItem)>) {
+    if queue.len() <= MESSAGES_MAX {
+        return;
+    }
+    let held_back = queue.split_off(MESSAGES_MAX);
+    let unread = held_back.iter().filter(|(_, item)| !item.read);
+    let (_, last_shown) = &mut queue[MESSAGES_MAX - 1];
+    last_shown.more = unread.count() as u64;
 }

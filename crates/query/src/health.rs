@@ -56,6 +56,7 @@ impl QueryView {
         match context.node {
             Some(node) => {
                 self.check_components(&mut checks, node);
+                check_settings(&mut checks, node.changed_settings.as_ref());
                 self.check_network(&mut checks, node);
             }
             // A reader needs no running node, and neither does a publisher without a server.
@@ -63,12 +64,7 @@ impl QueryView {
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
 
-        let clock =
-            ClockComparison::new(self.now, context.node.and_then(|node| node.network.clock));
-        if clock.is_skewed() {
-            let [own, others] = clock.local_times();
-            checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
-        }
+        check_clock(&mut checks, context.node, self.now);
 
         if let Some(own) = own {
             check_own_catalog(&mut checks, own, keys, self.now);
@@ -79,14 +75,7 @@ impl QueryView {
             self.check_backup(&mut checks, own, context, home);
         }
 
-        if !damaged_proposals.is_empty() {
-            let files: Vec<_> = damaged_proposals
-                .iter()
-                .map(|path| path.to_string_lossy())
-                .collect();
-            let args = args!["files" => files.join(", ")];
-            checks.report(CheckId::ProposalDamaged, &args);
-        }
+        check_proposals(&mut checks, damaged_proposals);
         self.check_site(&mut checks, home);
         self.check_charter(&mut checks);
         self.check_version(&mut checks, context.node);
@@ -94,24 +83,14 @@ impl QueryView {
         check_disk(&mut checks, disk, context.disk_free_min);
 
         let mut checks = checks.finish(context.node.is_some());
-        let needs_identity = |check: &Check| {
-            let mut ids = CheckId::ALL.iter();
-            ids.any(|id| id.needs_identity() && id.as_str() == check.id)
-        };
-        checks.retain(|check| own.is_some() || !needs_identity(check));
+        if own.is_none() {
+            checks.retain(|check| !needs_identity(check));
+        }
         checks
     }
 
-    /// Checks that all node components are working and the configured settings are in effect.
+    /// Checks that all node components are working.
     fn check_components(&self, checks: &mut Checks, node: &RuntimeStatus) {
-        let index = self.index.state();
-        let part_name =
-            |part: &Component| checks.language().say(&format!("part-{}", part.as_str()));
-        let mut failed: Vec<String> = node.failed.iter().map(part_name).collect();
-        if index == IndexState::Failed {
-            failed.push(part_name(&Component::Index));
-        }
-
         if !node.lost_files.is_empty() {
             checks.report(
                 CheckId::FilesLost,
@@ -127,6 +106,14 @@ impl QueryView {
         if let Some(why) = &node.picture_error {
             checks.report(CheckId::Pictures, &args!["why" => why]);
         }
+
+        let index = self.index.state();
+        let part_name =
+            |part: &Component| checks.language().say(&format!("part-{}", part.as_str()));
+        let mut failed: Vec<String> = node.failed.iter().map(part_name).collect();
+        if index == IndexState::Failed {
+            failed.push(part_name(&Component::Index));
+        }
         if !failed.is_empty() {
             checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);
         }
@@ -138,23 +125,6 @@ impl QueryView {
             SpaceLevel::Plenty => {}
             SpaceLevel::Low => checks.report(CheckId::DiskScarce, &Args::default()),
             SpaceLevel::Full => checks.report(CheckId::DiskFull, &Args::default()),
-        }
-
-        match &node.changed_settings {
-            None => checks.report(CheckId::SettingsRefused, &Args::default()),
-            Some(ChangedSettings {
-                to_reload,
-                to_restart,
-            }) => {
-                for (id, keys) in [
-                    (CheckId::RestartNeeded, to_restart),
-                    (CheckId::ReloadNeeded, to_reload),
-                ] {
-                    if !keys.is_empty() {
-                        checks.report(id, &args!["keys" => keys.join(", ")]);
-                    }
-                }
-            }
         }
     }
 
@@ -346,6 +316,44 @@ impl QueryView {
             let args = args!["first" => first, "names" => recalled.join(", ")];
             checks.report(CheckId::Recalled, &args);
         }
+    }
+}
+
+/// Whether `check` applies only to a home that has an identity.
+fn needs_identity(check: &Check) -> bool {
+    let mut ids = CheckId::ALL.iter();
+    ids.any(|id| id.needs_identity() && id.as_str() == check.id)
+}
+
+/// Checks that the configured settings are in effect. `changed` is `None` if they were refused.
+fn check_settings(checks: &mut Checks, changed: Option<&ChangedSettings>) {
+    let Some(changed) = changed else {
+        checks.report(CheckId::SettingsRefused, &Args::default());
+        return;
+    };
+    for (id, keys) in [
+        (CheckId::RestartNeeded, &changed.to_restart),
+        (CheckId::ReloadNeeded, &changed.to_reload),
+    ] {
+        if !keys.is_empty() {
+            checks.report(id, &args!["keys" => keys.join(", ")]);
+        }
+    }
+}
+
+fn check_clock(checks: &mut Checks, node: Option<&RuntimeStatus>, now: Timestamp) {
+    let clock = ClockComparison::new(now, node.and_then(|node| node.network.clock));
+    if clock.is_skewed() {
+        let [own, others] = clock.local_times();
+        checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
+    }
+}
+
+fn check_proposals(checks: &mut Checks, damaged: &[PathBuf]) {
+    if !damaged.is_empty() {
+        let files: Vec<_> = damaged.iter().map(|path| path.to_string_lossy()).collect();
+        let args = args!["files" => files.join(", ")];
+        checks.report(CheckId::ProposalDamaged, &args);
     }
 }
 

@@ -124,7 +124,8 @@ impl QueryView {
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
             items.extend(self.contract_message(subject, adoption, lang)?);
             if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
-                self.add_adoption_messages(subject, adoption, lang, &mut items)?;
+                items.extend(self.upstream_message(subject, adoption, lang)?);
+                items.extend(self.confirmation_message(subject, adoption));
                 items.extend(self.notices(subject, adoption, lang)?);
             }
         }
@@ -185,54 +186,47 @@ impl QueryView {
             .unwrap_or_default())
     }
 
-    /// Adds the inbox messages for one adoption, for example that the adopted entry has a new
-    /// version.
-    fn add_adoption_messages(
+    /// Returns the message that an adopted entry was changed or withdrawn.
+    fn upstream_message(
         &self,
         subject: &Subject,
         adoption: &Adoption,
         lang: &str,
-        items: &mut Vec<InboxItem>,
-    ) -> Result<(), Failure> {
-        let name = self.qualified_name(&subject.0, &subject.1);
-        let about = self.qualified_name(&adoption.adopter, &adoption.slug);
-        let known = self.derived.publisher(&subject.0);
-        let leaf = self
-            .reader
-            .leaf(&subject.0, &subject.1)
-            .map_err(read_failure)?;
-
+    ) -> Result<Option<InboxItem>, Failure> {
+        let (publisher, slug) = subject;
+        let Some(leaf) = self.reader.leaf(publisher, slug).map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let Some(known) = self.derived.publisher(publisher) else {
+            return Ok(None);
+        };
         // Blocked entries get a separate notice.
-        if !self.membership.blocks(subject)
-            && let Some(known) = known
-            && let Some(leaf) = leaf
-        {
-            match leaf.content() {
-                Content::Withdrawn { reason } if reason == RECALL => {}
-                Content::Withdrawn { reason } => {
-                    let at = moment_of(known.updated_at(leaf.rev(), None));
-                    let key = format!("{reason} {:?}", self.derived.versions.digest(adoption));
-                    items.push(InboxItem {
-                        about: Some(about.clone()),
-                        title: self
-                            .adopted_entry(adoption)?
-                            .map(|entry| title(&entry, lang)),
-                        version_before: self.own_version(adoption)?,
-                        reason: Some(reason.clone()),
-                        next: "kreisnetz help withdrawn".to_owned(),
-                        ..self.message(InboxKind::Withdrawn, &name, Some(known), at, &key)
-                    });
-                }
-                Content::Live { .. } => {
-                    if let Some(live) = self.live_entry(subject)? {
-                        items.extend(self.release_message(&live, adoption, lang)?);
-                    }
-                }
-            }
+        if self.membership.blocks(subject) {
+            return Ok(None);
         }
 
-        items.extend(self.confirmation_message(subject, adoption));
-        Ok(())
+        match leaf.content() {
+            Content::Live { .. } => match self.live_entry(subject)? {
+                Some(live) => self.release_message(&live, adoption, lang),
+                None => Ok(None),
+            },
+            // Recalls get a separate message.
+            Content::Withdrawn { reason } if reason == RECALL => Ok(None),
+            Content::Withdrawn { reason } => {
+                let name = self.qualified_name(publisher, slug);
+                let at = moment_of(known.updated_at(leaf.rev(), None));
+                let key = format!("{reason} {:?}", self.derived.versions.digest(adoption));
+                let adopted = self.adopted_entry(adoption)?;
+                Ok(Some(InboxItem {
+                    about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+                    title: adopted.map(|entry| title(&entry, lang)),
+                    version_before: self.own_version(adoption)?,
+                    reason: Some(reason.clone()),
+                    next: "kreisnetz help withdrawn".to_owned(),
+                    ..self.message(InboxKind::Withdrawn, &name, Some(known), at, &key)
+                }))
+            }
+        }
     }
 
     /// Returns a reminder to reconfirm our adoption of `subject`, if one is due.
@@ -287,24 +281,7 @@ impl QueryView {
             let Some(live) = self.live_entry(&subject)? else {
                 continue;
             };
-            if let Status::Invalid(violations) = &live.status {
-                let rules: Vec<String> = violations
-                    .iter()
-                    .map(|violation| format!("{}: {}", violation.path(), violation.slug()))
-                    .collect();
-                let problems = violations
-                    .iter()
-                    .map(|violation| Problem::from_violation(&name, violation));
-                let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
-                items.push(InboxItem {
-                    about: Some(name.clone()),
-                    reason: Some(rules.join(", ")),
-                    problems: problems.collect(),
-                    next: format!("kreisnetz edit {}", leaf.slug()),
-                    ..self.message(InboxKind::Refused, &name, Some(own), at, &rules.join(" "))
-                });
-            }
-
+            items.extend(self.refusal_message(&live, &leaf, &name));
             for task in self.active_tasks(&live.entry)? {
                 tasks.entry(task).or_insert_with(|| name.clone());
             }
@@ -312,6 +289,35 @@ impl QueryView {
 
         items.extend(self.task_messages(&tasks, lang)?);
         Ok(())
+    }
+
+    /// Returns the message that our entry `live`, whose reference is `name`, is invalid.
+    fn refusal_message(
+        &self,
+        live: &ResolvedEntry<'_>,
+        leaf: &Leaf,
+        name: &str,
+    ) -> Option<InboxItem> {
+        let Status::Invalid(violations) = &live.status else {
+            return None;
+        };
+        let rules: Vec<String> = violations
+            .iter()
+            .map(|violation| format!("{}: {}", violation.path(), violation.slug()))
+            .collect();
+        let problems = violations
+            .iter()
+            .map(|violation| Problem::from_violation(name, violation));
+
+        let own = live.known;
+        let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
+        Some(InboxItem {
+            about: Some(name.to_owned()),
+            reason: Some(rules.join(", ")),
+            problems: problems.collect(),
+            next: format!("kreisnetz edit {}", leaf.slug()),
+            ..self.message(InboxKind::Refused, name, Some(own), at, &rules.join(" "))
+        })
     }
 
     /// Returns the message that `adopter` has adopted our entry `leaf`, whose reference is `name`.
@@ -330,15 +336,7 @@ impl QueryView {
             return Ok(None);
         };
 
-        // Do not treat the yearly reconfirmation as a new event.
-        let mut at = moment_of(adopter.updated_at(adoption.rev, Some(&live.entry)));
-        if let Some(since) = adoption.since
-            && live.entry.issued() < adoption.modified
-            && Some(since) < adoption.modified
-        {
-            at = midnight(since.max(live.entry.issued().unwrap_or(since)));
-        }
-
+        let at = adopted_at(adopter, adoption, &live.entry);
         let reference = self.qualified_name(&adoption.adopter, &adoption.slug);
         let key = format!(
             "{} {:?} {:?}",
@@ -409,34 +407,39 @@ impl QueryView {
             referrers.retain(|(_, referrer)| referrer.entry.0 != own);
 
             for (_, referrer, _) in fair_share::referrers(referrers) {
-                let Some(found) = self
-                    .live_entry(&referrer.entry)?
-                    .filter(|found| !self.is_expired(found))
-                else {
-                    continue;
-                };
-                let what = match found.entry.kind() {
-                    Some(Kind::Report) => InboxKind::Report,
-                    Some(Kind::Offer) => {
-                        match self
-                            .live_entry(subject)?
-                            .and_then(|target| target.entry.kind())
-                        {
-                            Some(Kind::Request) => InboxKind::Answer,
-                            _ => InboxKind::Offer,
-                        }
-                    }
-                    _ => continue,
-                };
-                items.push(self.entry_message(
-                    what,
-                    &found,
-                    &self.qualified_name(&subject.0, &subject.1),
-                    lang,
-                ));
+                items.extend(self.referrer_message(&referrer.entry, subject, lang)?);
             }
         }
         Ok(())
+    }
+
+    /// Returns the message about `referrer` if it is a current report or offer. It refers to `subject`.
+    fn referrer_message(
+        &self,
+        referrer: &Subject,
+        subject: &Subject,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(found) = self.live_entry(referrer)? else {
+            return Ok(None);
+        };
+        if self.is_expired(&found) {
+            return Ok(None);
+        }
+
+        let what = match found.entry.kind() {
+            Some(Kind::Report) => InboxKind::Report,
+            Some(Kind::Offer) if self.is_request(subject)? => InboxKind::Answer,
+            Some(Kind::Offer) => InboxKind::Offer,
+            _ => return Ok(None),
+        };
+        let about = self.qualified_name(&subject.0, &subject.1);
+        Ok(Some(self.entry_message(what, &found, &about, lang)))
+    }
+
+    fn is_request(&self, subject: &Subject) -> Result<bool, Failure> {
+        let found = self.live_entry(subject)?;
+        Ok(found.is_some_and(|found| found.entry.kind() == Some(Kind::Request)))
     }
 
     /// Builds a message that points to `found`, which concerns our entry or solution `about`.
@@ -526,5 +529,15 @@ impl Query for InboxRequest {
             0 => response,
             _ => response.warn("inbox_requests", Some(omitted.to_string())),
         })
+    }
+}
+
+/// Returns the time of an adoption, which `entry` records. The yearly reconfirmation is no new event.
+fn adopted_at(adopter: &KnownPublisher, adoption: &Adoption, entry: &Entry) -> Moment {
+    let issued = entry.issued();
+    let is_modified_later = issued < adoption.modified && adoption.since < adoption.modified;
+    match adoption.since {
+        Some(since) if is_modified_later => midnight(issued.map_or(since, |day| day.max(since))),
+        _ => moment_of(adopter.updated_at(adoption.rev, Some(entry))),
     }
 }

@@ -31,6 +31,30 @@ impl QueryView {
     /// `not_found` if no member has a usable address.
     pub fn invitation(&self, own: Option<Contact>) -> Result<InvitationData, Failure> {
         let charter = &self.membership.charter;
+        let members = self.members_to_invite_through();
+        let mut running = own.filter(|contact| !contact.addresses().is_empty());
+        let nodes = members.iter().take(CANDIDATES_MAX).map(|id| {
+            if *id == self.membership.own
+                && let Some(contact) = running.take()
+            {
+                vec![contact]
+            } else {
+                self.member_contacts(id)
+            }
+        });
+        let invitation = Invitation::new(charter, nodes)
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound).detail("invitation"))?;
+
+        Ok(InvitationData {
+            invitation: invitation.to_string(),
+            network: charter.name.clone(),
+            check_digits: charter.check_digits().to_string(),
+        })
+    }
+
+    /// Returns ourselves and the members, those most likely to be reachable first.
+    fn members_to_invite_through(&self) -> Vec<PublisherId> {
+        let charter = &self.membership.charter;
         let trustees = charter.trustees.iter().map(|trustee| trustee.publisher());
         let mut members: Vec<PublisherId> = self
             .derived
@@ -51,20 +75,7 @@ impl QueryView {
             )
         });
         members.dedup();
-
-        let mut own = own.filter(|contact| !contact.addresses().is_empty());
-        let nodes = members.iter().take(CANDIDATES_MAX).map(|id| {
-            let running = own.take_if(|_| *id == self.membership.own);
-            running.map_or_else(|| self.member_contacts(id), |contact| vec![contact])
-        });
-        let invitation = Invitation::new(charter, nodes)
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound).detail("invitation"))?;
-
-        Ok(InvitationData {
-            invitation: invitation.to_string(),
-            network: charter.name.clone(),
-            check_digits: charter.check_digits().to_string(),
-        })
+        members
     }
 
     /// Returns the network addresses of a member's nodes.

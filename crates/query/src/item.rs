@@ -59,6 +59,17 @@ fn text_language(language: &str) -> Language {
     }
 }
 
+/// Returns the language in which `entry` is shown to somebody who asks for `requested`.
+fn display_language<'a>(entry: &'a Entry, requested: &str) -> &'a str {
+    // Titles such as "kuubu" often exist in only one language, so the summary takes precedence.
+    let text = entry.summary().or(entry.title());
+    match text.and_then(|text| text.best(requested)) {
+        Some((lang, _)) => lang,
+        None if entry.adoption().is_some() => text_language(requested).tag(),
+        None => LANGUAGE,
+    }
+}
+
 impl QueryView {
     pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
@@ -110,31 +121,23 @@ impl QueryView {
     ) -> kreisnetz_api::Entry {
         let entry = &found.entry;
         let language = language.unwrap_or(LANGUAGE);
+        let lang = display_language(entry, language);
+        let summary = best_text(entry.summary(), lang)
+            .or_else(|| self.adoption_text(found, "adoption-summary", lang));
 
-        // Titles such as "kuubu" often exist in only one language, so pick the display language
-        // from the summary.
-        let best_text = entry
-            .summary()
-            .or(entry.title())
-            .and_then(|text| text.best(language));
-        let generated = entry
-            .adoption()
-            .map_or(LANGUAGE, |_| text_language(language).tag());
-        let lang = best_text.map_or(generated, |(lang, _)| lang);
-        let summary = entry
-            .summary()
-            .and_then(|summary| summary.best(lang))
-            .map(|(_, summary)| summary);
+        let subject = found.subject();
+        let adopters = if found.is_adoption() {
+            AdoptionCounts::default()
+        } else {
+            self.adoption_counts(&subject)
+        };
 
         let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
-        let subject = found.subject();
         let item = kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
             title: self.title(found, lang),
-            summary: summary
-                .map(UntrustedText::from)
-                .or_else(|| self.adoption_text(found, "adoption-summary", lang)),
+            summary,
             lang: lang.to_owned(),
             version: entry.content_version().map(UntrustedText::from),
             seq: found.leaf.rev(),
@@ -157,11 +160,7 @@ impl QueryView {
                 .and_then(|asset| asset.licence())
                 .map(UntrustedText::from),
             tasks: entry.tasks().map(str::to_owned).collect(),
-            adopters: if found.is_adoption() {
-                AdoptionCounts::default()
-            } else {
-                self.adoption_counts(&subject)
-            },
+            adopters,
             evaluations: self.derived.evaluators(&subject, &self.membership) as u64,
             files: entry.manifest().map(|manifest| FileCounts {
                 count: manifest.files(),
@@ -191,18 +190,11 @@ impl QueryView {
             Some(text_language(language).text("according-to", &args).into())
         });
 
-        // Nobody is named with these tasks, so they are only those that most counties agree on.
-        let tasks = self.product_tasks(subject);
-        let most_counties = tasks.first().map_or(0, |(_, counties)| counties.len());
-
         kreisnetz_api::Entry {
             kind: PRODUCTS.to_owned(),
             summary,
-            tasks: tasks
-                .iter()
-                .take_while(|(_, counties)| 2 * counties.len() > most_counties)
-                .map(|(task, _)| task.id().to_owned())
-                .collect(),
+            // Nobody is named with these tasks, so they are only those that most counties agree on.
+            tasks: self.agreed_tasks(subject),
             version: None,
             state: None,
             stage: None,
@@ -214,6 +206,18 @@ impl QueryView {
             files: None,
             ..item
         }
+    }
+
+    /// Returns the ids of a product's tasks that more than half as many counties name as its most
+    /// common one.
+    fn agreed_tasks(&self, subject: &Subject) -> Vec<String> {
+        let tasks = self.product_tasks(subject);
+        let most_counties = tasks.first().map_or(0, |(_, counties)| counties.len());
+        tasks
+            .iter()
+            .take_while(|(_, counties)| 2 * counties.len() > most_counties)
+            .map(|(task, _)| task.id().to_owned())
+            .collect()
     }
 
     pub(super) fn is_expired(&self, found: &ResolvedEntry<'_>) -> bool {

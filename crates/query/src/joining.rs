@@ -160,7 +160,6 @@ impl QueryView {
 /// The first [`QUORUM`] counties span enough federal states for the newcomer to be admitted. If
 /// all members are in one state, the trustees come first.
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
-    let id = newcomer.publisher();
     let ags = newcomer.ags();
     let mut rest = candidates.to_vec();
     if newcomer.class() == Class::Municipality {
@@ -170,41 +169,55 @@ fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     }
 
     rest.retain(|candidate| Some(candidate.county.ags()) != ags);
-    match ags.and_then(county::by_ags) {
-        Some(county) => rest.sort_by_cached_key(|candidate| county.distance_km(candidate.county)),
-        None => {
-            rest.sort_by_cached_key(|candidate| {
-                Digest::of(&[*id.as_bytes(), *candidate.id.as_bytes()].concat())
-            });
-        }
+    sort_by_preference(newcomer, &mut rest);
+
+    let mut selected = Vec::new();
+    while selected.len() < VOUCHES_RECOMMENDED && !rest.is_empty() {
+        let next = rest.remove(next_position(&selected, &rest));
+        rest.retain(|candidate| candidate.county.ags() != next.county.ags());
+        selected.push(next);
     }
-    let laender: BTreeSet<_> = rest
-        .iter()
-        .map(|candidate| candidate.county.land_code())
-        .collect();
-    let needs_trustees = laender.len() < LAENDER_MIN;
-    rest.sort_by_key(|candidate| {
+    selected
+}
+
+/// Sorts `candidates` in the order in which `newcomer` would rather ask them.
+fn sort_by_preference(newcomer: &Identity, candidates: &mut [Candidate]) {
+    if let Some(county) = newcomer.ags().and_then(county::by_ags) {
+        candidates.sort_by_cached_key(|candidate| county.distance_km(candidate.county));
+    } else {
+        // Without a location, a hash gives each newcomer its own order.
+        let id = newcomer.publisher();
+        candidates.sort_by_cached_key(|candidate| {
+            Digest::of(&[*id.as_bytes(), *candidate.id.as_bytes()].concat())
+        });
+    }
+
+    let needs_trustees = land_codes(candidates).len() < LAENDER_MIN;
+    candidates.sort_by_key(|candidate| {
         (
             candidate.is_last_resort,
             needs_trustees && !candidate.is_trustee,
         )
     });
+}
 
-    let mut selected: Vec<Candidate> = Vec::new();
-    while selected.len() < VOUCHES_RECOMMENDED && !rest.is_empty() {
-        let laender: BTreeSet<_> = selected
-            .iter()
-            .map(|candidate| candidate.county.land_code())
-            .collect();
-        let needs_land = selected.len() + LAENDER_MIN.saturating_sub(laender.len()) >= QUORUM
-            && laender.len() < LAENDER_MIN;
-        let index = rest
-            .iter()
-            .position(|candidate| !needs_land || !laender.contains(candidate.county.land_code()))
-            .unwrap_or_default();
-        let next = rest.remove(index);
-        rest.retain(|candidate| candidate.county.ags() != next.county.ags());
-        selected.push(next);
+/// Returns the position of the next county to select from `rest`: the first one, unless the places
+/// left in the quorum are needed for further federal states.
+fn next_position(selected: &[Candidate], rest: &[Candidate]) -> usize {
+    let covered = land_codes(selected);
+    let missing = LAENDER_MIN.saturating_sub(covered.len());
+    let needs_land = missing > 0 && selected.len() + missing >= QUORUM;
+    if !needs_land {
+        return 0;
     }
-    selected
+    rest.iter()
+        .position(|candidate| !covered.contains(candidate.county.land_code()))
+        .unwrap_or_default()
+}
+
+fn land_codes(candidates: &[Candidate]) -> BTreeSet<&str> {
+    candidates
+        .iter()
+        .map(|candidate| candidate.county.land_code())
+        .collect()
 }

@@ -26,6 +26,23 @@ const WARNING_DAYS: i32 = 180;
 /// Maximum number of entries listed in a health check.
 const LISTED_MAX: usize = 10;
 
+/// Our adoption of an entry that is still published.
+struct LiveAdoption<'a> {
+    subject: &'a Subject,
+    adoption: &'a Adoption,
+    live: ResolvedEntry<'a>,
+    /// When the entry was last changed.
+    changed: Moment,
+}
+
+/// An actual or upcoming end of support for an entry.
+struct SupportLoss {
+    kind: InboxKind,
+    at: Moment,
+    /// The day that the notice gives as its reason.
+    day: Option<Date>,
+}
+
 /// Returns the last day of an asset's maintenance, if stated.
 pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
     entry.asset()?.maintained_until()
@@ -52,59 +69,112 @@ impl QueryView {
             return Ok(items);
         };
 
-        let name = live.reference();
         let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
-        let notice = |kind, at, reason: Option<String>| {
-            // Include the publisher id so that each identity change produces a new message.
-            let key = format!("{} {}", subject.0, reason.as_deref().unwrap_or_default());
-            InboxItem {
-                about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-                title: Some(self.title(&live, lang)),
-                reason,
-                ..self.message(kind, &name, Some(live.known), at, &key)
-            }
+        let used = LiveAdoption {
+            subject,
+            adoption,
+            live,
+            changed,
         };
-
         // With a successor, it no longer matters whether the old entry is supported.
-        let losses = self.support_losses(&live, changed);
-        if let Some(target) = self.successor(subject)?
-            && let Some(successor) = self.known_solutions([&target].into_iter(), lang)?.pop()
-        {
-            let next = self.follow_command(adoption, &name, &target);
-            let item = notice(
-                InboxKind::HandedOver,
-                changed,
-                Some(successor.reference.clone()),
-            );
-            items.push(InboxItem {
-                successor: Some(successor),
-                next,
-                ..item
-            });
-        } else if !losses.is_empty() {
-            let other_users = self.other_adopter_emails(subject)?;
-            items.extend(losses.into_iter().map(|(kind, at, day)| InboxItem {
-                other_users: other_users.clone(),
-                next: format!("kreisnetz show {name} --all"),
-                ..notice(kind, at, day.map(|day| day.to_string()))
-            }));
+        match self.handover_notice(&used, lang)? {
+            Some(notice) => items.push(notice),
+            None => items.extend(self.support_notices(&used, lang)?),
         }
-
         if adoption.target != *subject {
-            let ags = self.derived.publisher(&adoption.target.0);
-            let ags = ags.map_or(adoption.target_ags, |known| known.identity.ags());
-            let item = if ags == live.known.identity.ags() {
-                notice(InboxKind::NewIdentity, changed, None)
-            } else {
-                let former = self.qualified_name(&adoption.target.0, &adoption.target.1);
-                notice(InboxKind::Continued, changed, Some(former))
-            };
-            // Without `--update`, `adopt` moves the adoption to the successor's entry only if the
-            // version is unchanged.
-            let next = format!("kreisnetz adopt {name}");
-            items.push(InboxItem { next, ..item });
+            items.push(self.move_notice(&used, lang));
         }
         Ok(items)
+    }
+
+    /// Returns a notice if the entry has a successor that is on offer.
+    fn handover_notice(
+        &self,
+        used: &LiveAdoption<'_>,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(target) = self.successor(used.subject)? else {
+            return Ok(None);
+        };
+        let Some(successor) = self.known_solutions([&target].into_iter(), lang)?.pop() else {
+            return Ok(None);
+        };
+
+        let reason = Some(successor.reference.clone());
+        Ok(Some(InboxItem {
+            successor: Some(successor),
+            next: self.follow_command(used.adoption, &used.live.reference(), &target),
+            ..self.live_notice(InboxKind::HandedOver, used, used.changed, reason, lang)
+        }))
+    }
+
+    /// Returns one notice for each way in which the entry loses support.
+    fn support_notices(
+        &self,
+        used: &LiveAdoption<'_>,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        let losses = self.support_losses(&used.live, used.changed);
+        if losses.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        let other_users = self.other_adopter_emails(used.subject)?;
+        let to_notice = |loss: SupportLoss| {
+            let reason = loss.day.map(|day| day.to_string());
+            InboxItem {
+                other_users: other_users.clone(),
+                next: format!("kreisnetz show {} --all", used.live.reference()),
+                ..self.live_notice(loss.kind, used, loss.at, reason, lang)
+            }
+        };
+        Ok(losses.into_iter().map(to_notice).collect())
+    }
+
+    /// Returns the notice that the entry has moved to a new identity or to another county.
+    fn move_notice(&self, used: &LiveAdoption<'_>, lang: &str) -> InboxItem {
+        let (former_id, former_slug) = &used.adoption.target;
+        let former_ags = match self.derived.publisher(former_id) {
+            Some(known) => known.identity.ags(),
+            None => used.adoption.target_ags,
+        };
+        let (kind, reason) = if former_ags == used.live.known.identity.ags() {
+            (InboxKind::NewIdentity, None)
+        } else {
+            let former = self.qualified_name(former_id, former_slug);
+            (InboxKind::Continued, Some(former))
+        };
+
+        InboxItem {
+            // Without `--update`, `adopt` moves the adoption to the successor's entry only if the
+            // version is unchanged.
+            next: format!("kreisnetz adopt {}", used.live.reference()),
+            ..self.live_notice(kind, used, used.changed, reason, lang)
+        }
+    }
+
+    /// Builds what all notices about a published entry have in common.
+    fn live_notice(
+        &self,
+        kind: InboxKind,
+        used: &LiveAdoption<'_>,
+        at: Moment,
+        reason: Option<String>,
+        lang: &str,
+    ) -> InboxItem {
+        let live = &used.live;
+        // Include the publisher id so that each identity change produces a new message.
+        let key = format!(
+            "{} {}",
+            used.subject.0,
+            reason.as_deref().unwrap_or_default()
+        );
+        InboxItem {
+            about: Some(self.qualified_name(&used.adoption.adopter, &used.adoption.slug)),
+            title: Some(self.title(live, lang)),
+            reason,
+            ..self.message(kind, &live.reference(), Some(live.known), at, &key)
+        }
     }
 
     /// Returns the latest successor of `subject` that is on offer.
@@ -207,7 +277,8 @@ impl QueryView {
             .leaf(&subject.0, &subject.1)
             .map_err(read_failure)?;
         let is_gone = if self.membership.is_member_or_own(&subject.0) {
-            adoption.target != *subject && known.head.is_some() && leaf.is_none()
+            let has_moved = adoption.target != *subject;
+            has_moved && known.head.is_some() && leaf.is_none()
         } else {
             // Withdrawals get a separate message.
             leaf.is_none_or(|leaf| leaf.entry().is_some())
@@ -237,13 +308,13 @@ impl QueryView {
 
     /// Returns notices about the actual or upcoming end of support for an entry, such as an expired
     /// maintenance period.
-    fn support_losses(
-        &self,
-        live: &ResolvedEntry<'_>,
-        changed: Moment,
-    ) -> Vec<(InboxKind, Moment, Option<Date>)> {
+    fn support_losses(&self, live: &ResolvedEntry<'_>, changed: Moment) -> Vec<SupportLoss> {
         if live.entry.is_discontinued() {
-            return vec![(InboxKind::Discontinued, changed, None)];
+            return vec![SupportLoss {
+                kind: InboxKind::Discontinued,
+                at: changed,
+                day: None,
+            }];
         }
 
         let mut losses = Vec::new();
@@ -256,7 +327,11 @@ impl QueryView {
                 (InboxKind::MaintenanceEnding, from)
             };
             if from <= today {
-                losses.push((kind, midnight(from).max(changed), Some(until)));
+                losses.push(SupportLoss {
+                    kind,
+                    at: midnight(from).max(changed),
+                    day: Some(until),
+                });
             }
         }
 
@@ -268,7 +343,11 @@ impl QueryView {
                 .is_none()
         {
             let at = moment_of(since.plus(kreisnetz_catalog::SILENT_AFTER_SECONDS));
-            losses.push((InboxKind::PublisherSilent, at, Some(day_of(since))));
+            losses.push(SupportLoss {
+                kind: InboxKind::PublisherSilent,
+                at,
+                day: Some(day_of(since)),
+            });
         }
         losses
     }

@@ -1,16 +1,17 @@
 //! The `overview` query: members, data freshness and news.
 
-use kreisnetz_api::InboxKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
+use kreisnetz_api::{InboxItem, InboxKind};
 use kreisnetz_catalog::charter::TESTNET_NAME;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
+use kreisnetz_identity::Timestamp;
 use kreisnetz_system::clock::moment_of;
 
-use super::{Context, Query, QueryView, RunningNode};
+use super::{Context, HomeView, Query, QueryView, RunningNode, RuntimeStatus};
 
 /// How long a message stays in the news if it needs no action.
 const NEWS_SECONDS: i64 = 90 * 24 * 60 * 60;
@@ -45,6 +46,40 @@ impl QueryView {
         let stored = self.reader.entry_count().map_err(read_failure)?;
         Ok(stored.saturating_sub(hidden))
     }
+
+    /// Returns when our data was last compared with a peer's, or else when another member last signed.
+    fn compared_at(&self, node: Option<&RuntimeStatus>, home: &HomeView) -> Option<Timestamp> {
+        if let Some(reconciled) = node.and_then(|node| node.network.reconciled_at) {
+            return Some(reconciled);
+        }
+        if self.own().is_err()
+            && let Some(root) = home.store.parent()
+            && let Some(synced) = last_sync(&Home::new(root))
+        {
+            return Some(synced);
+        }
+
+        self.searched()
+            .filter(|(id, _)| **id != self.membership.own)
+            .filter_map(|(_, known)| Some(known.head.as_ref()?.issued))
+            .filter(|issued| *issued <= self.now)
+            .max()
+    }
+
+    /// Returns the open messages that are recent or need a decision.
+    fn news(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+        let (mut news, _) = self.messages(lang)?;
+        let recalled = self.recalled_in_use()?;
+        news.retain(|item| {
+            // A recall stays for as long as it affects an adoption.
+            let is_active_recall =
+                item.what == InboxKind::Recall && recalled.contains(&item.reference);
+            let is_open = !item.read || is_active_recall;
+            let is_recent = self.as_of.unix() - item.at.unix() <= NEWS_SECONDS;
+            is_open && (is_recent || item.what.needs_decision())
+        });
+        Ok(news)
+    }
 }
 
 impl Query for OverviewRequest {
@@ -67,25 +102,11 @@ impl Query for OverviewRequest {
             .max(view.membership.admission.members().count())
             as u64;
 
-        let compared_at = node
-            .as_ref()
-            .and_then(|node| node.network.reconciled_at)
-            .or_else(|| {
-                if own.is_some() {
-                    return None;
-                }
-                last_sync(&Home::new(context.home.store.parent()?))
-            })
-            .or_else(|| {
-                let others = view
-                    .searched()
-                    .filter(|(id, _)| **id != view.membership.own);
-                let dates = others.filter_map(|(_, known)| Some(known.head.as_ref()?.issued));
-                dates.filter(|issued| *issued <= view.now).max()
-            });
+        let compared_at = view.compared_at(node.as_ref(), context.home);
         // A reader has fetched all catalogs before its node starts.
-        let is_recent_start = compared_at.is_none()
-            || own.is_some() && node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
+        let is_warming_up =
+            own.is_some() && node.is_some_and(|node| node.uptime_seconds < STARTING_SECONDS);
+        let is_recent_start = compared_at.is_none() || is_warming_up;
         // Our own catalog is not among those that we wait for.
         let lacks_own_catalog = own.is_some_and(|own| own.head.is_none());
         let accounted_for = if lacks_own_catalog {
@@ -94,17 +115,7 @@ impl Query for OverviewRequest {
             catalogs
         };
 
-        let (mut news, _) = view.messages(self.lang.as_deref().unwrap_or("en"))?;
-        // A recall stays for as long as it affects an adoption.
-        let recalled = view.recalled_in_use()?;
-        news.retain(|item| {
-            let is_open =
-                !item.read || item.what == InboxKind::Recall && recalled.contains(&item.reference);
-            is_open
-                && (item.what.needs_decision()
-                    || view.as_of.unix() - item.at.unix() <= NEWS_SECONDS)
-        });
-
+        let news = view.news(self.lang.as_deref().unwrap_or("en"))?;
         let entries = view.listed_entries()?;
         let needs_first_entry = own.is_some()
             && entries <= catalogs

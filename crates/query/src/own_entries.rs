@@ -5,14 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{OwnEntries, OwnEntry, OwnUse, Publisher};
+use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::AdoptionClass;
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
 
 use super::QueryView;
 use super::item::count_classes;
+use super::resolve::ResolvedEntry;
 
 impl QueryView {
     /// Returns this county's entries with their adopters and reviews. Leaves `proposals` empty.
@@ -29,19 +31,10 @@ impl QueryView {
         };
         let mut counties: BTreeMap<_, AdoptionClass> = BTreeMap::new();
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            let schema = schema::by_name(leaf.kind());
-            if leaf.kind() == Kind::Adoption.name()
-                || schema.is_some_and(|schema| schema.listing == Listing::Hidden)
-            {
-                continue;
-            }
-            let subject = (id, leaf.slug().clone());
-            let Some(found) = self.live_entry(&subject)? else {
+            let Some(found) = self.listed_own_entry(&leaf)? else {
                 continue;
             };
-            if found.entry.mirror().is_some() {
-                continue;
-            }
+            let subject = found.subject();
 
             let mut counted =
                 self.derived
@@ -54,16 +47,14 @@ impl QueryView {
                 adopters: Vec::new(),
                 reports: self.reports(&subject, lang)?,
             };
-            let mut recalls = self.derived.recalls_of(&subject, &self.membership);
-            if item.entry.recalled
-                && !recalls.any(|recall| !recall.is_cleared && recall.versions.is_empty())
-            {
-                all.partly_recalled.insert(item.entry.reference.clone());
-            }
             item.reports.retain(|report| is_other(&report.publisher));
             item.entry.adopters = count_classes(counted.iter().map(|(.., class)| *class));
+            if item.entry.recalled && !self.has_recall_of_all_versions(&subject) {
+                all.partly_recalled.insert(item.entry.reference.clone());
+            }
 
-            if !schema.is_some_and(|schema| schema.adoptable) {
+            let is_offer = schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable);
+            if !is_offer {
                 all.others.push(item);
                 continue;
             }
@@ -76,52 +67,84 @@ impl QueryView {
         }
 
         all.counties = count_classes(counties.into_values());
-        let title = |item: &OwnEntry| item.entry.title.as_untrusted().to_lowercase();
-        all.others.sort_by_cached_key(title);
-        all.offers.sort_by_cached_key(|item| {
-            let use_count = (item.entry.adopters.running(), item.adopters.len());
-            (Reverse(use_count), title(item))
-        });
+        sort_for_display(&mut all);
         Ok(all)
+    }
+
+    /// Returns our entry at `leaf`, unless it is an adoption, a mirror or of a hidden kind.
+    fn listed_own_entry(&self, leaf: &Leaf) -> Result<Option<ResolvedEntry<'_>>, Failure> {
+        let schema = schema::by_name(leaf.kind());
+        let is_hidden = schema.is_some_and(|schema| schema.listing == Listing::Hidden);
+        if is_hidden || leaf.kind() == Kind::Adoption.name() {
+            return Ok(None);
+        }
+        let found = self.live_entry(&(self.membership.own, leaf.slug().clone()))?;
+        Ok(found.filter(|found| found.entry.mirror().is_none()))
+    }
+
+    fn has_recall_of_all_versions(&self, subject: &Subject) -> bool {
+        let mut recalls = self.derived.recalls_of(subject, &self.membership);
+        recalls.any(|recall| !recall.is_cleared && recall.versions.is_empty())
     }
 
     fn own_uses(&self, lang: &str) -> Result<Vec<OwnUse>, Failure> {
         let mut uses = Vec::new();
         for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
-            let mut item = self.adoption_item(subject, adoption)?;
-            item.version = self.version_in_use(adoption)?;
-            let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
-            let vendor = own
-                .as_ref()
-                .and_then(|own| Some(own.entry.product()?.vendor?.into()));
-            let title = match &item.product {
-                Some(name) => name.clone(),
-                None => self.live_entry(subject)?.map_or_else(
-                    || item.reference.as_str().into(),
-                    |adopted| self.title(&adopted, lang),
-                ),
-            };
-
-            uses.push(OwnUse {
-                title,
-                vendor,
-                adoption: item,
-                contract_until: adoption.contract_until.map(Into::into),
-                is_due: self.confirmation_message(subject, adoption).is_some(),
-                lacks_task: adoption.is_product()
-                    && own.is_some_and(|own| own.entry.tasks().next().is_none()),
-                suggestion: if adoption.is_product() {
-                    self.suggestion(subject, lang)?
-                } else {
-                    None
-                },
-            });
+            uses.push(self.own_use(subject, adoption, lang)?);
         }
-
         uses.sort_by_cached_key(|own| {
             let title = own.title.as_untrusted().to_lowercase();
             (own.adoption.stage == Stage::Ended, title)
         });
         Ok(uses)
     }
+
+    fn own_use(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        lang: &str,
+    ) -> Result<OwnUse, Failure> {
+        let mut item = self.adoption_item(subject, adoption)?;
+        item.version = self.version_in_use(adoption)?;
+
+        let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
+        let vendor = own
+            .as_ref()
+            .and_then(|own| Some(own.entry.product()?.vendor?.into()));
+        let names_no_task = own.is_some_and(|own| own.entry.tasks().next().is_none());
+
+        let title = if let Some(product) = &item.product {
+            product.clone()
+        } else if let Some(adopted) = self.live_entry(subject)? {
+            self.title(&adopted, lang)
+        } else {
+            item.reference.as_str().into()
+        };
+        let suggestion = if adoption.is_product() {
+            self.suggestion(subject, lang)?
+        } else {
+            None
+        };
+
+        Ok(OwnUse {
+            title,
+            vendor,
+            adoption: item,
+            contract_until: adoption.contract_until.map(Into::into),
+            is_due: self.confirmation_message(subject, adoption).is_some(),
+            lacks_task: adoption.is_product() && names_no_task,
+            suggestion,
+        })
+    }
+}
+
+/// Sorts the entries by title, except that the most widely used offers come first.
+fn sort_for_display(all: &mut OwnEntries) {
+    let title = |item: &OwnEntry| item.entry.title.as_untrusted().to_lowercase();
+    all.others.sort_by_cached_key(title);
+    all.offers.sort_by_cached_key(|item| {
+        let use_count = (item.entry.adopters.running(), item.adopters.len());
+        (Reverse(use_count), title(item))
+    });
 }

@@ -5,12 +5,12 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     Admission, ApiResponse, ApiResult, Freshness, OpenPoint, PaperData, PaperItem, PaperRequest,
-    ShowData, ShowRequest,
+    ShowData, ShowRequest, TaskSolution, Warning,
 };
 use kreisnetz_api::{CostSummary, Price};
 use kreisnetz_entries::entry::AssetView;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::task;
+use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::State;
@@ -39,83 +39,113 @@ impl QueryView {
                 .detail("paper_number")
                 .with("number", request.references.len()));
         }
-        let (mut items, mut warnings) = (Vec::<PaperItem>::new(), Vec::new());
+
         let lang = request.lang.as_deref().unwrap_or("en");
-        // As in `show`, only an own entry takes precedence over a task.
-        let task = match &request.references[..] {
-            [name] => task::by_label(name).filter(|_| self.find_entry(name).is_err()),
-            _ => None,
+        let requested_task = self.requested_task(&request.references);
+        let references = match requested_task {
+            Some(task) => self.most_used_for(task, lang)?,
+            None => request.references.clone(),
         };
-        let mut references = request.references.clone();
-        if let Some(task) = task {
-            let used = self.task_in_use(task, self.own_county(), lang)?.used;
-            references = used
-                .into_iter()
-                .take(*ENTRY_COUNT.end())
-                .map(|it| it.entry.reference)
-                .collect();
-            if references.is_empty() {
-                return Err(Failure::new(ErrorCode::NotFound)
-                    .detail("paper_task")
-                    .with("task", task.term.label(lang)));
-            }
-        }
+
+        let mut items: Vec<PaperItem> = Vec::new();
+        let mut warnings = Vec::new();
         for name in &references {
-            let reference = self
-                .underlying_solution(&self.find(name)?)
-                .unwrap_or_else(|| name.clone());
-            let found = self.as_solution(self.find(&reference)?);
-            let reference = found.reference();
-            let response = self.show(&ShowRequest {
-                reference,
-                diff: false,
-                lang: request.lang.clone(),
-            })?;
-            let details = response.data;
-            if !details.entry.is_adoptable() {
-                return Err(Failure::new(ErrorCode::Usage)
-                    .detail("paper_kind")
-                    .hint("paper_kind")
-                    .with("ref", &details.entry.reference)
-                    .with("kind", &details.entry.kind));
-            }
-            if items.iter().all(|item| item.shown.entry != details.entry) {
-                let open_points = open_points(
-                    &details,
-                    found.entry.asset().filter(|_| !found.is_product),
-                    self.today(),
-                );
-                items.push(PaperItem {
-                    shown: details,
-                    open_points,
-                });
-                warnings.extend(response.warnings);
+            let (item, item_warnings) = self.paper_item(name, request.lang.as_deref())?;
+            let is_repeated = items
+                .iter()
+                .any(|other| other.shown.entry == item.shown.entry);
+            if !is_repeated {
+                items.push(item);
+                warnings.extend(item_warnings);
             }
         }
-        let first_task =
-            || task::by_id(items[0].shown.entry.tasks.first()?).filter(|it| !it.is_general());
-        let page = task
-            .or_else(first_task)
-            .map(|task| self.task_in_use(task, self.own_county(), lang))
-            .transpose()?;
-        let mut alternatives = page.map(|it| it.used).unwrap_or_default();
-        alternatives.retain(|it| {
-            items
-                .iter()
-                .all(|item| item.shown.entry.reference != it.entry.reference)
-        });
-        alternatives.truncate(*ENTRY_COUNT.end());
+        warnings.dedup();
+
+        let alternatives = match requested_task.or_else(|| main_task(&items)) {
+            Some(task) => self.paper_alternatives(task, &items, lang)?,
+            None => Vec::new(),
+        };
         let county = self.own().ok().map(|own| own.claim().full_name());
         let mut response = self.respond(PaperData {
             county: county.map(Into::into),
             day: self.today().into(),
             items,
-            task: task.map(|it| it.id().to_owned()),
+            task: requested_task.map(|task| task.id().to_owned()),
             alternatives,
         });
-        warnings.dedup();
         response.warnings.extend(warnings);
         Ok(response)
+    }
+
+    /// Returns the task that a single reference names.
+    fn requested_task(&self, references: &[String]) -> Option<&'static Task> {
+        let [name] = references else {
+            return None;
+        };
+        let task = task::by_label(name)?;
+        // As in `show`, only an own entry takes precedence over a task.
+        self.find_entry(name).is_err().then_some(task)
+    }
+
+    /// Returns references to the leading solutions for `task`. Fails if there is none.
+    fn most_used_for(&self, task: &Task, lang: &str) -> Result<Vec<String>, Failure> {
+        let used = self.task_in_use(task, self.own_county(), lang)?.used;
+        if used.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("paper_task")
+                .with("task", task.term.label(lang)));
+        }
+        let leading = used.into_iter().take(*ENTRY_COUNT.end());
+        Ok(leading.map(|solution| solution.entry.reference).collect())
+    }
+
+    /// Describes the solution that `name` stands for, with the warnings that `show` gives for it.
+    fn paper_item(
+        &self,
+        name: &str,
+        lang: Option<&str>,
+    ) -> Result<(PaperItem, Vec<Warning>), Failure> {
+        let underlying = self.underlying_solution(&self.find(name)?);
+        let found = self.as_solution(self.find(underlying.as_deref().unwrap_or(name))?);
+        let response = self.show(&ShowRequest {
+            reference: found.reference(),
+            diff: false,
+            lang: lang.map(str::to_owned),
+        })?;
+
+        let shown = response.data;
+        if !shown.entry.is_adoptable() {
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("paper_kind")
+                .hint("paper_kind")
+                .with("ref", &shown.entry.reference)
+                .with("kind", &shown.entry.kind));
+        }
+
+        let asset = if found.is_product {
+            None
+        } else {
+            found.entry.asset()
+        };
+        let open_points = open_points(&shown, asset, self.today());
+        Ok((PaperItem { shown, open_points }, response.warnings))
+    }
+
+    /// Returns the leading solutions for `task` that are not among `items`.
+    fn paper_alternatives(
+        &self,
+        task: &Task,
+        items: &[PaperItem],
+        lang: &str,
+    ) -> Result<Vec<TaskSolution>, Failure> {
+        let mut alternatives = self.task_in_use(task, self.own_county(), lang)?.used;
+        alternatives.retain(|solution| {
+            items
+                .iter()
+                .all(|item| item.shown.entry.reference != solution.entry.reference)
+        });
+        alternatives.truncate(*ENTRY_COUNT.end());
+        Ok(alternatives)
     }
 
     /// Returns what an adoption or a report is about, or the software of a service without adopters.
@@ -131,7 +161,7 @@ impl QueryView {
         let is_document = target
             .entry
             .asset()
-            .is_some_and(|it| it.asset_type() != Some(AssetType::Software));
+            .is_some_and(|asset| asset.asset_type() != Some(AssetType::Software));
         (entry.kind() != Some(Kind::Service) || !is_document).then(|| target.reference())
     }
 }
@@ -140,6 +170,12 @@ impl Query for PaperRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<PaperData> {
         context.catalogs.paper(self)
     }
+}
+
+/// Returns the first task of the first solution, unless it is a general one.
+fn main_task(items: &[PaperItem]) -> Option<&'static Task> {
+    let id = items.first()?.shown.entry.tasks.first()?;
+    task::by_id(id).filter(|task| !task.is_general())
 }
 
 fn open_points(details: &ShowData, asset: Option<AssetView<'_>>, today: Date) -> Vec<OpenPoint> {
@@ -153,18 +189,27 @@ fn open_points(details: &ShowData, asset: Option<AssetView<'_>>, today: Date) ->
         Some(State::Planned) => Some(OpenPoint::Unfinished),
         _ => None,
     };
+    let silent = details
+        .entry
+        .silent_since
+        .map(|since| OpenPoint::Silent(since.day()));
+
     let is_used = details.adopters_list.iter().any(|adopter| {
         adopter.stage == Stage::Operation && adopter.publisher.admission != Admission::Own
     });
     let is_estimated = details
         .adopters_list
         .iter()
-        .any(|it| it.stage.is_in_use() && it.costs.is_estimate);
-    let is_recalled = (details.recalls.iter()).any(|it| it.all_clear.is_none());
+        .any(|adopter| adopter.stage.is_in_use() && adopter.costs.is_estimate);
+    let is_recalled = details
+        .recalls
+        .iter()
+        .any(|recall| recall.all_clear.is_none());
+
     let points = [
         is_recalled.then_some(OpenPoint::Recalled),
         freshness,
-        (details.entry.silent_since).map(|since| OpenPoint::Silent(since.day())),
+        silent,
         state,
         details.entry.mirror.as_ref().map(|_| OpenPoint::Mirrored),
         (!is_used).then_some(OpenPoint::Unused),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{KnownSolution, Statement};
 use kreisnetz_entries::ProductKey;
-use kreisnetz_replica::derived::Subject;
+use kreisnetz_replica::derived::{KnownPublisher, Subject};
 
 use super::QueryView;
 use super::fair_share::Shares;
@@ -76,10 +76,12 @@ impl QueryView {
             .iter()
             .filter_map(move |entry| {
                 let voice = self.derived.publisher(&entry.0)?.voice();
+                // A county is quoted once as a user and once as the publisher of a mirror.
                 let source = (voice, self.derived.is_product_use(entry));
                 if quoted.contains(&source) || !reads.take(voice) {
                     return None;
                 }
+
                 let found = match self.live_entry(entry) {
                     Ok(found) => found?,
                     Err(failure) => return Some(Err(failure)),
@@ -90,20 +92,9 @@ impl QueryView {
                     return None;
                 }
 
-                let licence = found.entry.asset().and_then(|asset| asset.licence());
-                let statement = Statement {
-                    reference: found.reference(),
-                    name: found.known.name().as_ref().into(),
-                    summary: best_text(found.entry.summary(), lang),
-                    url: found.entry.product()?.url.map(Into::into),
-                    mirror: super::mirrors::mirror(&found.entry),
-                    licence: licence.map(Into::into),
-                    state: found.entry.state(),
-                };
-                let has_content = statement.summary.is_some()
-                    || statement.url.is_some()
-                    || statement.mirror.is_some();
-                (has_content && quoted.insert(source)).then_some(Ok(statement))
+                let statement = statement_of(&found, lang)?;
+                quoted.insert(source);
+                Some(Ok(statement))
             })
     }
 
@@ -130,36 +121,79 @@ impl QueryView {
         subjects: impl Iterator<Item = &'a Subject>,
         lang: &str,
     ) -> Result<Vec<KnownSolution>, Failure> {
-        let leads = BTreeSet::from_iter(subjects.map(|it| self.derived.products.lead(it)));
-        let mut ranked = Vec::from_iter(leads.into_iter().map(|lead| {
-            let mut users = self.derived.users(lead, &self.membership);
-            users.retain(|(_, adoption)| adoption.stage.is_in_use());
-            users.dedup_by_key(|(known, _)| known.voice());
-            (lead, users)
-        }));
+        let leads: BTreeSet<_> = subjects
+            .map(|subject| self.derived.products.lead(subject))
+            .collect();
+        let mut ranked: Vec<_> = leads
+            .into_iter()
+            .map(|lead| (lead, self.one_user_per_county(lead)))
+            .collect();
         ranked.sort_by_key(|(_, users)| std::cmp::Reverse(users.len()));
-        let (mut lone, mut listed) = (Shares::new(LONE_MAX), Vec::new());
+
+        let mut lone = Shares::new(LONE_MAX);
+        let mut listed = Vec::new();
         for (lead, users) in ranked {
-            let voice = self.derived.publisher(&lead.0).map(|known| known.voice());
-            if listed.len() < LISTED_MAX
-                && (users.len() > 1 || voice.is_some_and(|voice| lone.take(voice)))
-                && let Some(found) = self.valid_entry(lead)?
-            {
-                let found = self.as_solution(found);
-                listed.push(KnownSolution {
-                    reference: found.reference(),
-                    title: self.title(&found, lang),
-                    maker: match found.entry.product() {
-                        Some(product) => product.vendor.map(Into::into),
-                        None => Some(found.known.name().as_ref().into()),
-                    },
-                    used_by: users
-                        .iter()
-                        .map(|(known, _)| known.name().as_ref().into())
-                        .collect(),
-                });
+            if listed.len() == LISTED_MAX {
+                break;
+            }
+            if users.len() <= 1 {
+                let Some(publisher) = self.derived.publisher(&lead.0) else {
+                    continue;
+                };
+                if !lone.take(publisher.voice()) {
+                    continue;
+                }
+            }
+            if let Some(found) = self.valid_entry(lead)? {
+                listed.push(self.known_solution(&self.as_solution(found), &users, lang));
             }
         }
         Ok(listed)
     }
+
+    /// Returns one publisher for each county that has `subject` in use.
+    fn one_user_per_county(&self, subject: &Subject) -> Vec<&KnownPublisher> {
+        let mut users = self.derived.users(subject, &self.membership);
+        users.retain(|(_, adoption)| adoption.stage.is_in_use());
+        users.dedup_by_key(|(known, _)| known.voice());
+        users.into_iter().map(|(known, _)| known).collect()
+    }
+
+    fn known_solution(
+        &self,
+        found: &ResolvedEntry<'_>,
+        users: &[&KnownPublisher],
+        lang: &str,
+    ) -> KnownSolution {
+        let maker = match found.entry.product() {
+            Some(product) => product.vendor.map(Into::into),
+            None => Some(found.known.name().as_ref().into()),
+        };
+        KnownSolution {
+            reference: found.reference(),
+            title: self.title(found, lang),
+            maker,
+            used_by: users
+                .iter()
+                .map(|known| known.name().as_ref().into())
+                .collect(),
+        }
+    }
+}
+
+/// Returns what `found` says about its product, or `None` if it only names it.
+fn statement_of(found: &ResolvedEntry<'_>, lang: &str) -> Option<Statement> {
+    let licence = found.entry.asset().and_then(|asset| asset.licence());
+    let statement = Statement {
+        reference: found.reference(),
+        name: found.known.name().as_ref().into(),
+        summary: best_text(found.entry.summary(), lang),
+        url: found.entry.product()?.url.map(Into::into),
+        mirror: super::mirrors::mirror(&found.entry),
+        licence: licence.map(Into::into),
+        state: found.entry.state(),
+    };
+    let has_content =
+        statement.summary.is_some() || statement.url.is_some() || statement.mirror.is_some();
+    has_content.then_some(statement)
 }

@@ -37,17 +37,7 @@ impl QueryView {
     }
 
     fn generate_publiccode(&self, found: &ResolvedEntry<'_>) -> Result<String, Failure> {
-        let mut users: Vec<String> = Vec::new();
-        for (known, _, class) in
-            self.derived
-                .counted_adoptions(&found.subject(), &self.membership, self.today())
-        {
-            if class == AdoptionClass::Confirmed {
-                users.push(known.full_name());
-            }
-        }
-        users.sort_unstable();
-
+        let users = self.confirmed_user_names(found);
         let profile = self.profile_entry(found.known)?;
         let name = found.known.full_name();
         let context = ExportContext {
@@ -58,34 +48,21 @@ impl QueryView {
             used_by: &users,
         };
 
-        export(&found.entry, &context).map_err(|error| {
-            let detail = match error {
-                ExportError::Mirrored => {
-                    let repository = found.entry.asset().and_then(|asset| asset.repository());
-                    return Failure::new(ErrorCode::Usage)
-                        .detail("publiccode_mirrored")
-                        .with("ref", found.reference())
-                        .with("repository", repository.unwrap_or_default());
-                }
-                ExportError::Missing(field) => {
-                    return Failure::new(ErrorCode::Usage)
-                        .detail("publiccode_missing")
-                        .hint("publiccode")
-                        .with("ref", found.reference())
-                        .with("field", field);
-                }
-                ExportError::NoDescription => "publiccode_description",
-                ExportError::NotSoftware => "publiccode_software",
-                ExportError::NoRepository => "publiccode_repository",
-                ExportError::NoContractor => "publiccode_contractor",
-                ExportError::NoContact => "publiccode_contact",
-                ExportError::NoLanguage => "publiccode_language",
-            };
-            Failure::new(ErrorCode::Usage)
-                .detail(detail)
-                .hint("publiccode")
-                .with("ref", found.reference())
-        })
+        export(&found.entry, &context).map_err(|error| export_failure(found, error))
+    }
+
+    /// Returns the sorted names of the counties whose adoption of `found` is confirmed.
+    fn confirmed_user_names(&self, found: &ResolvedEntry<'_>) -> Vec<String> {
+        let counted =
+            self.derived
+                .counted_adoptions(&found.subject(), &self.membership, self.today());
+        let mut names: Vec<String> = counted
+            .into_iter()
+            .filter(|(_, _, class)| *class == AdoptionClass::Confirmed)
+            .map(|(known, _, _)| known.full_name())
+            .collect();
+        names.sort_unstable();
+        names
     }
 
     /// Returns the publisher's `county` entry.
@@ -95,4 +72,33 @@ impl QueryView {
             .live_entry(&(known.identity.publisher(), slug))?
             .map(|found| found.entry))
     }
+}
+
+fn export_failure(found: &ResolvedEntry<'_>, error: ExportError) -> Failure {
+    let detail = match error {
+        ExportError::Mirrored => {
+            let repository = found.entry.asset().and_then(|asset| asset.repository());
+            return Failure::new(ErrorCode::Usage)
+                .detail("publiccode_mirrored")
+                .with("ref", found.reference())
+                .with("repository", repository.unwrap_or_default());
+        }
+        ExportError::Missing(field) => {
+            return Failure::new(ErrorCode::Usage)
+                .detail("publiccode_missing")
+                .hint("publiccode")
+                .with("ref", found.reference())
+                .with("field", field);
+        }
+        ExportError::NoDescription => "publiccode_description",
+        ExportError::NotSoftware => "publiccode_software",
+        ExportError::NoRepository => "publiccode_repository",
+        ExportError::NoContractor => "publiccode_contractor",
+        ExportError::NoContact => "publiccode_contact",
+        ExportError::NoLanguage => "publiccode_language",
+    };
+    Failure::new(ErrorCode::Usage)
+        .detail(detail)
+        .hint("publiccode")
+        .with("ref", found.reference())
 }

@@ -106,6 +106,22 @@ impl QueryView {
             return Ok(Vec::new());
         }
 
+        let mut found = Vec::new();
+        for recall in self.most_relevant_recalls(subject, version) {
+            found.extend(self.read_recall(subject, recall, version, lang)?);
+        }
+
+        let covers_all_versions = found
+            .iter()
+            .any(|recall| recall.affects && recall.info.versions.is_empty());
+        if !covers_all_versions && let Some(withdrawal) = self.recall_by_withdrawal(subject)? {
+            found.insert(0, withdrawal);
+        }
+        Ok(found)
+    }
+
+    /// Returns the active and the recently lifted recalls that matter most to a user of `version`.
+    fn most_relevant_recalls(&self, subject: &Subject, version: Option<&str>) -> Vec<&Recall> {
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
         let mut recalls: Vec<&Recall> = self
             .derived
@@ -120,19 +136,7 @@ impl QueryView {
             )
         });
         recalls.truncate(RECALLS_MAX);
-
-        let mut found = Vec::new();
-        for recall in recalls {
-            found.extend(self.read_recall(subject, recall, version, lang)?);
-        }
-        if !found
-            .iter()
-            .any(|recall| recall.affects && recall.info.versions.is_empty())
-            && let Some(withdrawal) = self.recall_by_withdrawal(subject)?
-        {
-            found.insert(0, withdrawal);
-        }
-        Ok(found)
+        recalls
     }
 
     fn read_recall(
@@ -270,27 +274,38 @@ impl QueryView {
             }
 
             for recall in recalls {
-                let lacks_version = recall.affects && name.is_none();
-                let record = (lacks_version && !recall.info.versions.is_empty())
-                    .then(|| format!("kreisnetz adopt {}@VERSION", recall.info.reference));
-                // An all-clear is the same message for every version.
-                let key = match recall.info.all_clear {
-                    Some(_) => "",
-                    None => name.unwrap_or_default(),
-                };
-                let about = (own, adoption.slug.clone());
-                let item = self.recall_message(recall, &about, key);
-                items.push(InboxItem {
-                    title: self
-                        .adopted_entry(adoption)?
-                        .map(|entry| title(&entry, lang)),
-                    version_before: version.clone(),
-                    next: record.unwrap_or(item.next),
-                    ..item
-                });
+                items.push(self.adopter_message(recall, adoption, version.as_ref(), lang)?);
             }
         }
         Ok(items)
+    }
+
+    /// Returns the message about `recall` for our `adoption`, which records that we use `version`.
+    fn adopter_message(
+        &self,
+        recall: Found,
+        adoption: &Adoption,
+        version: Option<&UntrustedText>,
+        lang: &str,
+    ) -> Result<InboxItem, Failure> {
+        // Once we record our version, a recall of particular versions may no longer affect us.
+        let needs_version = recall.affects && version.is_none() && !recall.info.versions.is_empty();
+        // An all-clear is the same message for every version.
+        let key = match version {
+            Some(version) if recall.info.all_clear.is_none() => version.as_untrusted(),
+            _ => "",
+        };
+
+        let about = (self.membership.own, adoption.slug.clone());
+        let mut item = self.recall_message(recall, &about, key);
+        item.title = self
+            .adopted_entry(adoption)?
+            .map(|entry| title(&entry, lang));
+        item.version_before = version.cloned();
+        if needs_version {
+            item.next = format!("kreisnetz adopt {}@VERSION", item.reference);
+        }
+        Ok(item)
     }
 
     fn recall_message(&self, recall: Found, about: &Subject, version: &str) -> InboxItem {

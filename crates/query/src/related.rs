@@ -35,6 +35,36 @@ impl QueryView {
             return Ok(Vec::new());
         }
 
+        let is_request = found.entry.kind() == Some(Kind::Request);
+        let mut reads = Shares::new(CANDIDATES_MAX);
+        let mut shares = Shares::new(LISTED_MAX);
+        let mut list = Vec::new();
+        for candidate in self.related_candidates(found)? {
+            let Some(known) = self.derived.publisher(&candidate.0) else {
+                continue;
+            };
+            if !reads.take(known.voice()) {
+                continue;
+            }
+            let Some(other) = self.listable_entry(&candidate)? else {
+                continue;
+            };
+            if !shares.take(other.known.voice()) {
+                continue;
+            }
+
+            let mut related = self.describe_related(&other, lang);
+            if is_request {
+                let answer = other.entry.description().or(other.entry.summary());
+                related.text = best_text(answer, lang);
+            }
+            list.push(related);
+        }
+        Ok(list)
+    }
+
+    /// Returns the entries that refer to `found`, adopt it or are funded by it. Reports are left out.
+    fn related_candidates(&self, found: &ResolvedEntry<'_>) -> Result<Vec<Subject>, Failure> {
         let subject = found.subject();
         let referrers = self
             .derived
@@ -53,32 +83,17 @@ impl QueryView {
         if found.entry.kind() == Some(Kind::Programme) {
             candidates.extend(self.linked([links::funding_key(&subject)])?);
         }
+        Ok(candidates)
+    }
 
-        let mut reads = Shares::new(CANDIDATES_MAX);
-        let mut shares = Shares::new(LISTED_MAX);
-        let mut list = Vec::new();
-        for candidate in candidates {
-            if let Some(known) = self.derived.publisher(&candidate.0)
-                && reads.take(known.voice())
-                && let Some(other) = self.valid_entry(&candidate)?
-                && (!other.is_adoption() || other.entry.manifest().is_some())
-                && !self.is_expired(&other)
-                && !other.entry.is_discontinued()
-                && shares.take(other.known.voice())
-            {
-                let is_answer = found.entry.kind() == Some(Kind::Request);
-                let text = if is_answer {
-                    best_text(other.entry.description().or(other.entry.summary()), lang)
-                } else {
-                    None
-                };
-                list.push(Related {
-                    text,
-                    ..self.describe_related(&other, lang)
-                });
-            }
-        }
-        Ok(list)
+    /// Looks up an entry that is valid and current. An adoption counts only if it has files.
+    fn listable_entry(&self, subject: &Subject) -> Result<Option<ResolvedEntry<'_>>, Failure> {
+        let found = self.valid_entry(subject)?;
+        Ok(found.filter(|found| {
+            let is_bare_adoption = found.is_adoption() && found.entry.manifest().is_none();
+            let is_over = self.is_expired(found) || found.entry.is_discontinued();
+            !is_bare_adoption && !is_over
+        }))
     }
 
     fn describe_related(&self, found: &ResolvedEntry<'_>, lang: &str) -> Related {

@@ -6,7 +6,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
 use super::QueryView;
-use super::item::title;
+use super::item::{best_text, title};
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, in_use};
@@ -24,6 +24,13 @@ const WORDING: [&str; 9] = [
     "release_notes",
     "mirror",
 ];
+
+/// How an entry has changed since we adopted it.
+struct Change {
+    kind: InboxKind,
+    /// Tells this change from others of its kind.
+    key: String,
+}
 
 impl QueryView {
     /// Returns which version of an adopted product our county uses. The version may be confidential
@@ -91,6 +98,45 @@ impl QueryView {
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
+        let Some(Change { kind, key }) = self.change_since_adoption(live, adoption)? else {
+            return Ok(None);
+        };
+
+        let entry = &live.entry;
+        let offered = entry.content_version();
+        let version_before = match kind {
+            InboxKind::FilesChanged => offered.map(Into::into),
+            _ => self.own_version(adoption)?,
+        };
+        let name = live.reference();
+        let next = if self.derived.versions.digest(adoption).is_some() {
+            format!("kreisnetz show {name} --diff")
+        } else {
+            format!("kreisnetz show {name}")
+        };
+
+        let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
+        let mut item = InboxItem {
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            title: Some(title(entry, lang)),
+            version_before,
+            next,
+            ..self.message(kind, &name, Some(live.known), at, &key)
+        };
+        if kind == InboxKind::NewVersion {
+            let notes = entry.asset().and_then(|asset| asset.release_notes());
+            item.version_after = offered.map(Into::into);
+            item.release_notes = best_text(notes, lang);
+        }
+        Ok(Some(item))
+    }
+
+    /// Returns the most urgent way in which `live` differs from what we adopted.
+    fn change_since_adoption(
+        &self,
+        live: &ResolvedEntry<'_>,
+        adoption: &Adoption,
+    ) -> Result<Option<Change>, Failure> {
         let entry = &live.entry;
         let before = match self.adopted_entry(adoption)? {
             // A successor's copy differs from the original in any case.
@@ -100,49 +146,33 @@ impl QueryView {
             _ => None,
         };
 
-        let offered = entry.content_version();
         let files = entry.manifest().map(|files| files.digest().to_string());
+        if self.has_changed_files(live)? {
+            return Ok(Some(Change {
+                kind: InboxKind::FilesChanged,
+                key: files.unwrap_or_default(),
+            }));
+        }
+
         // A county that named an older version has already seen the one on offer.
+        let offered = entry.content_version();
         let is_known =
             offered.is_some() && before.as_ref().and_then(Entry::content_version) == offered;
-        let (kind, key) = if self.has_changed_files(live)? {
-            (InboxKind::FilesChanged, files)
-        } else if !is_known && self.is_newer(live, adoption)? {
-            (InboxKind::NewVersion, offered.map(str::to_owned).or(files))
-        } else if before.is_some_and(|before| facts(&before) != facts(entry))
-            && !entry.is_discontinued()
-            && !self.is_recalled(live)
-        {
-            let facts = Tree::Map(facts(entry)).encode();
-            (InboxKind::Revised, Some(hex::encode(facts)))
-        } else {
-            return Ok(None);
-        };
+        if !is_known && self.is_newer(live, adoption)? {
+            return Ok(Some(Change {
+                kind: InboxKind::NewVersion,
+                key: offered.map(str::to_owned).or(files).unwrap_or_default(),
+            }));
+        }
 
-        let (version_after, notes) = if kind == InboxKind::NewVersion {
-            let notes = entry.asset().and_then(|asset| asset.release_notes());
-            (offered, notes.and_then(|notes| notes.best(lang)))
-        } else {
-            (None, None)
-        };
-        let name = live.reference();
-        let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
-        Ok(Some(InboxItem {
-            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-            title: Some(title(entry, lang)),
-            version_before: match kind {
-                InboxKind::FilesChanged => offered.map(Into::into),
-                _ => self.own_version(adoption)?,
-            },
-            version_after: version_after.map(Into::into),
-            release_notes: notes.map(|(_, text)| text.into()),
-            next: if self.derived.versions.digest(adoption).is_some() {
-                format!("kreisnetz show {name} --diff")
-            } else {
-                format!("kreisnetz show {name}")
-            },
-            ..self.message(kind, &name, Some(live.known), at, &key.unwrap_or_default())
-        }))
+        let is_revised = before.is_some_and(|before| facts(&before) != facts(entry));
+        if is_revised && !entry.is_discontinued() && !self.is_recalled(live) {
+            return Ok(Some(Change {
+                kind: InboxKind::Revised,
+                key: hex::encode(Tree::Map(facts(entry)).encode()),
+            }));
+        }
+        Ok(None)
     }
 }
 

@@ -119,38 +119,42 @@ impl QueryView {
         text: &str,
     ) -> Result<(&KnownPublisher, Reference), Failure> {
         let reference: Reference = text.parse().map_err(|_| {
-            self.with_suggestions(
-                text,
-                Failure::new(ErrorCode::Usage)
-                    .detail("reference")
-                    .with("ref", text),
-            )
+            let failure = Failure::new(ErrorCode::Usage)
+                .detail("reference")
+                .with("ref", text);
+            self.with_suggestions(text, failure)
         })?;
-
         if reference.publisher().is_none() && self.is_reader() {
-            let failure = Failure::new(ErrorCode::NotFound).with("ref", text);
-            // The default message for a bare slug speaks of the own catalog.
-            let failure = self.with_suggestions(text, failure);
-            return Err(if failure.context().contains_key("publishers") {
-                failure.detail("unqualified")
-            } else {
-                failure.detail("ref")
-            });
+            return Err(self.bare_slug_failure(text));
         }
 
         let name = reference.publisher().unwrap_or(SELF);
-        // An adopted entry keeps its name when its publisher is no longer a member.
-        let is_adopted = |known: &&KnownPublisher| {
-            let subject = (known.identity.publisher(), reference.slug().clone());
-            in_use(&self.derived, self.membership.own, &subject).is_some()
-        };
         let known = self.publisher(name).or_else(|failure| {
-            self.any_publisher(name)
-                .ok()
-                .filter(is_adopted)
+            // An adopted entry keeps its name when its publisher is no longer a member.
+            self.publisher_of_adopted(name, reference.slug())
                 .ok_or_else(|| self.with_suggestions(text, failure))
         })?;
         Ok((known, reference))
+    }
+
+    /// Returns the error for a reader that names a slug without a publisher.
+    fn bare_slug_failure(&self, text: &str) -> Failure {
+        let failure = Failure::new(ErrorCode::NotFound).with("ref", text);
+        let failure = self.with_suggestions(text, failure);
+        // The default message for a bare slug speaks of the own catalog.
+        if failure.context().contains_key("publishers") {
+            failure.detail("unqualified")
+        } else {
+            failure.detail("ref")
+        }
+    }
+
+    /// Resolves the publisher `name`, member or not, if we use its entry `slug`.
+    fn publisher_of_adopted(&self, name: &str, slug: &Slug) -> Option<&KnownPublisher> {
+        let known = self.any_publisher(name).ok()?;
+        let subject = (known.identity.publisher(), slug.clone());
+        let is_adopted = in_use(&self.derived, self.membership.own, &subject).is_some();
+        is_adopted.then_some(known)
     }
 
     /// Parses a reference, following the entry if it has moved to another publisher. A reference

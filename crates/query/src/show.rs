@@ -2,8 +2,8 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, FileCounts, Link, ShowData, ShowRequest, SigningHead, UntrustedText,
-    VersionInfo, Warning,
+    ApiResponse, ApiResult, CountySize, FileCounts, Link, ShowData, ShowRequest, SigningHead,
+    UntrustedText, VersionInfo, Warning,
 };
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
@@ -14,45 +14,63 @@ use super::item::best_text;
 use super::resolve::ResolvedEntry;
 use super::similar::relative_size;
 use crate::{Context, Query};
+use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_system::clock::moment_of;
+
+/// Maximum number of products of the same name that a warning lists.
+const OTHER_MATCHES_MAX: usize = 3;
 
 impl QueryView {
     /// Returns an entry with all details. An invalid entry gets one warning per violated rule.
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
         let found = self.find(&request.reference)?;
-        let entry = self.item(&found, request.lang.as_deref());
+        let response = self.respond(self.show_data(&found, request)?);
+        if found.is_product {
+            return Ok(response);
+        }
+
+        let is_silent = response.data.entry.silent_since.is_some();
+        let mut response = self.warn_if_out_of_touch(response, is_silent);
+        if found.entry.mirror().is_some() {
+            // What becomes of its publisher says nothing about a mirror.
+            let origin = super::mirrors::warnings(&response.data.entry);
+            response.warnings.extend(origin);
+        } else {
+            response = self.add_entry_warnings(response, &found, &request.reference)?;
+        }
+        response.warnings.extend(visibility_warnings(&found));
+        Ok(response)
+    }
+
+    fn show_data(
+        &self,
+        found: &ResolvedEntry<'_>,
+        request: &ShowRequest,
+    ) -> Result<ShowData, Failure> {
+        let entry = self.item(found, request.lang.as_deref());
         let lang = entry.lang.clone();
         let subject = found.subject();
+        let usage = self.usage(found, &lang)?;
 
-        let is_county = found.entry.kind() == Some(Kind::County);
-        let usage = self.usage(&found, &lang)?;
-        let (users, reports_list) = if found.is_adoption() {
-            Default::default()
-        } else {
-            (
-                self.describe_users(&subject, &lang)?,
-                self.reports(&subject, &lang)?,
-            )
-        };
+        let mut users = Vec::new();
+        let mut reports_list = Vec::new();
+        if !found.is_adoption() {
+            users = self.describe_users(&subject, &lang)?;
+            reports_list = self.reports(&subject, &lang)?;
+        }
         let (ended_list, adopters_list) = users
             .into_iter()
             .partition(|user| user.stage == Stage::Ended);
 
         // What one publisher says about a product appears only under that publisher's name.
-        let own_words = (!found.is_product).then_some(&found);
+        let own_words = (!found.is_product).then_some(found);
         let statements = if found.is_product {
             self.statements(&subject, &lang).collect::<Result<_, _>>()?
         } else {
             Vec::new()
         };
-        let size = match self.own() {
-            Ok(own) if is_county && subject.0 != self.membership.own => {
-                relative_size(found.known, own)
-            }
-            _ => None,
-        };
 
-        let data = ShowData {
+        let mut data = ShowData {
             description: own_words.and_then(|found| best_text(found.entry.description(), &lang)),
             body: own_words
                 .and_then(|found| Some(self.body(found.entry.body()?)))
@@ -69,65 +87,75 @@ impl QueryView {
             ended_list,
             costs: usage.costs,
             statements,
-            same_vendor: self.same_vendor(&found, &lang)?,
-            tasks_list: self.task_infos(&found, &lang)?,
-            related_list: self.related(&found, &lang)?,
+            same_vendor: self.same_vendor(found, &lang)?,
+            tasks_list: self.task_infos(found, &lang)?,
+            related_list: self.related(found, &lang)?,
             reports_list,
-            similar_list: if is_county {
-                self.similar(found.known)
-            } else {
-                Vec::new()
-            },
-            size,
-            recalls: self.recalls(&found, request.lang.as_deref().unwrap_or(&lang))?,
-            diff: if request.diff {
-                Some(self.difference(&found)?)
-            } else {
-                None
-            },
-            versions: versions(&found),
-            signed: signing_head(&found),
+            similar_list: Vec::new(),
+            size: None,
+            recalls: self.recalls(found, request.lang.as_deref().unwrap_or(&lang))?,
+            diff: None,
+            versions: versions(found),
+            signed: signing_head(found),
             entry,
         };
-
-        if found.is_product {
-            return Ok(self.respond(data));
+        if found.entry.kind() == Some(Kind::County) {
+            data.similar_list = self.similar(found.known);
+            data.size = self.size_compared_to_own(found.known);
         }
-
-        let is_silent = data.entry.silent_since.is_some();
-        let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
-        if found.entry.mirror().is_some() {
-            // What becomes of its publisher says nothing about a mirror.
-            let origin = super::mirrors::warnings(&response.data.entry);
-            response.warnings.extend(origin);
-            response.warnings.extend(visibility_warnings(&found));
-            return Ok(response);
+        if request.diff {
+            data.diff = Some(self.difference(found)?);
         }
+        Ok(data)
+    }
 
-        if let keys @ [_, ..] = &self.products_named(&request.reference)[..] {
-            let names: Vec<_> = keys.iter().take(3).map(ToString::to_string).collect();
+    /// Compares the size of another county with ours.
+    fn size_compared_to_own(&self, county: &KnownPublisher) -> Option<CountySize> {
+        if county.identity.publisher() == self.membership.own {
+            return None;
+        }
+        relative_size(county, self.own().ok()?)
+    }
+
+    /// Warns if `reference` could also mean something other than `found`, or if the entry has moved,
+    /// changed its files or been recalled.
+    fn add_entry_warnings(
+        &self,
+        mut response: ApiResponse<ShowData>,
+        found: &ResolvedEntry<'_>,
+        reference: &str,
+    ) -> ApiResult<ShowData> {
+        let products = self.products_named(reference);
+        if !products.is_empty() {
+            let names: Vec<_> = products
+                .iter()
+                .take(OTHER_MATCHES_MAX)
+                .map(ToString::to_string)
+                .collect();
             response = response.warn("other_matches", Some(names.join(", ")));
         }
 
-        let named = self.subject(&request.reference)?;
-        if named.0 != subject.0 && self.membership.is_member_or_own(&named.0) {
+        let publisher = found.known.identity.publisher();
+        let named = self.subject(reference)?;
+        if named.0 != publisher && self.membership.is_member_or_own(&named.0) {
             response = response.warn("continued", Some(self.qualified_name(&named.0, &named.1)));
         }
 
-        let successors = self.derived.successors(subject.0);
-        let successors = successors.filter_map(|id| Some(self.derived.publisher(&id)?.slug()));
-        let successors: Vec<String> = successors.collect();
+        let successors: Vec<String> = self
+            .derived
+            .successors(publisher)
+            .filter_map(|id| Some(self.derived.publisher(&id)?.slug()))
+            .collect();
         if !successors.is_empty() {
             response = response.warn("succeeded", Some(successors.join(", ")));
         }
 
-        if self.has_changed_files(&found)? {
+        if self.has_changed_files(found)? {
             response = response.warn("files_changed", Some(found.reference()));
         }
         if response.data.entry.recalled {
             response = response.warn("recalled", Some(found.reference()));
         }
-        response.warnings.extend(visibility_warnings(&found));
         Ok(response)
     }
 }

@@ -7,15 +7,18 @@ use kreisnetz_api::{CountySize, DistanceComponents, SimilarCounty};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
+use kreisnetz_identity::{PublisherId, Voice};
 use kreisnetz_search::PublisherKey;
 
 use super::QueryView;
-use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
+use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Subject};
 
 /// Maximum number of similar counties shown on a profile.
 const SIMILAR_MAX: usize = 5;
 /// Number of counties whose solutions come first in the order `similar`.
 const SCORED_MAX: usize = 20;
+/// The index takes scores as integers, in millionths.
+const SCORE_SCALE: f64 = 1e6;
 
 impl QueryView {
     /// Returns the population that a publisher states, or else that of the official list.
@@ -90,40 +93,56 @@ impl QueryView {
         let Ok(own) = self.own() else {
             return Vec::new();
         };
-        let closest = self.rank_by_similarity(own).into_iter().take(SCORED_MAX);
-        let closest = closest.map(|(known, it)| (known.identity.publisher(), it.weight()));
-        let weights = BTreeMap::from_iter(closest.chain([(self.membership.own, 1.0)]));
-        let adoptions = weights
+        let weights = self.similarity_weights(own);
+        let subjects: BTreeSet<&Subject> = weights
             .keys()
-            .flat_map(|id| self.derived.adoptions.by_adopter(*id));
-        let mut users = BTreeMap::<_, BTreeMap<_, f64>>::new();
-        for subject in BTreeSet::from_iter(adoptions.map(|(subject, _)| subject)) {
-            let direct = self
-                .derived
-                .direct_adoptions(subject, &self.membership, self.today());
+            .flat_map(|id| self.derived.adoptions.by_adopter(*id))
+            .map(|(subject, _)| subject)
+            .collect();
+
+        let mut users: BTreeMap<&Subject, BTreeMap<Voice, f64>> = BTreeMap::new();
+        for subject in subjects {
+            let confirmed = self.weighted_users(subject, &weights);
             // A filter can exclude the lead, and leave a mirror of its product.
-            let mirror = (!self.derived.is_product_use(subject)).then_some(subject);
-            let shown = mirror
-                .into_iter()
-                .chain([self.derived.products.lead(subject)]);
-            for (known, adoption, class) in direct {
-                if class == AdoptionClass::Confirmed
-                    && let Some(weight) = weights.get(&adoption.adopter)
-                {
-                    for shown in shown.clone() {
-                        users
-                            .entry(shown)
-                            .or_default()
-                            .insert(known.voice(), *weight);
-                    }
-                }
+            if !self.derived.is_product_use(subject) {
+                let of_subject = users.entry(subject).or_default();
+                of_subject.extend(confirmed.iter().copied());
             }
+            let lead = self.derived.products.lead(subject);
+            users.entry(lead).or_default().extend(confirmed);
         }
+
         let scores = users.into_iter().map(|((publisher, slug), users)| {
             let sum: f64 = users.values().sum();
-            (*publisher.as_bytes(), slug.to_string(), (sum * 1e6) as u32)
+            let score = (sum * SCORE_SCALE) as u32;
+            (*publisher.as_bytes(), slug.to_string(), score)
         });
         scores.filter(|(.., score)| *score > 0).collect()
+    }
+
+    /// Returns the weight of each of the counties most similar to `own`. Our own weight is 1.
+    fn similarity_weights(&self, own: &KnownPublisher) -> BTreeMap<PublisherId, f64> {
+        let closest = self.rank_by_similarity(own).into_iter().take(SCORED_MAX);
+        closest
+            .map(|(known, distance)| (known.identity.publisher(), distance.weight()))
+            .chain([(self.membership.own, 1.0)])
+            .collect()
+    }
+
+    /// Returns the counties in `weights` that have confirmed `subject`, each with its weight.
+    fn weighted_users(
+        &self,
+        subject: &Subject,
+        weights: &BTreeMap<PublisherId, f64>,
+    ) -> Vec<(Voice, f64)> {
+        self.derived
+            .direct_adoptions(subject, &self.membership, self.today())
+            .into_iter()
+            .filter(|(_, _, class)| *class == AdoptionClass::Confirmed)
+            .filter_map(|(known, adoption, _)| {
+                Some((known.voice(), *weights.get(&adoption.adopter)?))
+            })
+            .collect()
     }
 }
 

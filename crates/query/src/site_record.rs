@@ -55,26 +55,31 @@ impl QueryView {
             let Some((subject, recalls)) = parse(&line) else {
                 continue;
             };
-
-            let leaf = self
-                .reader
-                .leaf(&subject.0, &subject.1)
-                .map_err(read_failure)?;
-            let is_gone = leaf.is_some_and(|leaf| {
-                leaf.is_erased()
-                    || matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL)
-            });
-            let active = self.active_recalls(&subject);
-            let has_new_recalls = !active.is_empty() && active != recalls;
-            if is_gone || self.membership.blocks(&subject) || has_new_recalls {
-                if names.len() == NAMES_MAX {
-                    names.push("…".to_owned());
-                    break;
-                }
-                names.push(self.qualified_name(&subject.0, &subject.1));
+            if !self.is_outdated_in_site(&subject, recalls)? {
+                continue;
             }
+            if names.len() == NAMES_MAX {
+                names.push("…".to_owned());
+                break;
+            }
+            names.push(self.qualified_name(&subject.0, &subject.1));
         }
         Ok(names)
+    }
+
+    /// Whether `subject` was erased, blocked or recalled after a site recorded it with `recalls`.
+    fn is_outdated_in_site(&self, subject: &Subject, recalls: &str) -> Result<bool, Failure> {
+        let leaf = self
+            .reader
+            .leaf(&subject.0, &subject.1)
+            .map_err(read_failure)?;
+        let is_gone = leaf.is_some_and(|leaf| {
+            leaf.is_erased()
+                || matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL)
+        });
+        let active = self.active_recalls(subject);
+        let has_new_recalls = !active.is_empty() && active != recalls;
+        Ok(is_gone || self.membership.blocks(subject) || has_new_recalls)
     }
 
     fn active_recalls(&self, subject: &Subject) -> String {

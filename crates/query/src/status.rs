@@ -12,7 +12,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::FIRST_EPOCH;
+use kreisnetz_identity::{FIRST_EPOCH, PublisherId};
 use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_store::StoreReader;
 
@@ -218,21 +218,10 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
 
     let mut listed = Vec::new();
     for head in &foreign.listed {
-        let mut withdrawn = Vec::new();
-        let mut recalled = Vec::new();
-        for slug in &head.changed {
-            let leaf = own
-                .map_or(Ok(None), |own| reader.leaf(&own, slug))
-                .map_err(read_failure)?;
-            match leaf.as_ref().map(Leaf::content) {
-                Some(Content::Withdrawn { reason }) if reason == RECALL => {
-                    recalled.push(slug.to_string())
-                }
-                Some(Content::Withdrawn { .. }) => withdrawn.push(slug.to_string()),
-                _ => {}
-            }
-        }
-
+        let withdrawals = match &own {
+            Some(own) => Withdrawals::among(reader, own, &head.changed)?,
+            None => Withdrawals::default(),
+        };
         listed.push(ForeignHead {
             epoch: head.rank.epoch,
             seq: head.rank.seq,
@@ -243,8 +232,8 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
             skipped: head.skipped,
             changed: names(&head.changed),
             changed_count: head.changed_count,
-            withdrawn,
-            recalled,
+            withdrawn: withdrawals.withdrawn,
+            recalled: withdrawals.recalled,
             lost: names(&head.lost),
             lost_count: head.lost_count,
         });
@@ -255,4 +244,33 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
         listed,
         unsaved: reader.lost_entries().map_err(read_failure)?.len() as u64,
     })
+}
+
+/// The slugs of withdrawn entries, divided by whether the withdrawal was a recall.
+#[derive(Default)]
+struct Withdrawals {
+    withdrawn: Vec<String>,
+    recalled: Vec<String>,
+}
+
+impl Withdrawals {
+    fn among(
+        reader: &StoreReader,
+        publisher: &PublisherId,
+        slugs: &[Slug],
+    ) -> Result<Self, Failure> {
+        let mut found = Self::default();
+        for slug in slugs {
+            let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+            let Some(Content::Withdrawn { reason }) = leaf.as_ref().map(Leaf::content) else {
+                continue;
+            };
+            if reason == RECALL {
+                found.recalled.push(slug.to_string());
+            } else {
+                found.withdrawn.push(slug.to_string());
+            }
+        }
+        Ok(found)
+    }
 }

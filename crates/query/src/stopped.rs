@@ -10,12 +10,13 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_search::{Index, Searcher};
+use kreisnetz_store::StoreReader;
 
 use crate::QueryView;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::{Derived, NOBODY, PrivateVersions, derive};
+use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY, PrivateVersions, derive};
 use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms, watermark};
 use kreisnetz_replica::storage::compute_membership;
 use kreisnetz_system::clock::{day_of, moment_of};
@@ -51,39 +52,19 @@ pub fn open_stopped(
     let derived = Arc::new(derived);
     let membership = Arc::new(membership);
 
-    let index = {
-        let home = home.clone();
-        let reader = reader.clone();
-        let derived = Arc::clone(&derived);
-        let membership = Arc::clone(&membership);
-        IndexView::on_demand(move || {
-            if let Some(searcher) = open_current_index(&home.index(), &derived) {
-                return Ok(searcher);
-            }
-            let abort_if_starting = || {
-                HomeLock::require_no_writer(&home)
-                    .map_err(|_| Failure::new(ErrorCode::NodeStarting))
-            };
-            let searcher = index_in_memory(
-                &reader,
-                &derived,
-                &membership,
-                day_of(now),
-                abort_if_starting,
-            )?;
-            Ok(searcher.with_synonyms(load_synonyms(&home.index())))
-        })
-    };
-
+    let index = index_on_demand(
+        home.clone(),
+        reader.clone(),
+        Arc::clone(&derived),
+        Arc::clone(&membership),
+        now,
+    );
     let as_of = if membership.is_reader() {
         // A failed sync also writes to the store. Before the first sync, the newest head is all
         // that dates the data.
-        let issued = derived
-            .publishers
-            .values()
-            .filter_map(|known| Some(known.head.as_ref()?.issued))
-            .filter(|issued| *issued <= now);
-        last_sync(home).or_else(|| issued.max()).map(moment_of)
+        last_sync(home)
+            .or_else(|| newest_head(&derived, now))
+            .map(moment_of)
     } else {
         // Every commit updates the file's mtime, including the final one at shutdown.
         modified_time(&home.store())
@@ -100,6 +81,42 @@ pub fn open_stopped(
         as_of,
         source: AnswerSource::Store,
     })
+}
+
+/// Returns an index that is opened on first use, or built in memory if the stored one is outdated.
+fn index_on_demand(
+    home: Home,
+    reader: StoreReader,
+    derived: Arc<Derived>,
+    membership: Arc<MembershipView>,
+    now: Timestamp,
+) -> IndexView {
+    IndexView::on_demand(move || {
+        if let Some(searcher) = open_current_index(&home.index(), &derived) {
+            return Ok(searcher);
+        }
+        let abort_if_starting = || {
+            HomeLock::require_no_writer(&home).map_err(|_| Failure::new(ErrorCode::NodeStarting))
+        };
+        let searcher = index_in_memory(
+            &reader,
+            &derived,
+            &membership,
+            day_of(now),
+            abort_if_starting,
+        )?;
+        Ok(searcher.with_synonyms(load_synonyms(&home.index())))
+    })
+}
+
+/// Returns when the newest head was issued, ignoring those dated after `now`.
+fn newest_head(derived: &Derived, now: Timestamp) -> Option<Timestamp> {
+    derived
+        .publishers
+        .values()
+        .filter_map(|known| Some(known.head.as_ref()?.issued))
+        .filter(|issued| *issued <= now)
+        .max()
 }
 
 /// Opens the on-disk index if it is up to date with the store.

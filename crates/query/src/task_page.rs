@@ -7,14 +7,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, SearchHit, SearchRequest, TaskCount, TaskData, TaskGroup, TaskGroupKind,
-    TaskRequest, TaskSolution, TasksData, TasksRequest,
+    TaskRequest, TaskSolution, TasksData, TasksRequest, UntrustedText,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Ags, PublisherId};
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, links};
 
 use super::fair_share::Shares;
@@ -42,9 +42,49 @@ const CLOSEST_MAX: usize = 3;
 
 type User<'a> = (&'a KnownPublisher, &'a Adoption);
 
+/// The counties that list something for a task, by the id of the task.
+type CountiesByTask = BTreeMap<&'static str, Vec<Ags>>;
+
+/// A solution that is in use for a task.
+struct UsedSolution<'a> {
+    lead: &'a Subject,
+    /// Those who use it for this task. Never empty.
+    users: Vec<User<'a>>,
+    /// The number of users for any task.
+    all_users: usize,
+    /// The number of counties among `users`.
+    counties: usize,
+    /// The number of `users` that are similar to the compared county.
+    similar: usize,
+}
+
+/// A county that another one is compared with.
+struct Peer<'a> {
+    known: &'a KnownPublisher,
+    ags: Ags,
+    distance: Distance,
+}
+
 /// Returns how much `known` differs from `county`. A municipality has no distance.
 fn distance(county: Option<&'static County>, known: &KnownPublisher) -> Option<Distance> {
     Profile::from_county(county?)?.distance(&profile(known)?)
+}
+
+/// Returns the key by which users are sorted for `county`. Municipalities come last.
+fn remoteness(county: Option<&'static County>, known: &KnownPublisher) -> f64 {
+    if profile(known).is_none() {
+        return f64::INFINITY;
+    }
+    distance(county, known).map_or(f64::MAX, |distance| distance.sum())
+}
+
+/// Returns how much `known` differs from `county`, if it is another county and a similar one.
+fn distance_if_similar(county: Option<&'static County>, known: &KnownPublisher) -> Option<f64> {
+    if known.identity.ags() == county.map(County::ags) {
+        return None;
+    }
+    let distance = distance(county, known)?;
+    distance.is_similar().then(|| distance.sum())
 }
 
 impl QueryView {
@@ -80,48 +120,10 @@ impl QueryView {
         lang: &str,
     ) -> Result<TaskData, Failure> {
         let mut data = self.task_in_use(task, county, lang)?;
-        let find = |kind: Kind, filter: &str| {
-            let request = SearchRequest {
-                kind: vec![kind.to_string()],
-                facet: [&format!("task={}", task.id()), filter]
-                    .into_iter()
-                    .filter(|it| !it.is_empty())
-                    .map(str::to_owned)
-                    .collect(),
-                limit: Some((SOLUTIONS_MAX + 2 * GROUP_MAX) as u64),
-                without_facets: true,
-                lang: Some(lang.to_owned()),
-                ..SearchRequest::default()
-            };
-            Ok::<_, Failure>(self.search(&request)?.data.items)
-        };
-        let mut plans = find(Kind::Asset, "type=strategy")?;
-        plans.extend(self.interested(task, lang)?);
-        let mut listed = BTreeSet::from_iter(
-            data.used
-                .iter()
-                .map(|it| &it.entry)
-                .chain(plans.iter().map(|it| &it.entry))
-                .map(|it| it.reference.clone()),
-        );
-        let mut others = |kind| {
-            let mut items = find(kind, "")?;
-            items.retain(|it| listed.insert(it.entry.reference.clone()));
-            Ok::<_, Failure>(items)
-        };
-        let (mirrors, reusable) = others(Kind::Asset)?
-            .into_iter()
-            .partition(|it| it.entry.mirror.is_some());
-        let groups = [
-            (TaskGroupKind::Reusable, reusable),
-            (TaskGroupKind::Services, others(Kind::Service)?),
-            (TaskGroupKind::Mirrors, mirrors),
-            (TaskGroupKind::Reports, others(Kind::Report)?),
-            (TaskGroupKind::Offers, others(Kind::Offer)?),
-            (TaskGroupKind::Plans, plans),
-            (TaskGroupKind::Requests, find(Kind::Request, "state=open")?),
-        ];
-        for (what, mut items) in groups.into_iter().filter(|(_, items)| !items.is_empty()) {
+        for (what, mut items) in self.task_groups(task, &data.used, lang)? {
+            if items.is_empty() {
+                continue;
+            }
             // In a new network, the directories are the only answer.
             let max = if what == TaskGroupKind::Mirrors && data.used.is_empty() {
                 SOLUTIONS_MAX
@@ -139,6 +141,66 @@ impl QueryView {
         Ok(data)
     }
 
+    /// Returns what there is for `task` besides the `used` solutions, in the order of the page.
+    fn task_groups(
+        &self,
+        task: &Task,
+        used: &[TaskSolution],
+        lang: &str,
+    ) -> Result<Vec<(TaskGroupKind, Vec<SearchHit>)>, Failure> {
+        let mut plans = self.search_by_task(task, Kind::Asset, Some("type=strategy"), lang)?;
+        plans.extend(self.interested(task, lang)?);
+
+        // An entry appears only in the first group that claims it.
+        let mut listed = BTreeSet::new();
+        listed.extend(used.iter().map(|solution| solution.entry.reference.clone()));
+        listed.extend(plans.iter().map(|hit| hit.entry.reference.clone()));
+        let mut claim_unlisted = |kind: Kind| -> Result<Vec<SearchHit>, Failure> {
+            let mut hits = self.search_by_task(task, kind, None, lang)?;
+            hits.retain(|hit| listed.insert(hit.entry.reference.clone()));
+            Ok(hits)
+        };
+        let assets = claim_unlisted(Kind::Asset)?;
+        let services = claim_unlisted(Kind::Service)?;
+        let reports = claim_unlisted(Kind::Report)?;
+        let offers = claim_unlisted(Kind::Offer)?;
+        let requests = self.search_by_task(task, Kind::Request, Some("state=open"), lang)?;
+
+        let (mirrors, reusable): (Vec<_>, Vec<_>) = assets
+            .into_iter()
+            .partition(|hit| hit.entry.mirror.is_some());
+        Ok(vec![
+            (TaskGroupKind::Reusable, reusable),
+            (TaskGroupKind::Services, services),
+            (TaskGroupKind::Mirrors, mirrors),
+            (TaskGroupKind::Reports, reports),
+            (TaskGroupKind::Offers, offers),
+            (TaskGroupKind::Plans, plans),
+            (TaskGroupKind::Requests, requests),
+        ])
+    }
+
+    /// Searches the entries of one kind for `task`. `filter` has the form `FACET=VALUE`.
+    fn search_by_task(
+        &self,
+        task: &Task,
+        kind: Kind,
+        filter: Option<&str>,
+        lang: &str,
+    ) -> Result<Vec<SearchHit>, Failure> {
+        let mut facet = vec![format!("task={}", task.id())];
+        facet.extend(filter.map(str::to_owned));
+        let request = SearchRequest {
+            kind: vec![kind.to_string()],
+            facet,
+            limit: Some((SOLUTIONS_MAX + 2 * GROUP_MAX) as u64),
+            without_facets: true,
+            lang: Some(lang.to_owned()),
+            ..SearchRequest::default()
+        };
+        Ok(self.search(&request)?.data.items)
+    }
+
     /// Returns the page of a task with only the solutions in use.
     pub(super) fn task_in_use(
         &self,
@@ -146,95 +208,118 @@ impl QueryView {
         county: Option<&'static County>,
         lang: &str,
     ) -> Result<TaskData, Failure> {
-        let offered =
-            self.linked([Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id())))?;
-        let offered = BTreeSet::from_iter(offered.iter().map(|it| self.derived.products.lead(it)));
-        let mut leads = BTreeSet::from_iter(
-            self.adoptions_for(task)
-                .map(|(subject, _)| self.derived.products.lead(subject)),
-        );
-        leads.extend(&offered);
-        let mut ranked = Vec::new();
-        for lead in leads {
-            let mut users = self.derived.users(lead, &self.membership);
-            users.retain(|(_, adoption)| adoption.stage.is_in_use());
-            let count = users.len();
-            // A user that names no task has the solution for what its own entry says.
-            users.retain(|(_, adoption)| match adoption.tasks().next() {
-                Some(_) => adoption.tasks().any(|it| it.id() == task.id()),
-                None => offered.contains(lead),
-            });
-            let counties = BTreeSet::from_iter(users.iter().map(|(known, _)| known.voice())).len();
-            let similar = users
-                .iter()
-                .filter(|(known, _)| distance(county, known).is_some_and(|it| it.is_similar()))
-                .count();
-            ranked.extend((counties > 0).then_some((
-                Reverse((similar, counties)),
-                lead,
-                users,
-                count,
-            )));
-        }
-        ranked.sort_by_key(|it| it.0);
-        let (total, mut lone, mut used) = (ranked.len(), Shares::new(LONE_MAX), Vec::new());
-        for (Reverse((_, counties)), lead, users, count) in ranked {
-            if used.len() < SOLUTIONS_MAX && (counties > 1 || lone.take(users[0].0.voice())) {
-                used.extend(self.task_solution(lead, users, count, county, lang)?);
+        let keys = [Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id()));
+        let offered = self.linked(keys)?;
+        let mut ranked = self.used_solutions(task, &offered, county);
+        ranked.sort_by_key(|solution| Reverse((solution.similar, solution.counties)));
+        let total = ranked.len();
+
+        let mut lone = Shares::new(LONE_MAX);
+        let mut used = Vec::new();
+        for solution in ranked {
+            if used.len() == SOLUTIONS_MAX {
+                break;
             }
+            let (first_user, _) = solution.users[0];
+            if solution.counties == 1 && !lone.take(first_user.voice()) {
+                continue;
+            }
+            used.extend(self.task_solution(solution, county, lang)?);
         }
+
         Ok(TaskData {
             id: task.id().to_owned(),
-            county: county.map(|it| it.full_name().into()),
+            county: county.map(|county| county.full_name().into()),
             more_used: (total - used.len()) as u64,
             used,
             groups: Vec::new(),
         })
     }
 
+    /// Returns the solutions in use for `task`. `offered` are those whose own entry names the task.
+    fn used_solutions<'a>(
+        &'a self,
+        task: &Task,
+        offered: &'a BTreeSet<Subject>,
+        county: Option<&'static County>,
+    ) -> Vec<UsedSolution<'a>> {
+        let products = &self.derived.products;
+        let offered_leads: BTreeSet<&Subject> = offered
+            .iter()
+            .map(|subject| products.lead(subject))
+            .collect();
+        let mut leads: BTreeSet<&Subject> = self
+            .adoptions_for(task)
+            .map(|(subject, _)| products.lead(subject))
+            .collect();
+        leads.extend(&offered_leads);
+
+        let mut solutions = Vec::new();
+        for lead in leads {
+            let mut users = self.derived.users(lead, &self.membership);
+            users.retain(|(_, adoption)| adoption.stage.is_in_use());
+            let all_users = users.len();
+            // A user that names no task has the solution for what its own entry says.
+            users.retain(|(_, adoption)| match adoption.tasks().next() {
+                Some(_) => adoption.tasks().any(|named| named.id() == task.id()),
+                None => offered_leads.contains(lead),
+            });
+            if users.is_empty() {
+                continue;
+            }
+
+            let voices: BTreeSet<_> = users.iter().map(|(known, _)| known.voice()).collect();
+            let similar = users
+                .iter()
+                .filter_map(|(known, _)| distance(county, known))
+                .filter(Distance::is_similar)
+                .count();
+            solutions.push(UsedSolution {
+                lead,
+                users,
+                all_users,
+                counties: voices.len(),
+                similar,
+            });
+        }
+        solutions
+    }
+
     /// Returns the members' adoptions that name `task`, each with what it adopts.
     fn adoptions_for(&self, task: &Task) -> impl Iterator<Item = (&Subject, &Adoption)> {
         self.derived.adoptions.all().filter(move |(_, adoption)| {
-            adoption.tasks().any(|it| it.id() == task.id())
+            adoption.tasks().any(|named| named.id() == task.id())
                 && self.membership.is_member_or_own(&adoption.adopter)
         })
     }
 
-    /// Describes `lead` with the first of its `users`. `count` is the number of its users for any task.
+    /// Describes `solution` with those of its users that are most like `county`.
     fn task_solution(
         &self,
-        lead: &Subject,
-        mut users: Vec<User<'_>>,
-        count: usize,
+        solution: UsedSolution<'_>,
         county: Option<&'static County>,
         lang: &str,
     ) -> Result<Option<TaskSolution>, Failure> {
-        let Some(found) = self.valid_entry(lead)? else {
+        let Some(found) = self.valid_entry(solution.lead)? else {
             return Ok(None);
         };
         let found = self.as_solution(found);
-        // Municipalities come last.
-        let remoteness = |(known, _): &User<'_>| match profile(known) {
-            Some(_) => distance(county, known).map_or(f64::MAX, |it| it.sum()),
-            None => f64::INFINITY,
-        };
-        users.sort_by(|a, b| remoteness(a).total_cmp(&remoteness(b)));
+
+        let mut users = solution.users;
+        users.sort_by(|(a, _), (b, _)| remoteness(county, a).total_cmp(&remoteness(county, b)));
         let mut described = Vec::new();
         for (known, adoption) in users.into_iter().take(USERS_MAX) {
-            let is_other = |_: &Distance| known.identity.ags() != county.map(County::ags);
-            let distance = distance(county, known)
-                .filter(Distance::is_similar)
-                .filter(is_other)
-                .map(|it| it.sum());
-            described.extend(
-                self.adopter(lead, known, adoption, lang)?
-                    .map(|it| kreisnetz_api::Adopter { distance, ..it }),
-            );
+            if let Some(mut adopter) = self.adopter(solution.lead, known, adoption, lang)? {
+                // The compared county need not be ours.
+                adopter.distance = distance_if_similar(county, known);
+                described.push(adopter);
+            }
         }
+
         Ok(Some(TaskSolution {
             entry: self.item(&found, Some(lang)),
             costs: self.usage(&found, lang)?.costs,
-            more_users: (count - described.len()) as u64,
+            more_users: (solution.all_users - described.len()) as u64,
             users: described,
         }))
     }
@@ -288,79 +373,115 @@ impl QueryView {
     /// Counts who lists something for each task.
     pub fn tasks(&self, request: &TasksRequest) -> Result<TasksData, Failure> {
         let county = self.compared_county(request.like.as_deref())?;
-        let county_of = |id: &PublisherId| {
-            let known = self
-                .derived
-                .publisher(id)
-                .filter(|_| self.membership.is_member_or_own(id))?;
-            Some(known.county()?.ags())
+        let listing = self.listing_counties()?;
+
+        let mut peers = match county {
+            Some(county) => self.listing_peers(county, &listing),
+            None => Vec::new(),
         };
-        let mut listing = BTreeMap::<_, Vec<_>>::new();
-        let mut offered = BTreeMap::<_, Vec<_>>::new();
-        for (id, ags) in self
-            .searched()
-            .filter_map(|(id, _)| Some((id, county_of(id)?)))
-        {
-            let adoptions = self.derived.adoptions.by_adopter(*id);
-            for (subject, adoption) in adoptions.filter(|(_, it)| it.stage.is_in_use()) {
-                let implied: &[_] = match adoption.tasks().next() {
-                    Some(_) => &[],
-                    None => match offered.entry(self.derived.products.lead(subject)) {
-                        Entry::Occupied(known) => known.into_mut(),
-                        Entry::Vacant(slot) => slot.insert(self.offered_for(subject)?),
-                    },
-                };
-                for task in adoption.tasks().chain(implied.iter().copied()) {
-                    listing.entry(task.id()).or_default().push(ags);
-                }
-            }
-        }
-        for task in task::all() {
-            let publishers = self
-                .index
-                .ensure_open()?
-                .publishers_linked(&links::own_work_key(task.id()));
-            let publishers = publishers.map_err(|error| search_failure(&error))?;
-            let counties = listing.entry(task.id()).or_default();
-            counties.extend(publishers.iter().filter_map(county_of));
-            counties.sort_unstable();
-            counties.dedup();
+        let is_similar = peers.iter().any(|peer| peer.distance.is_similar());
+        if is_similar {
+            peers.retain(|peer| peer.distance.is_similar());
+            peers.truncate(PEERS_MAX);
+        } else {
+            peers.truncate(CLOSEST_MAX);
         }
 
-        let is_active = |ags: &_| listing.values().any(|it| it.binary_search(ags).is_ok());
-        let mut peers = Vec::from_iter(self.searched().filter_map(|(_, known)| {
-            // A disputed AGS has two identities, of which one is false.
-            let ags = known
-                .identity
-                .ags()
-                .filter(|ags| is_active(ags) && !known.is_disputed)?;
-            (ags != county?.ags()).then_some((distance(county, known)?, ags, known))
-        }));
-        peers.sort_by(|a, b| a.0.sum().total_cmp(&b.0.sum()));
-        let is_similar = peers.iter().any(|it| it.0.is_similar());
-        peers.retain(|it| it.0.is_similar() || !is_similar);
-        peers.truncate(if is_similar { PEERS_MAX } else { CLOSEST_MAX });
-
-        let name = |(.., known): &(_, _, &KnownPublisher)| known.name().as_ref().into();
+        let name = |peer: &Peer<'_>| UntrustedText::from(&*peer.known.name());
         let count = |task: &Task| {
             let counties = &listing[task.id()];
+            let among_peers = peers.iter().filter(|peer| counties.contains(&peer.ags));
             TaskCount {
                 id: task.id().to_owned(),
                 counties: counties.len() as u64,
-                peers: peers
-                    .iter()
-                    .filter(|it| counties.contains(&it.1))
-                    .map(name)
-                    .collect(),
-                is_listed: county.is_some_and(|it| counties.contains(&it.ags())),
+                peers: among_peers.map(name).collect(),
+                is_listed: county.is_some_and(|county| counties.contains(&county.ags())),
             }
         };
         Ok(TasksData {
-            county: county.map(|it| it.full_name().into()),
+            county: county.map(|county| county.full_name().into()),
             peers: peers.iter().map(name).collect(),
             is_similar,
             items: task::all().iter().map(count).collect(),
         })
+    }
+
+    /// Returns, for every task, the sorted counties that use or have published something for it.
+    fn listing_counties(&self) -> Result<CountiesByTask, Failure> {
+        let mut listing = self.using_counties()?;
+        for task in task::all() {
+            let publishers = self
+                .index
+                .ensure_open()?
+                .publishers_linked(&links::own_work_key(task.id()))
+                .map_err(|error| search_failure(&error))?;
+            let counties = listing.entry(task.id()).or_default();
+            counties.extend(publishers.iter().filter_map(|id| self.county_of_member(id)));
+            counties.sort_unstable();
+            counties.dedup();
+        }
+        Ok(listing)
+    }
+
+    /// Returns the counties that use something for a task, once for each adoption.
+    fn using_counties(&self) -> Result<CountiesByTask, Failure> {
+        let mut using = CountiesByTask::new();
+        let mut offered_by_lead: BTreeMap<&Subject, Vec<&'static Task>> = BTreeMap::new();
+        for (id, _) in self.searched() {
+            let Some(ags) = self.county_of_member(id) else {
+                continue;
+            };
+            let adoptions = self.derived.adoptions.by_adopter(*id);
+            for (subject, adoption) in adoptions.filter(|(_, adoption)| adoption.stage.is_in_use())
+            {
+                // A user that names no task has the solution for what its own entry says.
+                let implied: &[_] = match adoption.tasks().next() {
+                    Some(_) => &[],
+                    None => match offered_by_lead.entry(self.derived.products.lead(subject)) {
+                        Entry::Occupied(cached) => cached.into_mut(),
+                        Entry::Vacant(slot) => slot.insert(self.offered_for(subject)?),
+                    },
+                };
+                for task in adoption.tasks().chain(implied.iter().copied()) {
+                    using.entry(task.id()).or_default().push(ags);
+                }
+            }
+        }
+        Ok(using)
+    }
+
+    /// Returns the AGS of the county that a member is or belongs to.
+    fn county_of_member(&self, id: &PublisherId) -> Option<Ags> {
+        if !self.membership.is_member_or_own(id) {
+            return None;
+        }
+        Some(self.derived.publisher(id)?.county()?.ags())
+    }
+
+    /// Returns the other counties in `listing` that `county` can be compared with, closest first.
+    fn listing_peers(&self, county: &'static County, listing: &CountiesByTask) -> Vec<Peer<'_>> {
+        let mut peers = Vec::new();
+        for (_, known) in self.searched() {
+            let Some(ags) = known.identity.ags() else {
+                continue;
+            };
+            // A disputed AGS has two identities, of which one is false.
+            if known.is_disputed || ags == county.ags() {
+                continue;
+            }
+            let lists_something = listing
+                .values()
+                .any(|counties| counties.binary_search(&ags).is_ok());
+            if lists_something && let Some(distance) = distance(Some(county), known) {
+                peers.push(Peer {
+                    known,
+                    ags,
+                    distance,
+                });
+            }
+        }
+        peers.sort_by(|a, b| a.distance.sum().total_cmp(&b.distance.sum()));
+        peers
     }
 }
 

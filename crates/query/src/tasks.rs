@@ -55,45 +55,70 @@ impl QueryView {
     ) -> Result<Vec<TaskInfo>, Failure> {
         let subject = found.subject();
         let tasks: Vec<(&str, _)> = if found.is_product {
-            // The publisher of a mirror has only copied its tasks.
-            let entries = self.derived.products.entries(&subject).iter();
-            let users: BTreeSet<_> = entries
-                .filter(|entry| self.derived.is_product_use(entry))
-                .filter_map(|entry| Some(self.derived.publisher(&entry.0)?.voice()))
-                .collect();
-            let mut tasks = Vec::new();
-            for (task, mut counties) in self.product_tasks(&subject) {
-                counties.retain(|known| users.contains(&known.voice()));
-                tasks.push((task.id(), counties));
-            }
-            tasks
+            self.product_tasks_by_users(&subject)
         } else {
             found.entry.tasks().map(|id| (id, Vec::new())).collect()
         };
+        tasks
+            .into_iter()
+            .map(|(id, named_by)| self.task_info(id, &named_by, &subject, lang))
+            .collect()
+    }
 
-        let describe = |(id, counties): (&str, Vec<&KnownPublisher>)| {
-            let mut info = TaskInfo {
-                id: id.to_owned(),
-                named_by: counties
-                    .iter()
-                    .map(|known| known.name().as_ref().into())
-                    .collect(),
-                solutions: Vec::new(),
-                planned_by: Vec::new(),
-            };
-            if let Some(task) = task::by_id(id).filter(|task| !task.is_general()) {
-                let (solutions, planners) = self.task_entries(task, &subject)?;
-                let others = solutions.iter().filter(|solution| {
-                    let referrer = self.derived.referrers.by_entry(solution);
-                    self.derived.products.lead(solution) != self.derived.products.lead(&subject)
-                        && !referrer.is_some_and(|referrer| referrer.about.contains(&subject))
-                });
-                info.solutions = self.known_solutions(others, lang)?;
-                info.planned_by = planners.into_iter().collect();
-            }
-            Ok(info)
+    /// Returns the ids of a product's tasks, each with the counties that name it and use the product.
+    fn product_tasks_by_users(
+        &self,
+        subject: &Subject,
+    ) -> Vec<(&'static str, Vec<&KnownPublisher>)> {
+        // The publisher of a mirror has only copied its tasks.
+        let entries = self.derived.products.entries(subject).iter();
+        let users: BTreeSet<_> = entries
+            .filter(|entry| self.derived.is_product_use(entry))
+            .filter_map(|entry| Some(self.derived.publisher(&entry.0)?.voice()))
+            .collect();
+
+        let mut tasks = Vec::new();
+        for (task, mut counties) in self.product_tasks(subject) {
+            counties.retain(|known| users.contains(&known.voice()));
+            tasks.push((task.id(), counties));
+        }
+        tasks
+    }
+
+    /// Describes a task of the entry `shown`, and what else there is for it unless it is a general one.
+    fn task_info(
+        &self,
+        id: &str,
+        named_by: &[&KnownPublisher],
+        shown: &Subject,
+        lang: &str,
+    ) -> Result<TaskInfo, Failure> {
+        let mut info = TaskInfo {
+            id: id.to_owned(),
+            named_by: named_by
+                .iter()
+                .map(|known| known.name().as_ref().into())
+                .collect(),
+            solutions: Vec::new(),
+            planned_by: Vec::new(),
         };
-        tasks.into_iter().map(describe).collect()
+        if let Some(task) = task::by_id(id).filter(|task| !task.is_general()) {
+            let (solutions, planners) = self.task_entries(task, shown)?;
+            let others = solutions
+                .iter()
+                .filter(|solution| self.is_alternative_to(shown, solution));
+            info.solutions = self.known_solutions(others, lang)?;
+            info.planned_by = planners.into_iter().collect();
+        }
+        Ok(info)
+    }
+
+    /// Whether `solution` is neither the same product as `shown` nor refers to it.
+    fn is_alternative_to(&self, shown: &Subject, solution: &Subject) -> bool {
+        let products = &self.derived.products;
+        let referrer = self.derived.referrers.by_entry(solution);
+        let refers_to_shown = referrer.is_some_and(|referrer| referrer.about.contains(shown));
+        products.lead(solution) != products.lead(shown) && !refers_to_shown
     }
 
     /// Returns the solutions for a task, and who plans it in a strategy other than `shown`.

@@ -1,9 +1,11 @@
 //! Summarises an entry's usage: its costs, its users and its contact.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{CostSummary, Usage};
+use kreisnetz_api::{CostSummary, UntrustedText, Usage};
+use kreisnetz_entries::entry::AssetView;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher};
 
 use super::QueryView;
 use super::costs::{price, stated};
@@ -13,37 +15,53 @@ use super::resolve::ResolvedEntry;
 impl QueryView {
     pub(super) fn usage(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Usage, Failure> {
         let users = self.users(found);
-        let asset = found.entry.asset().filter(|_| !found.is_product);
-        let mut costs = CostSummary {
-            once: price(&users, |amounts| amounts.once),
-            year: price(&users, |amounts| amounts.yearly),
-            publisher: asset.and_then(|_| stated(&found.entry, lang)),
-            is_free: false,
+        let mut usage = Usage {
+            costs: CostSummary {
+                once: price(&users, |amounts| amounts.once),
+                year: price(&users, |amounts| amounts.yearly),
+                publisher: None,
+                is_free: false,
+            },
+            used_by: operator_names(&users),
+            maintenance_ended: false,
+            contact: self.contact(found, lang)?,
         };
-        // Software has running costs even under a free licence.
-        costs.is_free = costs == CostSummary::default()
-            && asset.is_some_and(|asset| {
-                asset.asset_type() != Some(AssetType::Software)
-                    && asset
-                        .licence()
-                        .is_some_and(|it| licence::family(it) != Family::NotOpen)
-            });
-        let mut operators = Vec::from_iter(
-            users
-                .iter()
-                .filter(|(_, it)| it.stage == Stage::Operation)
-                .map(|it| it.0),
-        );
-        operators.dedup_by_key(|known| known.voice());
-        let mut used_by =
-            Vec::from_iter(operators.iter().map(|known| known.name().as_ref().into()));
-        used_by.sort();
-        Ok(Usage {
-            costs,
-            used_by,
-            maintenance_ended: asset.is_some()
-                && maintained_until(&found.entry).is_some_and(|last| last < self.today()),
-            contact: self.contact(found, lang)?.filter(|_| !found.is_product),
-        })
+
+        if found.is_product {
+            // One publisher's entry does not speak for a product.
+            usage.contact = None;
+        } else if let Some(asset) = found.entry.asset() {
+            usage.costs.publisher = stated(&found.entry, lang);
+            let has_no_figures = usage.costs == CostSummary::default();
+            usage.costs.is_free = has_no_figures && is_free_to_use(asset);
+            usage.maintenance_ended =
+                maintained_until(&found.entry).is_some_and(|last| last < self.today());
+        }
+        Ok(usage)
     }
+}
+
+/// Whether `asset` has an open licence and is not software, which has running costs in any case.
+fn is_free_to_use(asset: AssetView<'_>) -> bool {
+    let is_open = asset
+        .licence()
+        .is_some_and(|expression| licence::family(expression) != Family::NotOpen);
+    is_open && asset.asset_type() != Some(AssetType::Software)
+}
+
+/// Returns the sorted names of the users in operation, one for each county.
+fn operator_names(users: &[(&KnownPublisher, &Adoption)]) -> Vec<UntrustedText> {
+    let mut operators: Vec<&KnownPublisher> = users
+        .iter()
+        .filter(|(_, adoption)| adoption.stage == Stage::Operation)
+        .map(|(known, _)| *known)
+        .collect();
+    operators.dedup_by_key(|known| known.voice());
+
+    let mut names: Vec<UntrustedText> = operators
+        .iter()
+        .map(|known| known.name().as_ref().into())
+        .collect();
+    names.sort();
+    names
 }

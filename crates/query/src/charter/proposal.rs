@@ -30,19 +30,18 @@ pub(super) fn propose(
         names: NameResolver::new(derived, membership, merged.as_slice()),
         membership,
     };
+
     if let Some(other) = merged {
-        if !is_founded(current) || !is_founded(other) {
-            return Err(usage("charter_unfounded"));
-        }
-        if current.contains(&other.digest()) || other.contains(&current.digest()) {
-            return Err(usage("charter_same"));
-        }
+        check_mergeable(current, other)?;
         draft.terms.merge(other);
     }
     // If the rival version blocks an entry, keep it blocked. Nodes that accepted the rival version
     // have already deleted the entry.
-    let rival = current.rival().into_iter();
-    (draft.terms.blocked_entries).extend(rival.flat_map(|it| it.blocked_entries.iter().cloned()));
+    if let Some(rival) = current.rival() {
+        let blocked = rival.blocked_entries.iter().cloned();
+        draft.terms.blocked_entries.extend(blocked);
+    }
+
     // Process removals first. A county's name then resolves to its old identity in the removal, and
     // to its new identity in the additions below.
     let dropped = draft.remove(request)?;
@@ -53,19 +52,32 @@ pub(super) fn propose(
         name.trim().clone_into(&mut terms.name);
     }
     check_trustees(&terms)?;
+
     // The charter is for all nodes, so the local policy must not decide whom it names.
     register.set_policy(Policy::default());
     draft.names.apply(&terms, &mut register);
     let trustees = current.county_trustees().map(Trustee::publisher);
-    terms
-        .further_members
-        .extend(register.lapsed_with_trustees(trustees, &dropped));
-    if terms == *current.terms() && merged.is_none() && current.rival().is_none() {
+    let lapsed = register.lapsed_with_trustees(trustees, &dropped);
+    terms.further_members.extend(lapsed);
+
+    let joins_versions = merged.is_some() || current.rival().is_some();
+    if terms == *current.terms() && !joins_versions {
         return Err(usage("charter_unchanged"));
     }
     current
         .propose(terms, merged)
         .map_err(|error| usage("charter_invalid").with("why", error))
+}
+
+/// Checks that both charters are founded and that neither contains the other.
+fn check_mergeable(current: &Chain, other: &Chain) -> Result<(), Failure> {
+    if !is_founded(current) || !is_founded(other) {
+        return Err(usage("charter_unfounded"));
+    }
+    if current.contains(&other.digest()) || other.contains(&current.digest()) {
+        return Err(usage("charter_same"));
+    }
+    Ok(())
 }
 
 struct TermsBuilder<'a> {
@@ -80,12 +92,7 @@ impl TermsBuilder<'_> {
     /// Applies the removals and blocks. Returns the members that were dropped.
     fn remove(&mut self, request: &CharterProposal) -> Result<Vec<PublisherId>, Failure> {
         for name in &request.unblock {
-            if let Some((publisher, slug)) = name.split_once('/') {
-                self.unblock_rival_entry(publisher, slug)?;
-                continue;
-            }
-            let id = self.find(name, self.terms.blocked.clone(), "charter_not_blocked")?;
-            self.terms.blocked.remove(&id);
+            self.unblock(name)?;
         }
         for name in &request.remove_trustee {
             let id = self.trustee(name)?;
@@ -93,24 +100,45 @@ impl TermsBuilder<'_> {
         }
         let mut dropped = Vec::new();
         for name in &request.drop {
-            let members = self.terms.starting_points().chain(self.admission.members());
-            let id = self.find(name, members, "charter_no_start")?;
-            dropped.push(id);
-            self.terms.remove_trustee(&id);
-            self.terms.further_members.remove(&id);
+            dropped.push(self.drop_member(name)?);
         }
         for name in &request.block {
-            let Some((publisher, slug)) = name.split_once('/') else {
-                self.terms.block(self.names.resolve(name)?);
-                continue;
-            };
-            let slug = slug
-                .parse()
-                .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", name))?;
-            let entry = (self.names.resolve(publisher)?, slug);
-            self.terms.blocked_entries.insert(entry);
+            self.block(name)?;
         }
         Ok(dropped)
+    }
+
+    /// Removes a member from the trustees and the further members, and returns its id.
+    fn drop_member(&mut self, name: &str) -> Result<PublisherId, Failure> {
+        let members = self.terms.starting_points().chain(self.admission.members());
+        let id = self.find(name, members, "charter_no_start")?;
+        self.terms.remove_trustee(&id);
+        self.terms.further_members.remove(&id);
+        Ok(id)
+    }
+
+    /// Blocks a publisher, or an entry if `name` has the form `publisher/slug`.
+    fn block(&mut self, name: &str) -> Result<(), Failure> {
+        let Some((publisher, slug)) = name.split_once('/') else {
+            self.terms.block(self.names.resolve(name)?);
+            return Ok(());
+        };
+        let slug = slug
+            .parse()
+            .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", name))?;
+        let entry = (self.names.resolve(publisher)?, slug);
+        self.terms.blocked_entries.insert(entry);
+        Ok(())
+    }
+
+    /// Unblocks a publisher, or an entry if `name` has the form `publisher/slug`.
+    fn unblock(&mut self, name: &str) -> Result<(), Failure> {
+        if let Some((publisher, slug)) = name.split_once('/') {
+            return self.unblock_rival_entry(publisher, slug);
+        }
+        let id = self.find(name, self.terms.blocked.clone(), "charter_not_blocked")?;
+        self.terms.blocked.remove(&id);
+        Ok(())
     }
 
     fn unblock_rival_entry(&mut self, publisher: &str, slug: &str) -> Result<(), Failure> {
@@ -130,20 +158,12 @@ impl TermsBuilder<'_> {
     ) -> Result<(), Failure> {
         let mut identities = Vec::new();
         for name in &request.trustee {
-            let id = self.names.resolve(name)?;
-            // Anyone can claim a county's name. Only members' claims have been verified.
-            let identity = self.names.identity(&id).filter(|_| {
-                id == self.membership.own || self.admission.membership(&id).is_member()
-            });
-            identities.push(identity.ok_or_else(|| usage("charter_no_member").with("name", name))?);
+            identities.push(self.member_identity(name)?);
         }
         for contents in &request.identities {
-            let bytes = hex::decode(contents).unwrap_or_default();
-            let identity = Identity::verify(&bytes, self.membership.charter.network());
-            let identity =
-                identity.map_err(|error| usage("charter_identity").with("why", error))?;
-            identities.push(Arc::new(identity));
+            identities.push(self.decode_identity(contents)?);
         }
+
         for identity in identities {
             let id = identity.publisher();
             if self.terms.blocked.contains(&id) {
@@ -159,6 +179,25 @@ impl TermsBuilder<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Returns the identity of the member `name`, or our own.
+    fn member_identity(&self, name: &str) -> Result<Arc<Identity>, Failure> {
+        let id = self.names.resolve(name)?;
+        // Anyone can claim a county's name. Only members' claims have been verified.
+        let is_verified = id == self.membership.own || self.admission.membership(&id).is_member();
+        match self.names.identity(&id) {
+            Some(identity) if is_verified => Ok(identity),
+            _ => Err(usage("charter_no_member").with("name", name)),
+        }
+    }
+
+    /// Decodes and verifies an identity that is given in hex.
+    fn decode_identity(&self, contents: &str) -> Result<Arc<Identity>, Failure> {
+        let bytes = hex::decode(contents).unwrap_or_default();
+        let identity = Identity::verify(&bytes, self.membership.charter.network())
+            .map_err(|error| usage("charter_identity").with("why", error))?;
+        Ok(Arc::new(identity))
     }
 
     fn set_addresses(&mut self, inputs: &[String]) -> Result<(), Failure> {

@@ -163,11 +163,11 @@ impl<'a> NameResolver<'a> {
             });
         }
 
-        for ([added, removed], items) in LISTS {
+        for ([added_kind, removed_kind], items) in LISTS {
             let old = items(before);
             let new = items(after);
-            let removed = old.difference(&new).map(|item| (removed, item));
-            let added = new.difference(&old).map(|item| (added, item));
+            let removed = old.difference(&new).map(|item| (removed_kind, item));
+            let added = new.difference(&old).map(|item| (added_kind, item));
             for (kind, (id, value)) in removed.chain(added) {
                 // Omit changes that follow automatically from adding or removing the trustee.
                 let is_implied = match kind {
