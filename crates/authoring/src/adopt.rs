@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, Warning};
+use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, PublishData, UntrustedText, Warning};
 use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
@@ -16,6 +16,8 @@ use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject, successor_chain};
+use kreisnetz_store::StoreReader;
+use toml::Table;
 
 use crate::desk::Values;
 use crate::plan::{Plan, VersionInUse};
@@ -58,6 +60,12 @@ pub(crate) struct AdoptionTarget {
     discontinued: bool,
 }
 
+/// A version of an entry, as far as it is known.
+struct AdoptedVersion {
+    about: EntryRef,
+    name: Option<String>,
+}
+
 pub(crate) struct PlannedAdoption {
     slug: Slug,
     adoption: Entry,
@@ -91,45 +99,155 @@ impl<N: Announce> Authoring<N> {
         let adoption_ref = format!("{}/{}", plan.view.own_publisher()?.slug, planned.slug);
         let published = self.report(plan, signed, dry_run, None).await?;
 
-        let (reference, target) = planned.entry.unzip();
-        let text = |field: fn(&AdoptionTarget) -> &Option<String>| {
-            Some(field(target.as_ref()?).as_deref()?.into())
-        };
-        let version = text(|target| &target.version);
-        let stage = stage_of(&planned.adoption).unwrap_or(Stage::Interest);
-        // An ended adoption needs no files.
-        let files = if stage == Stage::Ended {
-            None
-        } else {
-            target.as_ref().and_then(|target| target.files.as_ref())
-        };
-        let pin = target.as_ref().and_then(|target| target.about.pin());
+        let data = planned.into_data(adoption_ref, published.data);
+        let mut response = self.sources.respond(data);
+        response.warnings = published.warnings;
+        Ok(response)
+    }
+}
 
-        let mut response = self.sources.respond(AdoptData {
-            reference: reference.unwrap_or_else(|| adoption_ref.clone()),
-            product: planned
-                .adoption
-                .product()
-                .map(|product| product.name.into()),
-            offered: text(|target| &target.offered)
-                .filter(|offered| version.is_some() && version.as_ref() != Some(offered)),
-            version_public: target.as_ref().is_some_and(|target| target.is_public),
-            digest: pin.map_or_else(String::new, |(_, digest)| digest.to_string()),
-            total_bytes: files.map_or(0, ManifestSummary::bytes),
-            licence: text(|target| &target.licence),
-            needs: text(|target| &target.needs),
-            publication: published.data,
+impl PlannedAdoption {
+    /// Describes the adoption, before any file is fetched.
+    fn into_data(self, adoption_ref: String, publication: PublishData) -> AdoptData {
+        let stage = stage_of(&self.adoption).unwrap_or(Stage::Interest);
+        let mut data = AdoptData {
+            reference: adoption_ref.clone(),
+            product: self.adoption.product().map(|product| product.name.into()),
+            version: None,
+            version_public: false,
+            offered: None,
+            digest: String::new(),
+            stage,
+            adoption_ref,
             files: Vec::new(),
+            total_bytes: 0,
             fetched_bytes: 0,
             resumed_bytes: 0,
             holders: Vec::new(),
             to: None,
-            version,
-            stage,
-            adoption_ref,
-        });
-        response.warnings = published.warnings;
-        Ok(response)
+            licence: None,
+            needs: None,
+            publication,
+        };
+        if let Some((reference, target)) = self.entry {
+            data.reference = reference;
+            target.describe(&mut data);
+        }
+        data
+    }
+}
+
+impl AdoptionTarget {
+    /// Returns what the store knows about `version`.
+    fn load(
+        sources: &PlanSources,
+        version: AdoptedVersion,
+        is_public: bool,
+    ) -> Result<Self, Failure> {
+        let AdoptedVersion { about, name } = version;
+        // Only the files of the adopted version are relevant.
+        let entry = load_entry(sources, &about)?
+            .filter(|entry| name.is_none() || entry.content_version() == name.as_deref());
+        let is_exact = entry
+            .as_ref()
+            .is_some_and(|entry| entry.content_version() == name.as_deref());
+        Ok(Self {
+            about,
+            is_public,
+            is_exact,
+            version: name,
+            offered: None,
+            files: entry.and_then(|entry| entry.manifest()),
+            licence: None,
+            needs: None,
+            recalled: false,
+            discontinued: false,
+        })
+    }
+
+    /// Adds what the publisher's `current` entry offers and requires.
+    fn add_offer(&mut self, current: &Entry, language: &str) {
+        self.discontinued = current.is_discontinued();
+        if !self.discontinued {
+            self.offered = current.content_version().map(str::to_owned);
+        }
+        if let Some(asset) = current.asset() {
+            self.licence = asset.licence().map(str::to_owned);
+            self.needs = asset
+                .requirements()
+                .and_then(|needs| needs.best(language))
+                .map(|(_, text)| text.to_owned());
+        }
+    }
+
+    /// Whether the published adoption pins the version in use.
+    const fn is_pinned_publicly(&self) -> bool {
+        self.is_public && self.is_exact
+    }
+
+    /// Sets the fields `about` and `version` of an adoption.
+    fn set_fields(&self, reader: &StoreReader, fields: &mut Table) {
+        let mut about = self.about.clone();
+        if !self.is_pinned_publicly() {
+            about = about.with_pin(None);
+        }
+        fields.insert("about".into(), draft_text::about(reader, &about).into());
+
+        fields.remove("version");
+        if self.is_public
+            && let Some(version) = &self.version
+        {
+            fields.insert("version".into(), version.clone().into());
+        }
+    }
+
+    /// Returns the local record of the version. What the adoption states needs no record.
+    fn version_in_use(&self, adoption: &Slug) -> Option<VersionInUse> {
+        if self.is_pinned_publicly() {
+            return None;
+        }
+        let name = if self.is_public {
+            None
+        } else {
+            self.version.clone()
+        };
+        Some(VersionInUse {
+            adoption: adoption.clone(),
+            about: self.about.clone(),
+            name,
+        })
+    }
+
+    /// Returns the warnings about the entry `name` that matter to `adoption`.
+    fn warnings(&self, name: &str, adoption: &Entry) -> Vec<Warning> {
+        let mut warnings = Vec::new();
+        if self.discontinued && stage_of(adoption) != Some(Stage::Ended) {
+            warnings.push(Warning::new("discontinued", Some(name.to_owned())));
+        }
+        if self.recalled {
+            warnings.push(Warning::new("recalled", Some(name.to_owned())));
+        }
+        warnings
+    }
+
+    /// Fills in the parts of `data` that concern the adopted version.
+    fn describe(&self, data: &mut AdoptData) {
+        data.version = self.version.as_deref().map(UntrustedText::from);
+        data.version_public = self.is_public;
+        data.licence = self.licence.as_deref().map(UntrustedText::from);
+        data.needs = self.needs.as_deref().map(UntrustedText::from);
+
+        let offered = self.offered.as_deref().map(UntrustedText::from);
+        if data.version.is_some() && data.version != offered {
+            data.offered = offered;
+        }
+        if let Some((_, digest)) = self.about.pin() {
+            data.digest = digest.to_string();
+        }
+        // An ended adoption needs no files.
+        if data.stage != Stage::Ended {
+            data.total_bytes = self.files.as_ref().map_or(0, ManifestSummary::bytes);
+        }
     }
 }
 
@@ -205,18 +323,7 @@ pub(crate) fn plan(
     let mut fields = planner.fields(before.as_ref());
     form_values::patch(Kind::Adoption, &mut fields, &values);
     if let Some((_, target)) = &entry {
-        let mut about = target.about.clone();
-        if !target.is_public || !target.is_exact {
-            about = about.with_pin(None);
-        }
-        let about = draft_text::about(&sources.store_view.reader, &about);
-        fields.insert("about".into(), about.into());
-        fields.remove("version");
-        if target.is_public
-            && let Some(version) = &target.version
-        {
-            fields.insert("version".into(), version.clone().into());
-        }
+        target.set_fields(&sources.store_view.reader, &mut fields);
     }
 
     // An adoption that is signed again right after a release would show who has updated.
@@ -241,37 +348,13 @@ pub(crate) fn plan(
     planner.set.problems = planner.accept(checked);
 
     if let Some((name, target)) = &entry {
-        let old = before.as_ref().and_then(stage_of);
-        let new = stage_of(&adoption);
-        let is_ended = new == Some(Stage::Ended);
-        if target.recalled
-            && !is_ended
-            && (old < new || old == Some(Stage::Ended))
-            && !request.despite_recall
-        {
+        if target.recalled && !request.despite_recall && advances(before.as_ref(), &adoption) {
             return Err(Failure::new(ErrorCode::Recalled).with("ref", name));
         }
-
         let warnings = &mut planner.set.warnings;
-        if target.discontinued && !is_ended {
-            warnings.push(Warning::new("discontinued", Some(name.clone())));
-        }
-        if target.recalled {
-            warnings.push(Warning::new("recalled", Some(name.clone())));
-        }
-
+        warnings.extend(target.warnings(name, &adoption));
         warnings.extend(left_behind(&planner.view, before.as_ref(), &target.about));
-
-        // What the adoption states needs no record.
-        planner.set.version = (!target.is_public || !target.is_exact).then(|| VersionInUse {
-            adoption: slug.clone(),
-            about: target.about.clone(),
-            name: if target.is_public {
-                None
-            } else {
-                target.version.clone()
-            },
-        });
+        planner.set.version = target.version_in_use(&slug);
     }
 
     let planned = PlannedAdoption {
@@ -280,6 +363,13 @@ pub(crate) fn plan(
         entry,
     };
     Ok((planner.finish()?, planned))
+}
+
+/// Whether `adoption` begins or resumes a use, or moves it to a later stage without ending it.
+fn advances(before: Option<&Entry>, adoption: &Entry) -> bool {
+    let old = before.and_then(stage_of);
+    let new = stage_of(adoption);
+    new != Some(Stage::Ended) && (old < new || old == Some(Stage::Ended))
 }
 
 /// Returns the warnings for an adoption that moves to the successor `about`. The county may still
@@ -333,26 +423,19 @@ pub(crate) fn select(
     let (subject, known) = resolve_provider(view, &reference, input, request)?;
     let (_, slug) = &subject;
     let name = format!("{}/{slug}", known.slug());
-    let reference: Reference = match reference.pin() {
+    // A handover may have changed the slug.
+    let resolved: Reference = match reference.pin() {
         Some(pin) => format!("{slug}@{}", pin.version()).parse(),
         None => slug.as_str().parse(),
     }
     .map_err(Failure::internal)?;
 
-    let mut adoptions = view.derived.adoptions.by_adopter(view.own());
-    let before = match adoptions.find(|(about, _)| **about == subject) {
-        Some((_, adoption)) => sources.published(&adoption.slug)?,
-        None => None,
-    };
-    let before = match before {
-        Some(before) => Some(before),
-        None => adoption_of_predecessor(planner, &subject, values)?,
-    };
+    let before = existing_adoption(planner, &subject, values)?;
     let target = select_version(
         sources,
         view,
         known,
-        &reference,
+        &resolved,
         before.as_ref(),
         request,
         &name,
@@ -367,6 +450,22 @@ pub(crate) fn select(
         entry: Some((name, target)),
         before,
     })
+}
+
+/// Returns our adoption of `subject`, or else the one that moves to it.
+fn existing_adoption(
+    planner: &Planner<'_>,
+    subject: &Subject,
+    values: &Values,
+) -> Result<Option<Entry>, Failure> {
+    let view = &planner.view;
+    let mut adoptions = view.derived.adoptions.by_adopter(view.own());
+    if let Some((_, adoption)) = adoptions.find(|(about, _)| *about == subject)
+        && let Some(entry) = planner.sources.published(&adoption.slug)?
+    {
+        return Ok(Some(entry));
+    }
+    adoption_of_predecessor(planner, subject, values)
 }
 
 /// Returns our adoption of an entry that names `successor` as its successor. Adopting the successor
@@ -450,7 +549,7 @@ fn existing_version(
     sources: &PlanSources,
     view: &View,
     before: &Entry,
-) -> Result<Option<(EntryRef, Option<String>)>, Failure> {
+) -> Result<Option<AdoptedVersion>, Failure> {
     let mut own = view.derived.adoptions.by_adopter(view.own());
     let adoption = own.find(|(_, adoption)| adoption.slug == *before.slug());
     let about = before.adoption().and_then(|view| view.about().cloned());
@@ -462,7 +561,8 @@ fn existing_version(
     let pinned = load_entry(sources, &about)?;
     let pinned = pinned.as_ref().and_then(Entry::content_version);
     let name = in_use.name.or(pinned.map(str::to_owned));
-    Ok(Some((about.with_pin(in_use.pin), name)))
+    let about = about.with_pin(in_use.pin);
+    Ok(Some(AdoptedVersion { about, name }))
 }
 
 /// Whether `entry` is an adoption that specifies which version is in use.
@@ -491,28 +591,7 @@ fn select_version(
     let is_public = request
         .publish_version
         .unwrap_or(before.is_some_and(states_version));
-    let target = |about: EntryRef, version: Option<String>| {
-        // Only the files of the adopted version are relevant.
-        let entry = load_entry(sources, &about)?
-            .filter(|entry| version.is_none() || entry.content_version() == version.as_deref());
-        Ok::<_, Failure>(AdoptionTarget {
-            is_public,
-            is_exact: entry
-                .as_ref()
-                .is_some_and(|entry| entry.content_version() == version.as_deref()),
-            files: entry.and_then(|entry| entry.manifest()),
-            about,
-            version,
-            offered: None,
-            licence: None,
-            needs: None,
-            recalled: false,
-            discontinued: false,
-        })
-    };
 
-    let unpinned = EntryRef::any_version(publisher, reference.slug().clone());
-    let unpinned = unpinned.with_ags(known.identity.ags());
     let leaf = sources
         .store_view
         .reader
@@ -526,21 +605,25 @@ fn select_version(
     let digest = match leaf.content() {
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } => {
-            let recalled = reason == RECALL;
             // An existing adoption can still be ended or confirmed.
-            if let Some((about, version)) = existing {
-                let named = reference.pin().map(|pin| pin.version().to_owned());
-                let target = target(about, named.or(version))?;
-                return Ok(AdoptionTarget { recalled, ..target });
+            let Some(mut version) = existing else {
+                return Err(Failure::new(ErrorCode::Withdrawn)
+                    .detail("reason")
+                    .with("ref", name)
+                    .with("reason", reason));
+            };
+            if let Some(pin) = reference.pin() {
+                version.name = Some(pin.version().to_owned());
             }
-            return Err(Failure::new(ErrorCode::Withdrawn)
-                .detail("reason")
-                .with("ref", name)
-                .with("reason", reason));
+            let mut target = AdoptionTarget::load(sources, version, is_public)?;
+            target.recalled = reason == RECALL;
+            return Ok(target);
         }
     };
 
-    let current = unpinned.with_pin(Some((leaf.rev(), digest)));
+    let current = EntryRef::any_version(publisher, reference.slug().clone())
+        .with_ags(known.identity.ags())
+        .with_pin(Some((leaf.rev(), digest)));
     let entry = load_entry(sources, &current)?.ok_or_else(missing)?;
     if !entry.schema().is_some_and(|schema| schema.adoptable) {
         return Err(Failure::new(ErrorCode::Usage)
@@ -562,53 +645,60 @@ fn select_version(
             .with("version", version)
     })?;
 
-    let uses_current = pinned.is_some() || request.update;
-    let subject = (publisher, reference.slug().clone());
-    let kept = if uses_current { None } else { existing };
-    let (about, version) = match kept {
-        // The adoption follows a handover. Unless the successor has the version that the county
-        // runs, the version is unknown, so that every recall applies.
-        Some((about, version)) if view.derived.resolve(&about) != subject => (
-            current,
-            version.filter(|version| Some(version.as_str()) == offered),
-        ),
-        // If a successor county's entry has the same version and files, the adoption moves to it
-        // automatically.
-        Some((about, version)) if about.publisher() != publisher => {
-            let is_copy = load_entry(sources, &about)?.is_some_and(|before| {
-                version.as_deref().or(before.content_version()) == offered
-                    && before.manifest() == entry.manifest()
-            });
-            (if is_copy { current } else { about }, version)
+    let version = match existing {
+        Some(existing) if pinned.is_none() && !request.update => {
+            keep_version(sources, view, existing, current, &entry)?
         }
-        Some(existing) => existing,
-        None => (current, pinned.unwrap_or(offered).map(str::to_owned)),
+        _ => AdoptedVersion {
+            about: current,
+            name: pinned.unwrap_or(offered).map(str::to_owned),
+        },
     };
 
+    let subject = (publisher, reference.slug().clone());
     let recalled = view
         .derived
         .recalls_of(&subject, &view.membership)
-        .any(|recall| recall.affects(version.as_deref().or(offered)));
-    let asset = entry.asset();
-    let needs = asset.as_ref().and_then(|asset| asset.requirements());
-    let discontinued = entry.is_discontinued();
-    Ok(AdoptionTarget {
-        offered: if discontinued {
-            None
-        } else {
-            offered.map(str::to_owned)
-        },
-        licence: asset
-            .as_ref()
-            .and_then(|asset| asset.licence())
-            .map(str::to_owned),
-        needs: needs
-            .and_then(|needs| needs.best(request.lang.as_deref().unwrap_or(LANGUAGE)))
-            .map(|(_, text)| text.to_owned()),
-        recalled,
-        discontinued,
-        ..target(about, version)?
-    })
+        .any(|recall| recall.affects(version.name.as_deref().or(offered)));
+    let mut target = AdoptionTarget::load(sources, version, is_public)?;
+    target.recalled = recalled;
+    target.add_offer(&entry, request.lang.as_deref().unwrap_or(LANGUAGE));
+    Ok(target)
+}
+
+/// Returns the version for an adoption that is not updated. `current` refers to `entry`, which may
+/// have taken the place of the adopted one.
+fn keep_version(
+    sources: &PlanSources,
+    view: &View,
+    existing: AdoptedVersion,
+    current: EntryRef,
+    entry: &Entry,
+) -> Result<AdoptedVersion, Failure> {
+    let AdoptedVersion { about, name } = existing;
+    let offered = entry.content_version();
+
+    // The adoption follows a handover. Unless the successor has the version that the county runs,
+    // the version is unknown, so that every recall applies.
+    if view.derived.resolve(&about) != (current.publisher(), current.slug().clone()) {
+        let name = name.filter(|name| Some(name.as_str()) == offered);
+        return Ok(AdoptedVersion {
+            about: current,
+            name,
+        });
+    }
+    if about.publisher() == current.publisher() {
+        return Ok(AdoptedVersion { about, name });
+    }
+
+    // If a successor county's entry has the same version and files, the adoption moves to it
+    // automatically.
+    let is_copy = load_entry(sources, &about)?.is_some_and(|before| {
+        name.as_deref().or(before.content_version()) == offered
+            && before.manifest() == entry.manifest()
+    });
+    let about = if is_copy { current } else { about };
+    Ok(AdoptedVersion { about, name })
 }
 
 /// Resolves `pin` to a version name. A sequence number in `seqs` resolves to `offered`, the name of

@@ -137,27 +137,8 @@ impl Document {
             None => fields.remove("licence"),
         };
 
-        let mut tasks = take_list(&mut fields, "tasks");
-        let task = Value::from(description.task.as_str());
-        if !tasks.contains(&task) {
-            tasks.splice(..tasks.len().min(1), [task]);
-        }
-        fields.insert("tasks".into(), tasks.into());
-
-        let mut files = take_list(&mut fields, "files");
-        let text = |file: &Value, key| file.get(key).and_then(Value::as_str).map(str::to_owned);
-        let is_listed = files
-            .iter()
-            .any(|file| text(file, "path").as_deref() == Some(&self.name));
-        if !is_listed {
-            // Of several main files, nothing tells which one is outdated.
-            let is_main = |file: &Value| text(file, "role").as_deref() == Some(ROLE);
-            if files.iter().filter(|file| is_main(file)).count() == 1 {
-                files.retain(|file| !is_main(file));
-            }
-            files.insert(0, self.listing().into());
-        }
-        fields.insert("files".into(), files.into());
+        set_main_task(&mut fields, &description.task);
+        self.set_main_file(&mut fields);
 
         DraftText {
             path: self.label.clone(),
@@ -165,6 +146,22 @@ impl Document {
             is_generated: true,
             ..earlier
         }
+    }
+
+    /// Lists this document in `fields`, in place of the earlier main file.
+    fn set_main_file(&self, fields: &mut Table) {
+        let has = |file: &Value, key: &str, text: &str| {
+            file.get(key).and_then(Value::as_str) == Some(text)
+        };
+        let mut files = take_list(fields, "files");
+        if !files.iter().any(|file| has(file, "path", &self.name)) {
+            // Of several main files, nothing tells which one is outdated.
+            if files.iter().filter(|file| has(file, "role", ROLE)).count() == 1 {
+                files.retain(|file| !has(file, "role", ROLE));
+            }
+            files.insert(0, self.listing().into());
+        }
+        fields.insert("files".into(), files.into());
     }
 
     /// Copies the document to the folder `target`. Returns problems that name the files left out.
@@ -197,6 +194,18 @@ fn is_document(root: &Path, path: &str) -> bool {
         .and_then(|file| FileFormat::from_reader(file).ok());
     let is_spreadsheet = format.is_some_and(|format| format.kind() == FormatKind::Spreadsheet);
     has_extension(Path::new(path)) && !is_spreadsheet && format != Some(FileFormat::Empty)
+}
+
+/// Replaces the first task in `fields` with `task`, unless that is already listed.
+fn set_main_task(fields: &mut Table, task: &str) {
+    let mut tasks = take_list(fields, "tasks");
+    let task = Value::from(task);
+    if tasks.is_empty() {
+        tasks.push(task);
+    } else if !tasks.contains(&task) {
+        tasks[0] = task;
+    }
+    fields.insert("tasks".into(), tasks.into());
 }
 
 fn take_list(fields: &mut Table, key: &str) -> Vec<Value> {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, DraftRequest, DraftText};
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
@@ -14,7 +15,7 @@ use toml::Table;
 use toml_edit::{DocumentMut, InlineTable, Value};
 
 use crate::owner::IdentityOwner;
-use crate::{Announce, Authoring, PlanSources, blocking, document};
+use crate::{Announce, Authoring, PlanSources, View, blocking, document};
 
 /// Start of a draft's first line, which continues with `SLUG@DIGEST`, `SLUG` or nothing.
 const HEADER: &str = "# kreisnetz:";
@@ -26,41 +27,49 @@ impl<N: Announce> Authoring<N> {
         let sources = self.sources.clone();
         let draft = blocking(move || {
             let view = sources.view();
-            let reader = &sources.store_view.reader;
-            let slug = match &request.document {
-                Some(name) => match document::find(&sources, name)? {
-                    Some(entry) => entry.slug().clone(),
-                    None => return Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
-                },
-                None => view.own_slug(&request.slug)?,
-            };
-
-            let entry = sources.published(&slug)?;
-            let initial = || initial(&sources, slug.as_str().parse().ok()?);
-            let text = match &entry {
-                Some(entry) if matches!(entry.kind(), Some(Kind::Vouch | Kind::Recall)) => {
-                    return Err(Failure::new(ErrorCode::Usage).detail("not_editable"));
-                }
-                Some(entry) => of(reader, entry),
-                None => match initial() {
-                    Some(fields) => fields.to_string(),
-                    None => return Err(view.not_found(reader, slug.as_str())?),
-                },
-            };
-
-            let based_on: Vec<_> = entry
-                .iter()
-                .map(|entry| entry.digest().to_string())
-                .collect();
-            Ok(DraftText {
-                slug: Some(slug.to_string()),
-                text,
-                based_on,
-                ..DraftText::default()
-            })
+            let slug = requested_slug(&sources, &view, &request)?;
+            load(&sources, &view, &slug)
         });
         Ok(self.sources.respond(draft.await?))
     }
+}
+
+/// Returns the slug of the entry that `request` names, directly or by its document.
+fn requested_slug(
+    sources: &PlanSources,
+    view: &View,
+    request: &DraftRequest,
+) -> Result<Slug, Failure> {
+    let Some(name) = &request.document else {
+        return view.own_slug(&request.slug);
+    };
+    match document::find(sources, name)? {
+        Some(entry) => Ok(entry.slug().clone()),
+        None => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
+    }
+}
+
+/// Returns the draft of the published entry `slug`, or else of its [`initial`] version.
+fn load(sources: &PlanSources, view: &View, slug: &Slug) -> Result<DraftText, Failure> {
+    let reader = &sources.store_view.reader;
+    let mut draft = DraftText {
+        slug: Some(slug.to_string()),
+        ..DraftText::default()
+    };
+    if let Some(entry) = sources.published(slug)? {
+        if matches!(entry.kind(), Some(Kind::Vouch | Kind::Recall)) {
+            return Err(Failure::new(ErrorCode::Usage).detail("not_editable"));
+        }
+        draft.text = of(reader, &entry);
+        draft.based_on = vec![entry.digest().to_string()];
+    } else if let Ok(kind) = slug.as_str().parse::<Kind>()
+        && let Some(fields) = initial(sources, kind)
+    {
+        draft.text = fields.to_string();
+    } else {
+        return Err(view.not_found(reader, slug.as_str())?);
+    }
+    Ok(draft)
 }
 
 /// Returns the text of `draft`, below a comment with its slug and its base.

@@ -14,6 +14,7 @@ use kreisnetz_entries::draft::{
     Draft, ListedFile, assigns_password, contains_secret, is_excluded, is_secret_name,
 };
 use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::schema;
 use kreisnetz_home::{
     FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file, read_file, read_prefix,
@@ -190,32 +191,41 @@ pub(crate) fn admit(
                     Problem::with_args(level, "", slug, &[("path", &name), ("detail", detail)]),
                 ));
             };
-
-            match name.parse() {
-                Ok(path) if inspect(&folder.join(&name), file.is_picture, &mut report)? => {
-                    if is_invalid_on_windows(&name) {
-                        report(ProblemLevel::Warning, "file_windows", "");
-                    }
-                    let scanned = kreisnetz_blobs::scan(folder, &[&name], |_| {})
-                        .map_err(Failure::internal)?;
-                    if let Some(hashed) = scanned.first() {
-                        admitted.push(ManifestFile::new(
-                            path,
-                            hashed.size(),
-                            *hashed.sha256(),
-                            *hashed.blake3(),
-                        ));
-                    }
-                }
-                Ok(_) => {}
-                Err(error) => report(ProblemLevel::Error, "file_unreadable", &error.to_string()),
-            }
+            admitted.extend(admit_file(folder, &name, file.is_picture, &mut report)?);
         }
     }
 
     admitted.sort_by(|a, b| a.path().cmp(b.path()));
     admitted.dedup();
     Ok(admitted)
+}
+
+/// Cleans and hashes the file `name`. Returns `None` if it is left out.
+fn admit_file(
+    folder: &Path,
+    name: &str,
+    is_picture: bool,
+    report: &mut impl FnMut(ProblemLevel, &str, &str),
+) -> Result<Option<ManifestFile>, Failure> {
+    let path = match name.parse::<SafePath>() {
+        Ok(path) => path,
+        Err(error) => {
+            report(ProblemLevel::Error, "file_unreadable", &error.to_string());
+            return Ok(None);
+        }
+    };
+    let is_listed = inspect(&folder.join(name), is_picture, report)?;
+    if !is_listed {
+        return Ok(None);
+    }
+    if is_invalid_on_windows(name) {
+        report(ProblemLevel::Warning, "file_windows", "");
+    }
+
+    let scanned = kreisnetz_blobs::scan(folder, &[name], |_| {}).map_err(Failure::internal)?;
+    Ok(scanned
+        .first()
+        .map(|hashed| ManifestFile::new(path, hashed.size(), *hashed.sha256(), *hashed.blake3())))
 }
 
 fn is_invalid_on_windows(path: &str) -> bool {
@@ -250,32 +260,42 @@ fn inspect(
     }
 
     let format = FileFormat::from_reader(open_file(path).map_err(failed)?).map_err(failed)?;
-    let is_cleaned = matches!(
-        format,
+    match format {
         FileFormat::JointPhotographicExpertsGroup
-            | FileFormat::PortableNetworkGraphics
-            | FileFormat::AnimatedPortableNetworkGraphics
-    );
-    if !is_cleaned && !metadata::may_occur(format) {
-        return Ok(true);
+        | FileFormat::PortableNetworkGraphics
+        | FileFormat::AnimatedPortableNetworkGraphics => clean_image(path, is_picture, report)?,
+        _ if metadata::may_occur(format) => report_metadata(path, format, report),
+        _ => {}
     }
+    Ok(true)
+}
 
+/// Removes the metadata from a JPEG or PNG file, and shrinks it if it is a picture of its entry.
+fn clean_image(
+    path: &Path,
+    is_picture: bool,
+    report: &mut impl FnMut(ProblemLevel, &str, &str),
+) -> Result<(), Failure> {
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
-    if is_cleaned {
-        let mut cleaned = bytes.clone().and_then(pictures::without_metadata);
-        if is_picture {
-            cleaned = cleaned.and_then(pictures::fit);
-        }
-        match cleaned {
-            Some(cleaned) if Some(&cleaned) != bytes.as_ref() => {
-                replace(path, SECRET_MODE, &cleaned)?
-            }
-            Some(_) => {}
-            None => report(ProblemLevel::Error, "file_picture", ""),
-        }
-        return Ok(true);
+    let mut cleaned = bytes.clone().and_then(pictures::without_metadata);
+    if is_picture {
+        cleaned = cleaned.and_then(pictures::fit);
     }
+    match cleaned {
+        Some(cleaned) if Some(&cleaned) != bytes.as_ref() => replace(path, SECRET_MODE, &cleaned)?,
+        Some(_) => {}
+        None => report(ProblemLevel::Error, "file_picture", ""),
+    }
+    Ok(())
+}
 
+/// Warns about what a file that is not cleaned may reveal.
+fn report_metadata(
+    path: &Path,
+    format: FileFormat,
+    report: &mut impl FnMut(ProblemLevel, &str, &str),
+) {
+    let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
     if bytes
         .as_ref()
         .is_some_and(|bytes| metadata::embeds_workbook(bytes))
@@ -287,5 +307,4 @@ fn inspect(
         Some(found) => report(ProblemLevel::Warning, "file_metadata", &enumerate(&found)),
         None => report(ProblemLevel::Warning, "file_unchecked", ""),
     }
-    Ok(true)
 }

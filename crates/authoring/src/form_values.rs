@@ -86,40 +86,47 @@ pub fn to_draft(kind: Kind, values: &Values) -> Table {
 }
 
 fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
-    let table = |fields: &[Field]| -> Table {
-        let part = |field: &Field| read(values, &format!("{name}.{}", field.name), &field.shape);
-        let parts = fields.iter();
-        parts
-            .filter_map(|field| Some((field.name.into(), part(field)?)))
-            .collect()
-    };
-    let keyed = || -> Table {
-        let parts = parts(values, name);
-        parts
-            .map(|(key, text)| (key.into(), Value::from(text)))
-            .collect()
-    };
-
-    let parts = match shape {
-        Shape::List { element, max } => {
-            // Parsing a county name is slow. One item beyond the limit is enough for the error.
-            let items: Vec<Value> = if is_multiline(element) {
-                let lines = values.get(name)?.lines().map(str::trim);
-                let lines = lines.filter(|line| !line.is_empty());
-                lines.take(max + 1).map(Value::from).collect()
-            } else {
-                let rows = rows(values, name).into_iter();
-                rows.filter_map(|row| read(values, &format!("{name}[{row}]"), element))
-                    .take(max + 1)
-                    .collect()
-            };
-            return (!items.is_empty()).then_some(Value::Array(items));
+    let non_empty = |table: Table| (!table.is_empty()).then_some(Value::Table(table));
+    match shape {
+        Shape::List { element, max } => read_list(values, name, element, *max),
+        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
+            non_empty(read_texts(values, name))
         }
-        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => keyed(),
-        Shape::Table(fields) => table(fields),
-        _ => return Some(values.get(name)?.as_str().into()),
+        Shape::Table(fields) => non_empty(read_table(values, name, fields)),
+        _ => Some(values.get(name)?.as_str().into()),
+    }
+}
+
+/// Reads a list from the lines of one value, or from numbered rows. Returns `None` if it is empty.
+fn read_list(values: &Values, name: &str, element: &Shape, max: usize) -> Option<Value> {
+    // Parsing a county name is slow. One item beyond the limit is enough for the error.
+    let items: Vec<Value> = if is_multiline(element) {
+        let lines = values.get(name)?.lines().map(str::trim);
+        let lines = lines.filter(|line| !line.is_empty());
+        lines.take(max + 1).map(Value::from).collect()
+    } else {
+        let rows = rows(values, name).into_iter();
+        rows.filter_map(|row| read(values, &format!("{name}[{row}]"), element))
+            .take(max + 1)
+            .collect()
     };
-    (!parts.is_empty()).then_some(Value::Table(parts))
+    (!items.is_empty()).then_some(Value::Array(items))
+}
+
+/// Reads the translations of a text, by language.
+fn read_texts(values: &Values, name: &str) -> Table {
+    parts(values, name)
+        .map(|(key, text)| (key.into(), Value::from(text)))
+        .collect()
+}
+
+/// Reads those of `fields` that have a value below `name`.
+fn read_table(values: &Values, name: &str, fields: &[Field]) -> Table {
+    let part = |field: &Field| read(values, &format!("{name}.{}", field.name), &field.shape);
+    fields
+        .iter()
+        .filter_map(|field| Some((field.name.into(), part(field)?)))
+        .collect()
 }
 
 /// Converts a draft to form values.

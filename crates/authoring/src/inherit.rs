@@ -89,27 +89,8 @@ fn plan(
         outcome: Outcome::default(),
     };
 
-    let mut pending = copier.select(named)?;
-    // Copy in dependency order. A reference pins the digest of its target, so the target must be
-    // copied first.
-    while !pending.is_empty() {
-        let is_ready = |(_, entry): &(EntryRef, Entry)| {
-            let mut targets = references(entry.root()).into_iter();
-            targets.all(|to| {
-                to.publisher() != old.identity.publisher() || !pending.contains_key(to.slug())
-            })
-        };
-        let ready = pending.iter().filter(|(_, item)| is_ready(item));
-        let mut ready: Vec<Slug> = ready.map(|(slug, _)| slug.clone()).collect();
-        if ready.is_empty() {
-            // The remaining entries form a cycle. Break it by letting one reference keep pointing
-            // to the old entry. Readers are redirected from there to the copy.
-            ready.extend(pending.keys().next().cloned());
-        }
-        for (reference, entry) in ready.iter().filter_map(|slug| pending.remove(slug)) {
-            copier.copy(&reference, &entry)?;
-        }
-    }
+    let selected = copier.select(named)?;
+    copier.copy_all(selected)?;
 
     let Copier {
         mut change_set,
@@ -117,16 +98,21 @@ fn plan(
         is_successor,
         ..
     } = copier;
-    let succession = &view.derived.succession;
-    let old = old.identity.publisher();
-    outcome.lost_lineage = !is_successor
-        && (succession.successors(&old) != succession.successors(&view.own())
-            || !succession
-                .predecessors(&old)
-                .eq(succession.predecessors(&view.own())));
+    outcome.lost_lineage = !is_successor && !has_our_lineage(&view, old);
 
     change_set.changes.sort_by(|a, b| a.slug().cmp(b.slug()));
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
+}
+
+/// Whether `old` names the same predecessor and successor counties as we do.
+fn has_our_lineage(view: &View, old: &KnownPublisher) -> bool {
+    let succession = &view.derived.succession;
+    let old = old.identity.publisher();
+    let own = view.own();
+    succession.successors(&old) == succession.successors(&own)
+        && succession
+            .predecessors(&old)
+            .eq(succession.predecessors(&own))
 }
 
 /// Looks up the publisher whose entries are to be copied. If `name` is our own name, returns our
@@ -136,44 +122,20 @@ fn resolve_source<'v>(
     own: &KnownPublisher,
     name: &str,
 ) -> Result<&'v KnownPublisher, Failure> {
-    let ags = own.identity.ags();
-    let is_earlier = |known: &&KnownPublisher| {
-        ags.is_some()
-            && known.identity.ags() == ags
-            && known.identity.publisher() != view.own()
-            && known.head.is_some()
-    };
-    let failure = |code, variant| {
-        let failure = Failure::new(code).detail(variant).hint(variant);
-        failure.with("name", name)
-    };
-
     let resolved = view.membership.resolve(&view.derived, name);
     let is_own_name = name == own.stable_slug()
-        || ags.is_some_and(|ags| name == ags.to_string())
+        || own
+            .identity
+            .ags()
+            .is_some_and(|ags| name == ags.to_string())
         || resolved.as_ref().is_ok_and(|(id, _)| *id == view.own());
     if is_own_name {
-        let earlier: Vec<_> = view
-            .derived
-            .publishers
-            .values()
-            .filter(is_earlier)
-            .collect();
-        return match earlier[..] {
-            [only] => Ok(only),
-            [] => Err(failure(ErrorCode::NotFound, "old_catalog")),
-            _ => {
-                let ids = earlier
-                    .iter()
-                    .map(|known| known.identity.publisher().to_string());
-                let slugs = ids.collect();
-                Err(naming_failure(name, NamingError::Ambiguous { slugs }))
-            }
-        };
+        return previous_identity(view, own, name);
     }
 
     let (id, old) = resolved.map_err(|error| naming_failure(name, error))?;
-    if is_earlier(&old) || view.derived.successors(id).any(|id| id == view.own()) {
+    if is_earlier_identity(view, own, old) || view.derived.successors(id).any(|id| id == view.own())
+    {
         return Ok(old);
     }
 
@@ -186,17 +148,58 @@ fn resolve_source<'v>(
                 .predecessors(&view.own())
                 .any(|ags| ags == old_ags)
     };
-    match old.identity.ags().zip(ags) {
-        Some((old, own)) if old == own => Err(failure(ErrorCode::NotFound, "old_catalog")),
-        Some((old, own)) if is_half_declared(old, own) => {
-            Err(failure(ErrorCode::Usage, "not_successor")
-                .with("old", old)
-                .with("own", own))
+    Err(match old.identity.ags().zip(own.identity.ags()) {
+        Some((old_ags, own_ags)) if old_ags == own_ags => {
+            source_failure(ErrorCode::NotFound, "old_catalog", name)
         }
-        _ => Err(failure(ErrorCode::Usage, "no_succession")
+        Some((old_ags, own_ags)) if is_half_declared(old_ags, own_ags) => {
+            source_failure(ErrorCode::Usage, "not_successor", name)
+                .with("old", old_ags)
+                .with("own", own_ags)
+        }
+        _ => source_failure(ErrorCode::Usage, "no_succession", name)
             .with("old", old.slug())
-            .with("own", own.slug())),
+            .with("own", own.slug()),
+    })
+}
+
+/// Returns our earlier identity, if there is exactly one.
+fn previous_identity<'v>(
+    view: &'v View,
+    own: &KnownPublisher,
+    name: &str,
+) -> Result<&'v KnownPublisher, Failure> {
+    let publishers = view.derived.publishers.values();
+    let earlier: Vec<_> = publishers
+        .filter(|known| is_earlier_identity(view, own, known))
+        .collect();
+    match earlier[..] {
+        [only] => Ok(only),
+        [] => Err(source_failure(ErrorCode::NotFound, "old_catalog", name)),
+        _ => {
+            let ids = earlier
+                .iter()
+                .map(|known| known.identity.publisher().to_string());
+            let slugs = ids.collect();
+            Err(naming_failure(name, NamingError::Ambiguous { slugs }))
+        }
     }
+}
+
+/// Whether `known` is another identity of our county, and has a catalog.
+fn is_earlier_identity(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> bool {
+    let ags = own.identity.ags();
+    ags.is_some()
+        && known.identity.ags() == ags
+        && known.identity.publisher() != view.own()
+        && known.head.is_some()
+}
+
+fn source_failure(code: ErrorCode, variant: &'static str, name: &str) -> Failure {
+    Failure::new(code)
+        .detail(variant)
+        .hint(variant)
+        .with("name", name)
 }
 
 struct Copier<'a> {
@@ -307,6 +310,36 @@ impl Copier<'_> {
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
         let reference = EntryRef::new(id, slug.clone(), leaf.rev(), digest);
         Ok(entry.map(|entry| (reference.with_ags(publisher.identity.ags()), entry)))
+    }
+
+    /// Copies entries in dependency order. A reference pins the digest of its target, so the target
+    /// must be copied first.
+    fn copy_all(&mut self, mut pending: BTreeMap<Slug, (EntryRef, Entry)>) -> Result<(), Failure> {
+        while !pending.is_empty() {
+            for slug in self.ready(&pending) {
+                if let Some((reference, entry)) = pending.remove(&slug) {
+                    self.copy(&reference, &entry)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the `pending` entries to copy next: those that refer to no pending one.
+    fn ready(&self, pending: &BTreeMap<Slug, (EntryRef, Entry)>) -> Vec<Slug> {
+        let old = self.old.identity.publisher();
+        let is_pending = |to: &EntryRef| to.publisher() == old && pending.contains_key(to.slug());
+        let mut ready: Vec<Slug> = pending
+            .iter()
+            .filter(|(_, (_, entry))| !references(entry.root()).iter().any(is_pending))
+            .map(|(slug, _)| slug.clone())
+            .collect();
+        if ready.is_empty() {
+            // The remaining entries form a cycle. Break it by letting one reference keep pointing
+            // to the old entry. Readers are redirected from there to the copy.
+            ready.extend(pending.keys().next().cloned());
+        }
+        ready
     }
 
     fn copy(&mut self, old: &EntryRef, entry: &Entry) -> Result<(), Failure> {

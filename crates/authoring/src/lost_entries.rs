@@ -1,6 +1,6 @@
 //! Saves the entries that lost a merge, each as `conflicts/SLUG.DIGEST/SLUG.toml` with its files.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{BlobStore, Export, Limits};
@@ -51,43 +51,59 @@ fn save(home: &Home, reader: &StoreReader, entry: &Entry) -> Result<(), Failure>
     kreisnetz_home::create_folder(&folder, FOLDER_MODE)?;
     kreisnetz_home::sync_parent(&folder)?;
 
+    let file_name = format!("{slug}.toml");
+    let Some(subfolder) = free_subfolder(&folder, slug, &digest, &file_name) else {
+        return Ok(());
+    };
+    let path = subfolder.join(file_name);
+
+    let own = reader.own_publisher().map_err(read_failure)?;
+    kreisnetz_home::create_folder(&subfolder, FOLDER_MODE)?;
+    kreisnetz_home::sync_parent(&subfolder)?;
+    if let Some(files) = own.and_then(|own| AssetFiles::from_entry(own, entry))
+        && let Err(why) = copy_files(home, &files.id(), &path.with_extension(""))
+    {
+        tracing::warn!(event = "lost_files_not_saved", %slug, %why, "failed to save files of an entry that lost a merge");
+    }
+
+    let text = format!(
+        "# {digest}\n\
+         # Diese Fassung wurde beim Zusammenführen zweier Stände Ihres Katalogs verdrängt. Sie kann von\n\
+         # einem anderen Rechner stammen; bitte prüfen Sie sie. So veröffentlichen Sie sie wieder:\n\
+         # This version lost when two states of your catalog were merged. It may come from another\n\
+         # machine, so check it. To publish it again:\n\
+         #   kreisnetz publish {}\n\n{}",
+        path.display(),
+        crate::draft_text::of(reader, entry)
+    );
+    kreisnetz_home::replace(&path, PLAIN_MODE, text.as_bytes())?;
+    tracing::warn!(event = "lost_entry_saved", path = %home.display_path(&path), "an entry that lost a merge was saved to a file");
+    Ok(())
+}
+
+/// Returns the subfolder in which to save the version `digest` as `file_name`. Returns `None` if it is
+/// already saved, or if its names are taken.
+fn free_subfolder(folder: &Path, slug: &Slug, digest: &str, file_name: &str) -> Option<PathBuf> {
     // Fall back to the full digest: short ones can collide, and an attacker with a stolen key can
     // force a collision.
-    for name in [&digest[..NAME_DIGITS], &digest].map(|digits| format!("{slug}.{digits}")) {
-        let path = folder.join(&name).join(format!("{slug}.toml"));
-        if path.symlink_metadata().is_ok() {
-            let start =
-                kreisnetz_home::read_prefix(&path, 2 + digest.len() as u64).unwrap_or_default();
-            if String::from_utf8_lossy(&start).contains(&digest) {
-                break;
-            }
-            continue;
+    for digits in [&digest[..NAME_DIGITS], digest] {
+        let subfolder = folder.join(format!("{slug}.{digits}"));
+        let path = subfolder.join(file_name);
+        if path.symlink_metadata().is_err() {
+            return Some(subfolder);
         }
-
-        let own = reader.own_publisher().map_err(read_failure)?;
-        kreisnetz_home::create_folder(&folder.join(&name), FOLDER_MODE)?;
-        kreisnetz_home::sync_parent(&folder.join(&name))?;
-        if let Some(files) = own.and_then(|own| AssetFiles::from_entry(own, entry))
-            && let Err(why) = copy_files(home, &files.id(), &path.with_extension(""))
-        {
-            tracing::warn!(event = "lost_files_not_saved", %slug, %why, "failed to save files of an entry that lost a merge");
+        if starts_with_digest(&path, digest) {
+            return None;
         }
-
-        let text = format!(
-            "# {digest}\n\
-             # Diese Fassung wurde beim Zusammenführen zweier Stände Ihres Katalogs verdrängt. Sie kann von\n\
-             # einem anderen Rechner stammen; bitte prüfen Sie sie. So veröffentlichen Sie sie wieder:\n\
-             # This version lost when two states of your catalog were merged. It may come from another\n\
-             # machine, so check it. To publish it again:\n\
-             #   kreisnetz publish {}\n\n{}",
-            path.display(),
-            crate::draft_text::of(reader, entry)
-        );
-        kreisnetz_home::replace(&path, PLAIN_MODE, text.as_bytes())?;
-        tracing::warn!(event = "lost_entry_saved", path = %home.display_path(&path), "an entry that lost a merge was saved to a file");
-        break;
     }
-    Ok(())
+    None
+}
+
+/// Whether the first line of a saved draft names `digest`.
+fn starts_with_digest(path: &Path, digest: &str) -> bool {
+    let length = "# ".len() + digest.len();
+    let start = kreisnetz_home::read_prefix(path, length as u64).unwrap_or_default();
+    String::from_utf8_lossy(&start).contains(digest)
 }
 
 fn copy_files(home: &Home, set: &Digest, to: &Path) -> Result<(), Box<dyn std::error::Error>> {

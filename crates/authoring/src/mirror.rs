@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{MirrorInput, Problem, ProblemLevel};
 use kreisnetz_entries::entry::Entry;
@@ -19,7 +20,7 @@ use kreisnetz_interop::publiccode::{
 use kreisnetz_replica::derived::links;
 use toml::{Table, Value};
 
-use crate::planner::{Planner, is_error, stem};
+use crate::planner::{Checked, Planner, is_error, stem};
 
 mod collection;
 mod limited;
@@ -42,6 +43,14 @@ struct Candidate<'a> {
     fields: Table,
 }
 
+/// The files of a directory, after their conversion.
+#[derive(Default)]
+struct Directory<'a> {
+    candidates: BTreeMap<Software, Vec<Candidate<'a>>>,
+    /// The paths of the files that could not be converted, by repository.
+    unusable: BTreeMap<String, &'a str>,
+}
+
 /// Adds the changes that make our mirrors of the source match `input`.
 ///
 /// # Errors
@@ -55,29 +64,13 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &MirrorInput) -> Result<(), 
             .with("limit", SOURCE_CHARS_MAX));
     }
 
-    let mut mirrors = BTreeMap::new();
-    for entry in planner.sources.all_published(Kind::Asset)? {
-        if entry.mirror().is_some()
-            && let Some(software) = software(&planner.fields(Some(&entry)))
-        {
-            mirrors.insert(software, entry);
-        }
-    }
+    let mut mirrors = published_mirrors(planner)?;
     let is_renewal = mirrors.values().any(|entry| is_from(entry, &source));
 
-    let mut candidates: BTreeMap<Software, Vec<_>> = BTreeMap::new();
-    let mut unusable = BTreeMap::new();
-    for (path, text) in &input.files {
-        match convert(path, text) {
-            Ok((software, candidate)) => candidates.entry(software).or_default().push(candidate),
-            Err(problem) => {
-                planner.set.problems.push(*problem);
-                if let Some(repository) = guess_repository(text) {
-                    unusable.insert(repository, path.as_str());
-                }
-            }
-        }
-    }
+    let Directory {
+        candidates,
+        unusable,
+    } = convert_all(input, &mut planner.set.problems);
     if candidates.is_empty() {
         let failure = Failure::new(ErrorCode::ImportInvalid)
             .detail("collection_empty")
@@ -102,14 +95,53 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &MirrorInput) -> Result<(), 
         // A typo in the source must not remove an entry.
         let is_unusable = unusable.contains_key(&repository) && !listed.contains(&repository);
         if is_from(&entry, &source) && !is_delisted(&entry) && !is_unusable {
-            let mut fields = planner.fields(Some(&entry));
-            stamp(&mut fields, "delisted", true.into());
-            let today = planner.sources.clock.today().to_string();
-            stamp(&mut fields, "as_of", today.into());
-            planner.add_fields(entry.slug(), &fields, None)?;
+            delist(planner, &entry)?;
         }
     }
     Ok(())
+}
+
+/// Returns our mirrors from all sources.
+fn published_mirrors(planner: &Planner<'_>) -> Result<BTreeMap<Software, Entry>, Failure> {
+    let mut mirrors = BTreeMap::new();
+    for entry in planner.sources.all_published(Kind::Asset)? {
+        if entry.mirror().is_some()
+            && let Some(software) = software(&planner.fields(Some(&entry)))
+        {
+            mirrors.insert(software, entry);
+        }
+    }
+    Ok(mirrors)
+}
+
+/// Converts the files of `input`, and adds a problem for each one that is unusable.
+fn convert_all<'a>(input: &'a MirrorInput, problems: &mut Vec<Problem>) -> Directory<'a> {
+    let mut directory = Directory::default();
+    for (path, text) in &input.files {
+        match convert(path, text) {
+            Ok((software, candidate)) => directory
+                .candidates
+                .entry(software)
+                .or_default()
+                .push(candidate),
+            Err(problem) => {
+                problems.push(*problem);
+                if let Some(repository) = guess_repository(text) {
+                    directory.unusable.insert(repository, path.as_str());
+                }
+            }
+        }
+    }
+    directory
+}
+
+/// Marks a mirror as no longer listed by its source.
+fn delist(planner: &mut Planner<'_>, entry: &Entry) -> Result<(), Failure> {
+    let mut fields = planner.fields(Some(entry));
+    stamp(&mut fields, "delisted", true.into());
+    let today = planner.sources.clock.today().to_string();
+    stamp(&mut fields, "as_of", today.into());
+    planner.add_fields(entry.slug(), &fields, None)
 }
 
 /// Whether `entry` is a mirror from `source`.
@@ -281,14 +313,7 @@ fn add_candidate(
         Some(before) => before.slug().clone(),
         None => free_slug(planner, &candidate)?,
     };
-    // Mirroring a source anew brings back what was withdrawn with it.
-    if planner.is_retired(&slug)?
-        && (is_renewal
-            || planner
-                .sources
-                .leaf(&slug)?
-                .is_none_or(|leaf| leaf.is_permanent()))
-    {
+    if stays_withdrawn(planner, &slug, is_renewal)? {
         planner.report(
             ProblemLevel::Note,
             path,
@@ -301,24 +326,18 @@ fn add_candidate(
     let mut fields = candidate.fields;
     fields.extend(planner.fields(before).remove_entry("tasks"));
     stamp(&mut fields, "source", source.into());
-    let mut check = |as_of: jiff::civil::Date| {
-        stamp(&mut fields, "as_of", as_of.to_string().into());
-        // Nobody reviews thousands of foreign texts, so a warning counts too.
-        planner.check_pruned(path, &slug, fields.clone(), |problem| {
-            is_error(problem) || problem.key.as_deref() != Some("licence")
-        })
-    };
 
     let recent_date = before
         .and_then(|entry| entry.mirror()?.as_of())
         .filter(|as_of| (0..REDATE_AFTER_DAYS).contains(&(today - *as_of).get_days()));
-    if let Some(as_of) = recent_date
-        && check(as_of)?.entry.as_ref() == before
-    {
-        return Ok(());
+    if let Some(as_of) = recent_date {
+        let with_old_date = check_as_of(planner, path, &slug, fields.clone(), as_of)?;
+        if with_old_date.entry.as_ref() == before {
+            return Ok(());
+        }
     }
 
-    let checked = check(today)?;
+    let checked = check_as_of(planner, path, &slug, fields, today)?;
     for problem in planner.accept(checked) {
         planner.set.problems.push(Problem {
             level: problem.level.max(ProblemLevel::Warning),
@@ -326,6 +345,34 @@ fn add_candidate(
         });
     }
     Ok(())
+}
+
+/// Whether the mirror `slug` was withdrawn and must not return. Mirroring a source anew brings back
+/// what was withdrawn with it.
+fn stays_withdrawn(planner: &Planner<'_>, slug: &Slug, is_renewal: bool) -> Result<bool, Failure> {
+    if !planner.is_retired(slug)? {
+        return Ok(false);
+    }
+    if is_renewal {
+        return Ok(true);
+    }
+    let leaf = planner.sources.leaf(slug)?;
+    Ok(leaf.is_none_or(|leaf| leaf.is_permanent()))
+}
+
+/// Validates the `fields` of a mirror with the date `as_of`.
+fn check_as_of(
+    planner: &mut Planner<'_>,
+    path: &str,
+    slug: &Slug,
+    mut fields: Table,
+    as_of: Date,
+) -> Result<Checked, Failure> {
+    stamp(&mut fields, "as_of", as_of.to_string().into());
+    // Nobody reviews thousands of foreign texts, so a warning counts too.
+    planner.check_pruned(path, slug, fields, |problem| {
+        is_error(problem) || problem.key.as_deref() != Some("licence")
+    })
 }
 
 /// Returns the first slug for `candidate` that no entry has. It may be that of a withdrawn entry.

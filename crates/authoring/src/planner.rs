@@ -31,6 +31,8 @@ pub(crate) mod uses;
 const STEM_MAX: usize = 56;
 /// The reason for a withdrawal after which the slug may be used again.
 pub(crate) const MISTAKE: &str = "mistake";
+/// The fields that are never left out because of a problem.
+const ESSENTIAL_FIELDS: [&str; 6] = ["kind", "type", "title", "product", "stage", "mirror"];
 
 pub(crate) struct Planner<'a> {
     pub(crate) sources: &'a PlanSources,
@@ -157,18 +159,10 @@ impl<'a> Planner<'a> {
         let mut pruned = Vec::new();
         loop {
             let mut checked = self.check_fields(label, slug, &fields, None)?;
-            let bad = checked
-                .problems
-                .iter()
-                .filter(|problem| is_bad(problem))
-                .find_map(|problem| {
-                    let field = crate::desk::field_of(problem.key.as_deref()?);
-                    let is_optional =
-                        !["kind", "type", "title", "product", "stage", "mirror"].contains(&field);
-                    (is_optional && fields.get(field) != published.get(field))
-                        .then_some((field, problem))
-                });
-            let Some((field, problem)) = bad else {
+            let mut bad = checked.problems.iter().filter(|problem| is_bad(problem));
+            let prunable = bad
+                .find_map(|problem| Some((prunable_field(problem, &fields, &published)?, problem)));
+            let Some((field, problem)) = prunable else {
                 checked.problems.splice(0..0, pruned);
                 return Ok(checked);
             };
@@ -217,8 +211,32 @@ impl<'a> Planner<'a> {
 
     /// Validates drafts and adds them, or their errors, to the plan.
     pub(crate) fn add_drafts(&mut self, texts: &[DraftText]) -> Result<(), Failure> {
+        let (drafts, inputs): (Vec<Draft>, Vec<&DraftText>) =
+            self.parse_drafts(texts)?.into_iter().unzip();
+
+        let indices = order(
+            &drafts,
+            |name| self.is_own(name),
+            |slug| self.previous(slug).is_some(),
+        );
+        let indices = indices.unwrap_or_else(|cycle| {
+            self.set.problems.extend(cycle.into_iter().map(problem));
+            // Continue in input order, so that each draft's own errors are still reported.
+            (0..drafts.len()).collect()
+        });
+
+        for index in indices {
+            self.add_draft(&drafts[index], inputs[index])?;
+        }
+        Ok(())
+    }
+
+    /// Parses `texts`. Reports and skips those that are malformed or repeat a slug.
+    fn parse_drafts<'t>(
+        &mut self,
+        texts: &'t [DraftText],
+    ) -> Result<Vec<(Draft, &'t DraftText)>, Failure> {
         let mut drafts = Vec::new();
-        let mut inputs = Vec::new();
         let mut slugs = BTreeMap::new();
         for text in texts {
             let slug = match &text.slug {
@@ -238,29 +256,11 @@ impl<'a> Planner<'a> {
             }
 
             match Draft::parse_as(&slug, &text.path, &self.completed(text, &slug)) {
-                Ok(draft) => {
-                    drafts.push(draft);
-                    inputs.push(text);
-                }
+                Ok(draft) => drafts.push((draft, text)),
                 Err(found) => self.set.problems.extend(found.into_iter().map(problem)),
             }
         }
-
-        let indices = order(
-            &drafts,
-            |name| self.is_own(name),
-            |slug| self.previous(slug).is_some(),
-        );
-        let indices = indices.unwrap_or_else(|cycle| {
-            self.set.problems.extend(cycle.into_iter().map(problem));
-            // Continue in input order, so that each draft's own errors are still reported.
-            (0..drafts.len()).collect()
-        });
-
-        for index in indices {
-            self.add_draft(&drafts[index], inputs[index])?;
-        }
-        Ok(())
+        Ok(drafts)
     }
 
     /// Returns the text of a draft, with the published fields that a partial draft omits.
@@ -300,11 +300,7 @@ impl<'a> Planner<'a> {
             .transpose()?;
         let mut checked = self.check(draft, folder)?;
         if let (Some(before), Some(entry)) = (&checked.before, &checked.entry)
-            && before != entry
-            && !input.based_on.is_empty()
-            && !input.based_on.contains(&before.digest().to_string())
-            // The node updates its own entry.
-            && entry.kind() != Some(Kind::Node)
+            && is_outdated(input, before, entry)
         {
             self.report(ProblemLevel::Error, &input.path, "draft_outdated", &args);
             self.report_differences(draft, before, entry);
@@ -480,6 +476,22 @@ impl Context for Planner<'_> {
     fn local_node(&self) -> Option<&LocalNode> {
         self.node.as_ref()
     }
+}
+
+/// Returns the field that `problem` concerns, if it is optional and differs from the published one.
+fn prunable_field<'p>(problem: &'p Problem, fields: &Table, published: &Table) -> Option<&'p str> {
+    let field = crate::desk::field_of(problem.key.as_deref()?);
+    let is_changed = fields.get(field) != published.get(field);
+    (is_changed && !ESSENTIAL_FIELDS.contains(&field)).then_some(field)
+}
+
+/// Whether `entry` would replace a `published` version that the author of `input` has not seen.
+fn is_outdated(input: &DraftText, published: &Entry, entry: &Entry) -> bool {
+    // The node updates its own entry.
+    if published == entry || input.based_on.is_empty() || entry.kind() == Some(Kind::Node) {
+        return false;
+    }
+    !input.based_on.contains(&published.digest().to_string())
 }
 
 /// Converts `name` to a slug that leaves room for a number, and that no technical entry needs.

@@ -51,29 +51,44 @@ fn numbers(text: &str) -> impl Iterator<Item = Number<'_>> {
         let start = end + text[end..].find(is_digit)?;
         let digits = text[start..].split(|c| !is_digit(c) && c != '.').next()?;
         let digits = digits.trim_end_matches('.');
-        let head = text[end..start].trim_end_matches([' ', ':', '.', '=']);
-        let word_start = end + head.trim_end_matches(char::is_alphabetic).len();
-        let (word_before, gap) = text[word_start..start].split_at(end + head.len() - word_start);
+        let (word_before, gap) = last_word(&text[end..start]);
+        let word_start = start - gap.len() - word_before.len();
         end = start + digits.len();
 
         let is_dotted = digits.contains('.') && !is_date_or_amount(digits);
         let is_attached = gap.is_empty() && !text[end..].starts_with(char::is_alphabetic);
         let is_marked = is_in(VERSION_WORDS, word_before)
             || is_in(VERSION_PREFIXES, word_before) && (is_dotted || is_attached);
-        let parts = if is_dotted && digits != "4.0" {
-            // The first digit in `d.3.1` belongs to the name.
-            let parts = digits.split('.').count();
-            if gap == "." { parts - 1 } else { parts }
+        let first = if is_marked { word_start } else { start };
+        let parts = if is_dotted {
+            version_parts(digits, gap)
         } else {
             1
         };
         Some(Number {
-            range: if is_marked { word_start } else { start }..end,
+            range: first..end,
             is_marked,
             parts,
             word_before,
         })
     })
+}
+
+/// Returns the word at the end of `text`, which may be empty, and the separators that follow it.
+fn last_word(text: &str) -> (&str, &str) {
+    let (head, gap) = text.split_at(text.trim_end_matches([' ', ':', '.', '=']).len());
+    let word_start = head.trim_end_matches(char::is_alphabetic).len();
+    (&head[word_start..], gap)
+}
+
+/// Returns [`Number::parts`] for the dotted `digits` that follow the separators `gap`.
+fn version_parts(digits: &str, gap: &str) -> usize {
+    if digits == "4.0" {
+        return 1;
+    }
+    // The first digit in `d.3.1` belongs to the name.
+    let parts = digits.split('.').count();
+    if gap == "." { parts - 1 } else { parts }
 }
 
 fn is_date_or_amount(digits: &str) -> bool {

@@ -111,26 +111,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         };
         let has_changed = merge::apply(&mut record, &edit);
 
-        let uploads: Vec<_> = self
-            .uploads
-            .iter()
-            .filter(|file| record.names_file(file.name()))
-            .collect();
-        let entry = target.as_ref().and_then(|target| target.entry.as_ref());
-        let published = self.authoring.sources.published_files(entry);
-        let mut origins = std::mem::take(&mut record.uploads);
-        origins.retain(|name, _| record.names_file(name));
-        for file in &uploads {
-            let origin = UploadOrigin {
-                user: self.user.name.clone(),
-                replaces: merge::checksum(&published, file.name()),
-            };
-            origins.insert(file.name().to_owned(), origin);
-        }
-        record.uploads = origins;
-        if !uploads.is_empty() {
-            record.choices.clear();
-        }
+        let uploads = self.note_uploads(&mut record, target.as_ref());
 
         if is_new || has_changed || !uploads.is_empty() {
             let title = target.as_ref().map(|target| target.title(&record));
@@ -195,13 +176,10 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let _guard = self.proposals.lock(id);
         if self.proposals.read(id)?.is_none() {
             // A double click sends the approval twice.
-            let mut log = self.proposals.latest_log()?.into_iter();
-            let last = log.find(|logged| logged.proposal.id == id);
-            let approved = last.filter(|logged| logged.digest.as_deref() == Some(digest));
-            return approved.map(|logged| logged.entries).ok_or_else(not_found);
+            return self.logged_approval(id, digest);
         }
 
-        let (mut record, target) = self.read(id)?;
+        let (record, target) = self.read(id)?;
         let (preview, prepared) = self.plan(&record, target);
         if preview.digest.as_deref() != Some(digest) {
             return Err(order::changed_since_preview());
@@ -220,20 +198,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             ..self.event(LogEvent::Approved, &record)
         })?;
 
-        // After a crash, `Proposals::recover` finds out from this whether the changes were signed.
-        let before = record.clone();
-        record.summary.state = State::Approved;
-        record.signing = prepared.signing();
-        let signed = self
-            .proposals
-            .write(&record)
-            .and_then(|()| self.runtime.block_on(prepared.sign(self.authoring)));
-        if let Err(failure) = signed {
-            self.proposals.log(&self.event(LogEvent::Failed, &before))?;
-            self.proposals.write(&before)?;
-            return Err(failure);
-        }
-
+        self.sign(record, prepared)?;
         if let Err(failure) = self.proposals.remove(id) {
             tracing::warn!(event = "proposal_not_removed", %failure, "failed to delete a published proposal");
         }
@@ -287,6 +252,60 @@ impl<N: Announce> ProposalDesk<'_, N> {
         }
         record.summary.state = State::InProgress;
         record.summary.changed = self.authoring.sources.now();
+    }
+
+    /// Notes in `record` who has uploaded which of the files that it names. Returns those that came
+    /// with this request.
+    fn note_uploads(&self, record: &mut Record, target: Option<&Target>) -> Vec<&ReceivedFile> {
+        let uploads: Vec<_> = self
+            .uploads
+            .iter()
+            .filter(|file| record.names_file(file.name()))
+            .collect();
+        let entry = target.and_then(|target| target.entry.as_ref());
+        let published = self.authoring.sources.published_files(entry);
+
+        let mut origins = std::mem::take(&mut record.uploads);
+        origins.retain(|name, _| record.names_file(name));
+        for file in &uploads {
+            let origin = UploadOrigin {
+                user: self.user.name.clone(),
+                replaces: merge::checksum(&published, file.name()),
+            };
+            origins.insert(file.name().to_owned(), origin);
+        }
+        record.uploads = origins;
+
+        if !uploads.is_empty() {
+            record.choices.clear();
+        }
+        uploads
+    }
+
+    /// Returns the entries that the closed proposal `id` has changed, if it was approved with `digest`.
+    fn logged_approval(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure> {
+        let mut log = self.proposals.latest_log()?.into_iter();
+        let last = log.find(|logged| logged.proposal.id == id);
+        let approved = last.filter(|logged| logged.digest.as_deref() == Some(digest));
+        approved.map(|logged| logged.entries).ok_or_else(not_found)
+    }
+
+    /// Marks a proposal as approved and signs it. Restores its record if that fails.
+    fn sign(&self, mut record: Record, prepared: Prepared) -> Result<(), Failure> {
+        // After a crash, `Proposals::recover` finds out from this whether the changes were signed.
+        let before = record.clone();
+        record.summary.state = State::Approved;
+        record.signing = prepared.signing();
+        let signed = self
+            .proposals
+            .write(&record)
+            .and_then(|()| self.runtime.block_on(prepared.sign(self.authoring)));
+        if let Err(failure) = signed {
+            self.proposals.log(&self.event(LogEvent::Failed, &before))?;
+            self.proposals.write(&before)?;
+            return Err(failure);
+        }
+        Ok(())
     }
 
     fn new_record(&self, id: &str, action: &Action) -> Result<(Record, Target), Failure> {

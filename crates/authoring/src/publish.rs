@@ -67,11 +67,7 @@ impl<N: Announce> Authoring<N> {
             let shown = shown.clone();
             let (plan, extra) = blocking(move || {
                 let (plan, extra) = make_plan(&sources, next)?;
-                if shown.is_some_and(|shown| shown != plan.digest) {
-                    return Err(Failure::new(ErrorCode::ExpectationFailed)
-                        .detail("shown")
-                        .hint("shown"));
-                }
+                require_shown(&plan, shown.as_deref())?;
                 if !dry_run {
                     prepare_signing(&sources, &plan)?;
                 }
@@ -82,25 +78,17 @@ impl<N: Announce> Authoring<N> {
                 return Ok((plan, extra, None));
             }
 
-            let is_due = plan
-                .view
-                .is_renewal_due(self.sources.clock.now(), SILENT_AFTER_SECONDS);
-            let order = PublishCommand {
-                changes: plan.set.catalog_changes(),
-                based_on: plan.view.rank(),
+            let command = command_for(&self.sources, &plan);
+            let signed = match command {
+                Some(command) => match self.sign(command).await {
+                    Ok(signed) => Some(signed),
+                    Err(failure) if is_outdated(&failure) && attempt < PLAN_ATTEMPTS_MAX => {
+                        continue;
+                    }
+                    Err(failure) => return Err(failure),
+                },
+                None => None,
             };
-            let signed = if is_due || !order.changes.is_empty() {
-                self.sign(order).await.map(Some)
-            } else {
-                Ok(None)
-            };
-            let is_outdated = signed
-                .as_ref()
-                .is_err_and(|failure| failure.code() == ErrorCode::ExpectationFailed);
-            if is_outdated && attempt < PLAN_ATTEMPTS_MAX {
-                continue;
-            }
-            let signed = signed?;
 
             // After a crash at this point, the version is unknown or still the previous one.
             if let Some(version) = plan.set.version.clone() {
@@ -122,21 +110,9 @@ impl<N: Announce> Authoring<N> {
     ) -> Result<ApiResponse<PublishData>, Failure> {
         let head = signed.as_ref().map(|signed| &signed.head);
         let held_by = match (head, wait) {
-            (Some(head), Some(0)) if self.network.is_connected().await => {
-                self.wait_for_holders(head, 1, FIRST_HOLDER_TIMEOUT).await
-            }
-            (Some(head), Some(min_holders @ 1..)) => {
-                self.wait_for_holders(head, min_holders, WAIT_MAX).await
-            }
+            (Some(head), Some(wait)) => self.require_holders(head, wait).await?,
             _ => Vec::new(),
         };
-        if let (Some(head), Some(wait)) = (head, wait)
-            && (held_by.len() as u64) < wait
-        {
-            // The error message explains that the head was still signed and stored.
-            let failure = Failure::new(ErrorCode::Timeout).with("held_by", held_by.len());
-            return Err(failure.with("wait", wait).with("seq", head.seq));
-        }
 
         let mut changes = plan.describe(&self.sources)?;
         if head.is_some() {
@@ -183,6 +159,28 @@ impl<N: Announce> Authoring<N> {
         Ok(response)
     }
 
+    /// Waits until `wait` other publishers have stored `head`, and returns them. If `wait` is 0, a
+    /// connected node still waits briefly for the first one.
+    async fn require_holders(
+        &self,
+        head: &Verified<Head>,
+        wait: u64,
+    ) -> Result<Vec<Publisher>, Failure> {
+        let held_by = if wait > 0 {
+            self.wait_for_holders(head, wait, WAIT_MAX).await
+        } else if self.network.is_connected().await {
+            self.wait_for_holders(head, 1, FIRST_HOLDER_TIMEOUT).await
+        } else {
+            Vec::new()
+        };
+        if (held_by.len() as u64) < wait {
+            // The error message explains that the head was still signed and stored.
+            let failure = Failure::new(ErrorCode::Timeout).with("held_by", held_by.len());
+            return Err(failure.with("wait", wait).with("seq", head.seq));
+        }
+        Ok(held_by)
+    }
+
     /// Waits up to `limit` until `min_holders` other publishers have stored the new
     /// head.
     async fn wait_for_holders(
@@ -210,6 +208,35 @@ impl<N: Announce> Authoring<N> {
             }
         }
     }
+}
+
+/// Fails if the user has confirmed another plan.
+fn require_shown(plan: &Plan, shown: Option<&str>) -> Result<(), Failure> {
+    if shown.is_some_and(|shown| shown != plan.digest) {
+        return Err(Failure::new(ErrorCode::ExpectationFailed)
+            .detail("shown")
+            .hint("shown"));
+    }
+    Ok(())
+}
+
+/// Returns the command that signs `plan`, or `None` if nothing changes and no renewal is due.
+fn command_for(sources: &PlanSources, plan: &Plan) -> Option<PublishCommand> {
+    let is_due = plan
+        .view
+        .is_renewal_due(sources.clock.now(), SILENT_AFTER_SECONDS);
+    if plan.set.changes.is_empty() && !is_due {
+        return None;
+    }
+    Some(PublishCommand {
+        changes: plan.set.catalog_changes(),
+        based_on: plan.view.rank(),
+    })
+}
+
+/// Whether signing failed because the catalog has changed since the plan was made.
+fn is_outdated(failure: &Failure) -> bool {
+    failure.code() == ErrorCode::ExpectationFailed
 }
 
 /// Stores the files of `plan`, and saves what is needed to undo it.

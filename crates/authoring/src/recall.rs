@@ -76,7 +76,6 @@ pub(super) fn plan(
     next: Position,
 ) -> Result<Plan, Failure> {
     let view = sources.view();
-    let reader = &sources.store_view.reader;
     let own = view
         .derived
         .publisher(&view.own())
@@ -84,11 +83,6 @@ pub(super) fn plan(
     let county = own.slug();
     let slug = view.own_slug(&request.slug)?;
     let name = format!("{county}/{slug}");
-    let usage = |detail| {
-        Failure::new(ErrorCode::Usage)
-            .detail(detail)
-            .with("ref", &name)
-    };
 
     let mut versions: Vec<&str> = request.versions.iter().map(|name| name.trim()).collect();
     versions.sort_unstable();
@@ -102,15 +96,7 @@ pub(super) fn plan(
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
             reject_personal_data("--reason", &reason)?;
-            let leaf = reader.leaf(&view.own(), &slug).map_err(read_failure)?;
-            let leaf = leaf.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", &name))?;
-            if !schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable) {
-                return Err(usage("recall_kind"));
-            }
-            if !versions.is_empty() && leaf.kind() != Kind::Asset.name() {
-                return Err(usage("recall_versions"));
-            }
-
+            require_recallable(sources, &view, &slug, &versions, &name)?;
             let about = EntryRef::any_version(view.own(), slug).with_ags(own.identity.ags());
             vec![new_recall(&about, &versions, &reason, &today)]
         }
@@ -124,7 +110,7 @@ pub(super) fn plan(
             }
             roots
         }
-        _ => return Err(usage("recall_text")),
+        _ => return Err(usage("recall_text", &name)),
     };
 
     let mut change_set = ChangeSet {
@@ -141,6 +127,32 @@ pub(super) fn plan(
         }
     }
     Plan::new(sources, view.clone(), next, change_set)
+}
+
+/// Checks that our entry `slug`, which errors call `name`, can be recalled for `versions`.
+fn require_recallable(
+    sources: &PlanSources,
+    view: &View,
+    slug: &Slug,
+    versions: &[&str],
+    name: &str,
+) -> Result<(), Failure> {
+    let reader = &sources.store_view.reader;
+    let leaf = reader.leaf(&view.own(), slug).map_err(read_failure)?;
+    let leaf = leaf.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", name))?;
+    if !schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable) {
+        return Err(usage("recall_kind", name));
+    }
+    if !versions.is_empty() && leaf.kind() != Kind::Asset.name() {
+        return Err(usage("recall_versions", name));
+    }
+    Ok(())
+}
+
+fn usage(detail: &str, name: &str) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail(detail)
+        .with("ref", name)
 }
 
 /// Returns the recall of a version that was published with a stolen key, or of all versions.

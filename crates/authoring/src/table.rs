@@ -4,19 +4,20 @@
 //! one of [`TableInput::choices`]. A row changes only the fields that it has a value for, and never
 //! becomes the adoption of an entry, because anybody can claim an address.
 
-use kreisnetz_query::suggest_task;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, btree_map};
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     KnownRequest, Problem, ProblemLevel, ShowRequest, TableColumn, TableData, TableInput, TableRow,
 };
-use kreisnetz_entries::ProductKey;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text::{shorten, slugify};
-use kreisnetz_entries::vocabulary::STAGE;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
+use kreisnetz_entries::{ProductKey, Slug};
 use kreisnetz_home::{io_failure, read_prefix};
+use kreisnetz_query::suggest_task;
 
 use self::columns::{Column, Field, SECRET, UNITS, quote};
 use self::grid::{ReadError, Row, Sheet, column_name};
@@ -74,189 +75,46 @@ const SETTINGS: &str = "sheet blatt headings kopfzeile encoding kodierung sugges
 ///
 /// `usage` for an invalid choice, `too_large`, and `import_invalid` if the file is not a table.
 pub(crate) fn add(planner: &mut Planner<'_>, input: &TableInput) -> Result<(), Failure> {
-    let setting = |names| input.choices.iter().find(|(key, _)| is_one_of(key, names));
-    let invalid = |(key, value): (&String, &String)| {
-        Failure::new(ErrorCode::Usage)
-            .detail("table_map")
-            .with("value", format!("{key}={value}"))
-    };
-    let mut choices = Choices {
-        sheet: setting("sheet blatt").map(|it| it.1.as_str()),
-        headings: setting("headings kopfzeile")
-            .map(|it| {
-                it.1.parse()
-                    .ok()
-                    .filter(|it| *it > 0)
-                    .ok_or_else(|| invalid(it))
-            })
-            .transpose()?,
-        encoding: setting("encoding kodierung")
-            .map(|it| {
-                ENCODINGS
-                    .into_iter()
-                    .find(|name| name.eq_ignore_ascii_case(it.1))
-                    .ok_or_else(|| invalid(it))
-            })
-            .transpose()?,
-        suggests_tasks: setting("suggest vorschlagen")
-            .map(|it| {
-                (Field::parse(it.1) == Some(Field::Tasks))
-                    .then_some(true)
-                    .ok_or_else(|| invalid(it))
-            })
-            .transpose()?
-            .unwrap_or_default(),
-        ..Choices::default()
-    };
-    let (sheets, encoding) = read(planner, input, &choices)?;
-    let sheet = &sheets[0];
-    let heading_row = choices
-        .headings
-        .map_or_else(|| columns::find_headings(sheet).1, |number| number - 1);
-    let rows = Vec::from_iter(sheet.rows.range(heading_row.saturating_add(1)..));
-    if rows.len() > ROWS_MAX {
+    let mut choices = Choices::from_settings(input)?;
+    let (sheets, assumed_encoding) = read(planner, input, &choices)?;
+    let mut table = Table::new(&sheets, choices.headings, assumed_encoding);
+    if table.rows().count() > ROWS_MAX {
         return Err(failure(input, ReadError::TooLarge));
     }
-    let mut columns = columns::list(sheet, heading_row);
-    for choice in input
-        .choices
-        .iter()
-        .filter(|(key, _)| !is_one_of(key, SETTINGS))
-    {
-        choices
-            .add(choice.0, choice.1, &mut columns)
-            .ok_or_else(|| invalid(choice))?;
-    }
-    columns::propose(&mut columns, sheet, heading_row, choices.headings.is_some());
-    let mut data = TableData {
-        sheets: sheets
-            .iter()
-            .filter(|it| !it.name.is_empty())
-            .map(|it| quote(&it.name).into())
-            .collect(),
-        heading_row: heading_row.saturating_add(1),
-        encoding: encoding.map(str::to_owned),
-        ..TableData::default()
-    };
-    let name = columns.iter().position(|it| it.field == Some(Field::Name));
-    let name_index = name.map(|at| columns[at].index);
-    // Any text around the rows, or on a sheet that is no table, may change what they mean.
-    let above = sheet
-        .rows
-        .range(..heading_row)
-        .filter(|(index, row)| *index + 1 < heading_row || row.cells.len() == 1);
-    let between = Vec::from_iter(
-        rows.iter()
-            .copied()
-            .filter(|(_, row)| name_index.is_some_and(|name| is_text(row, name, &columns))),
-    );
-    let covers = sheets[1..]
-        .iter()
-        .filter(|it| !columns::find_headings(it).0.0)
-        .flat_map(|it| &it.rows);
-    for text in above
-        .chain(covers)
-        .chain(between)
-        .map(|(_, row)| text_of(row))
-        .chain([sheet.name.clone()])
-    {
-        let costs = columns
-            .iter_mut()
-            .filter(|it| matches!(it.field, Some(Field::Cost(_))) && !it.is_chosen);
-        costs
-            .filter(|_| mentions(&text, UNITS))
-            .for_each(|it| it.ask("table_unit", &text));
-    }
-    let mut note = |level, place: &str, slug, actual: &str| {
-        data.problems.push(Problem::with_args(
-            level,
-            place,
-            slug,
-            &[("actual", actual)],
-        ))
-    };
-    for (index, row) in sheet.rows.range(..heading_row) {
-        let level = if mentions(&text_of(row), SECRET) {
-            ProblemLevel::Warning
-        } else {
-            ProblemLevel::Note
-        };
-        note(
-            level,
-            &(index + 1).to_string(),
-            "table_title",
-            &quote(&text_of(row)),
-        );
-    }
-    sheets.iter().skip(1).for_each(|other| {
-        note(
-            ProblemLevel::Warning,
-            &input.path,
-            "table_sheet",
-            &quote(&other.name),
-        )
-    });
-    encoding
-        .into_iter()
-        .for_each(|name| note(ProblemLevel::Warning, &input.path, "table_encoding", name));
-    match (
-        name,
-        columns.iter().any(|it| it.field == Some(Field::Stage)),
-    ) {
-        (None, _) => note(ProblemLevel::Warning, &input.path, "table_no_name", ""),
-        (_, false) => note(ProblemLevel::Warning, &input.path, "table_no_stage", ""),
-        (_, true) => {}
-    }
+    table.assign_fields(input, &mut choices)?;
 
-    let mut products = rows
-        .iter()
-        .filter(|(_, row)| name_index.is_some_and(|name| !is_text(row, name, &columns)));
-    if let Some((index, _)) =
-        products.find(|(_, row)| row.cells.values().any(|it| it.font.is_coloured))
-    {
-        note(
-            ProblemLevel::Warning,
-            &input.path,
-            "table_colours",
-            &index.saturating_add(1).to_string(),
-        );
-    }
-    if let Some(name) = name {
-        let width = sheet.rows.get(&heading_row).map_or(0, |it| it.fields);
-        let section = Some(sheet.name.clone())
-            .filter(|_| choices.sheet.is_none())
-            .unwrap_or_default();
-        let mut import = Import {
-            columns: &columns,
-            name: &columns[name],
-            choices: &choices,
-            width,
-            has_encoding: encoding.is_none(),
-            section,
-            other_headings: None,
-            seen: BTreeMap::new(),
-            lacks_task: false,
-        };
-        for (index, row) in rows {
+    let mut problems = table.title_problems();
+    problems.extend(table.file_problems(&input.path));
+
+    let mut rows = Vec::new();
+    if let Some(name) = table.column(Field::Name) {
+        let mut import = Import::new(&table, name, &choices);
+        for (index, row) in table.rows() {
             let number = index.saturating_add(1);
-            data.rows
-                .push(import.add(planner, number, row, sheet.rows.get(&number))?);
+            let next = table.sheet.rows.get(&number);
+            rows.push(import.add(planner, number, row, next)?);
         }
         if import.lacks_task && !choices.suggests_tasks {
-            note(ProblemLevel::Note, &input.path, "table_no_task", "");
+            problems.push(problem(
+                ProblemLevel::Note,
+                &input.path,
+                "table_no_task",
+                "",
+            ));
         }
     }
-    data.columns = columns
-        .into_iter()
-        .map(|it| TableColumn {
-            name: column_name(it.index),
-            heading: it.heading.into(),
-            sample: it.sample.into(),
-            field: it.field.map(Field::name),
-            question: it.question,
-        })
-        .collect();
-    planner.set.table = Some(data);
+
+    let named_sheets = sheets.iter().filter(|sheet| !sheet.name.is_empty());
+    planner.set.table = Some(TableData {
+        sheets: named_sheets
+            .map(|sheet| quote(&sheet.name).into())
+            .collect(),
+        heading_row: table.heading_row.saturating_add(1),
+        encoding: assumed_encoding.map(str::to_owned),
+        columns: table.columns.into_iter().map(describe_column).collect(),
+        rows,
+        problems,
+    });
     Ok(())
 }
 
@@ -268,35 +126,68 @@ fn read(
 ) -> Result<(Vec<Sheet>, Option<&'static str>), Failure> {
     let path = planner.sources.upload(&input.file)?;
     let bytes = read_prefix(&path, BYTES_MAX + 1).map_err(|error| io_failure(&path, &error))?;
-    let score = |sheet: &Sheet| columns::find_headings(sheet).0;
-    let read = || match formats::read_workbook(&bytes) {
-        Some(sheets) => Ok((sheets?, None)),
-        None => formats::decode(&bytes, choices.encoding)
-            .and_then(|(text, encoding)| Ok((formats::read_text(&text, score)?, encoding))),
-    };
-    let read = if bytes.len() as u64 > BYTES_MAX {
-        Err(ReadError::TooLarge)
-    } else {
-        read()
-    };
-    let (mut sheets, encoding) = read.map_err(|error| failure(input, error))?;
-    sheets.retain(|it| !it.is_hidden && !it.rows.is_empty());
+    let (mut sheets, encoding) =
+        parse(&bytes, choices.encoding).map_err(|error| failure(input, error))?;
+    sheets.retain(|sheet| !sheet.is_hidden && !sheet.rows.is_empty());
+
     let position = match choices.sheet {
         Some(name) => sheets
             .iter()
-            .position(|it| quote(&it.name).eq_ignore_ascii_case(name))
-            .ok_or_else(|| {
-                Failure::new(ErrorCode::Usage)
-                    .detail("table_map")
-                    .with("value", name)
-            })?,
-        None => sheets.iter().position(|it| score(it).0).unwrap_or(0),
+            .position(|sheet| quote(&sheet.name).eq_ignore_ascii_case(name))
+            .ok_or_else(|| invalid_choice(name))?,
+        None => sheets.iter().position(is_table).unwrap_or(0),
     };
-    sheets
-        .get_mut(..=position)
-        .ok_or_else(|| failure(input, ReadError::Format))?
-        .rotate_right(1);
+    if sheets.is_empty() {
+        return Err(failure(input, ReadError::Format));
+    }
+    sheets[..=position].rotate_right(1);
     Ok((sheets, encoding))
+}
+
+/// Parses a workbook or a CSV file. Also returns the encoding if it had to be assumed.
+fn parse(
+    bytes: &[u8],
+    encoding: Option<&str>,
+) -> Result<(Vec<Sheet>, Option<&'static str>), ReadError> {
+    if bytes.len() as u64 > BYTES_MAX {
+        return Err(ReadError::TooLarge);
+    }
+    if let Some(sheets) = formats::read_workbook(bytes) {
+        return Ok((sheets?, None));
+    }
+
+    let (text, assumed) = formats::decode(bytes, encoding)?;
+    let sheets = formats::read_text(&text, |sheet| {
+        let (score, _row) = columns::find_headings(sheet);
+        score
+    })?;
+    Ok((sheets, assumed))
+}
+
+/// Whether `sheet` has known headings.
+fn is_table(sheet: &Sheet) -> bool {
+    let ((has_headings, ..), _row) = columns::find_headings(sheet);
+    has_headings
+}
+
+fn describe_column(column: Column) -> TableColumn {
+    TableColumn {
+        name: column_name(column.index),
+        heading: column.heading.into(),
+        sample: column.sample.into(),
+        field: column.field.map(Field::name),
+        question: column.question,
+    }
+}
+
+fn problem(level: ProblemLevel, place: &str, slug: &str, actual: &str) -> Problem {
+    Problem::with_args(level, place, slug, &[("actual", actual)])
+}
+
+fn invalid_choice(choice: &str) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail("table_map")
+        .with("value", choice)
 }
 
 fn failure(input: &TableInput, error: ReadError) -> Failure {
@@ -311,45 +202,223 @@ fn failure(input: &TableInput, error: ReadError) -> Failure {
 }
 
 impl<'a> Choices<'a> {
+    /// Reads the choices that concern the whole file.
+    fn from_settings(input: &'a TableInput) -> Result<Self, Failure> {
+        let setting = |names: &str| input.choices.iter().find(|(key, _)| is_one_of(key, names));
+        let invalid = |key: &str, value: &str| invalid_choice(&format!("{key}={value}"));
+
+        let mut choices = Self {
+            sheet: setting("sheet blatt").map(|(_, name)| name.as_str()),
+            ..Self::default()
+        };
+        if let Some((key, value)) = setting("headings kopfzeile") {
+            let number = value.parse::<u32>().ok().filter(|number| *number > 0);
+            choices.headings = Some(number.ok_or_else(|| invalid(key, value))?);
+        }
+        if let Some((key, value)) = setting("encoding kodierung") {
+            let name = ENCODINGS
+                .into_iter()
+                .find(|name| name.eq_ignore_ascii_case(value));
+            choices.encoding = Some(name.ok_or_else(|| invalid(key, value))?);
+        }
+        if let Some((key, value)) = setting("suggest vorschlagen") {
+            if Field::parse(value) != Some(Field::Tasks) {
+                return Err(invalid(key, value));
+            }
+            choices.suggests_tasks = true;
+        }
+        Ok(choices)
+    }
+
     /// Records the decision on a row, a cell or a column. Returns `None` if it is invalid.
     fn add(&mut self, key: &str, value: &'a str, columns: &mut [Column]) -> Option<()> {
         let (letters, digits) =
             key.split_at(key.trim_end_matches(|c: char| c.is_ascii_digit()).len());
-        let by_heading = columns
-            .iter()
-            .position(|it| !it.heading.is_empty() && slugify(&it.heading) == slugify(key));
+        let number = digits.parse::<u32>().ok();
+        if letters.is_empty() {
+            return self.add_row(number?, value);
+        }
+
         let by_letters = columns
             .iter()
-            .position(|it| column_name(it.index).eq_ignore_ascii_case(letters));
-        match (
-            by_heading.filter(|_| !letters.is_empty() && by_letters.is_none()),
-            by_letters,
-            digits.parse().ok(),
-        ) {
-            (Some(at), ..) | (None, Some(at), None) => {
-                let field = if ["", "-"].contains(&value) {
-                    None
-                } else {
-                    Some(Field::parse(value)?)
-                };
-                (columns[at].field, columns[at].is_chosen) = (field, true);
-            }
-            (None, Some(at), Some(number)) => drop(
-                self.cells
-                    .entry(number)
-                    .or_default()
-                    .insert(columns[at].index, value),
-            ),
-            (None, None, Some(number))
-                if letters.is_empty()
-                    && (values::boolean(value).is_some()
-                        || ProductKey::from_address(value).is_some()) =>
-            {
-                self.rows.insert(number, value);
-            }
-            _ => return None,
+            .position(|column| column_name(column.index).eq_ignore_ascii_case(letters));
+        if let Some(at) = by_letters
+            && let Some(number) = number
+        {
+            let cells = self.cells.entry(number).or_default();
+            cells.insert(columns[at].index, value);
+            return Some(());
         }
+
+        let by_heading = columns.iter().position(|column| {
+            !column.heading.is_empty() && slugify(&column.heading) == slugify(key)
+        });
+        let column = &mut columns[by_letters.or(by_heading)?];
+        column.field = match value {
+            "" | "-" => None,
+            name => Some(Field::parse(name)?),
+        };
+        column.is_chosen = true;
         Some(())
+    }
+
+    /// Records the decision on a row. Returns `None` if it is invalid.
+    fn add_row(&mut self, number: u32, value: &'a str) -> Option<()> {
+        if values::boolean(value).is_none() && ProductKey::from_address(value).is_none() {
+            return None;
+        }
+        self.rows.insert(number, value);
+        Some(())
+    }
+}
+
+/// The sheet that is read, and how it is laid out.
+struct Table<'a> {
+    sheet: &'a Sheet,
+    other_sheets: &'a [Sheet],
+    /// Index of the row of headings, starting at 0.
+    heading_row: u32,
+    /// The encoding, if neither the file nor the user determines it.
+    assumed_encoding: Option<&'static str>,
+    columns: Vec<Column>,
+}
+
+impl<'a> Table<'a> {
+    /// Lists the columns of the first of `sheets`. `headings` is the row number that the user chose.
+    fn new(
+        sheets: &'a [Sheet],
+        headings: Option<u32>,
+        assumed_encoding: Option<&'static str>,
+    ) -> Self {
+        let sheet = &sheets[0];
+        let heading_row = match headings {
+            Some(number) => number - 1,
+            None => {
+                let (_score, row) = columns::find_headings(sheet);
+                row
+            }
+        };
+        Self {
+            sheet,
+            other_sheets: &sheets[1..],
+            heading_row,
+            assumed_encoding,
+            columns: columns::list(sheet, heading_row),
+        }
+    }
+
+    /// Returns the rows below the headings, each after its index.
+    fn rows(&self) -> btree_map::Range<'a, u32, Row> {
+        self.sheet.rows.range(self.heading_row.saturating_add(1)..)
+    }
+
+    fn column(&self, field: Field) -> Option<&Column> {
+        self.columns
+            .iter()
+            .find(|column| column.field == Some(field))
+    }
+
+    /// Applies the user's decisions in `input`, and proposes fields for the other columns.
+    fn assign_fields<'i>(
+        &mut self,
+        input: &'i TableInput,
+        choices: &mut Choices<'i>,
+    ) -> Result<(), Failure> {
+        for (key, value) in &input.choices {
+            if !is_one_of(key, SETTINGS) {
+                choices
+                    .add(key, value, &mut self.columns)
+                    .ok_or_else(|| invalid_choice(&format!("{key}={value}")))?;
+            }
+        }
+        let is_confirmed = choices.headings.is_some();
+        columns::propose(
+            &mut self.columns,
+            self.sheet,
+            self.heading_row,
+            is_confirmed,
+        );
+
+        if let Some(text) = self.text_about_units() {
+            for column in &mut self.columns {
+                if matches!(column.field, Some(Field::Cost(_))) && !column.is_chosen {
+                    column.ask("table_unit", &text);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the first text that may change what the amounts mean. It may stand around the rows, or
+    /// on a sheet that is no table.
+    fn text_about_units(&self) -> Option<String> {
+        let above = self
+            .sheet
+            .rows
+            .range(..self.heading_row)
+            .filter(|(index, row)| *index + 1 < self.heading_row || row.cells.len() == 1);
+        let covers = self
+            .other_sheets
+            .iter()
+            .filter(|sheet| !is_table(sheet))
+            .flat_map(|sheet| &sheet.rows);
+        let name = self.column(Field::Name);
+        let between = self
+            .rows()
+            .filter(|(_, row)| name.is_some_and(|name| is_text(row, name.index, &self.columns)));
+
+        above
+            .chain(covers)
+            .chain(between)
+            .map(|(_, row)| text_of(row))
+            .chain([self.sheet.name.clone()])
+            .find(|text| mentions(text, UNITS))
+    }
+
+    /// Quotes the rows above the headings.
+    fn title_problems(&self) -> Vec<Problem> {
+        let mut problems = Vec::new();
+        for (index, row) in self.sheet.rows.range(..self.heading_row) {
+            let text = text_of(row);
+            let level = if mentions(&text, SECRET) {
+                ProblemLevel::Warning
+            } else {
+                ProblemLevel::Note
+            };
+            let number = (index + 1).to_string();
+            problems.push(problem(level, &number, "table_title", &quote(&text)));
+        }
+        problems
+    }
+
+    /// Warns about what the file at `path` lacks, and about what is not read.
+    fn file_problems(&self, path: &str) -> Vec<Problem> {
+        let warning = |slug: &str, actual: &str| problem(ProblemLevel::Warning, path, slug, actual);
+        let mut problems = Vec::new();
+        for other in self.other_sheets {
+            problems.push(warning("table_sheet", &quote(&other.name)));
+        }
+        if let Some(encoding) = self.assumed_encoding {
+            problems.push(warning("table_encoding", encoding));
+        }
+
+        let Some(name) = self.column(Field::Name) else {
+            problems.push(warning("table_no_name", ""));
+            return problems;
+        };
+        if self.column(Field::Stage).is_none() {
+            problems.push(warning("table_no_stage", ""));
+        }
+
+        let coloured_product = self.rows().find(|(_, row)| {
+            !is_text(row, name.index, &self.columns)
+                && row.cells.values().any(|cell| cell.font.is_coloured)
+        });
+        if let Some((index, _)) = coloured_product {
+            let number = index.saturating_add(1).to_string();
+            problems.push(warning("table_colours", &number));
+        }
+        problems
     }
 }
 
@@ -419,7 +488,57 @@ struct Import<'a> {
     lacks_task: bool,
 }
 
-impl Import<'_> {
+/// Why a row is left out.
+struct Reason {
+    slug: &'static str,
+    /// The text that causes it, if any.
+    actual: String,
+}
+
+impl Reason {
+    fn new(slug: &'static str, actual: &str) -> Self {
+        Self {
+            slug,
+            actual: actual.to_owned(),
+        }
+    }
+
+    fn into_warning(self, number: u32) -> Problem {
+        row_warning(number, self.slug, &self.actual)
+    }
+}
+
+fn row_warning(number: u32, slug: &str, actual: &str) -> Problem {
+    problem(
+        ProblemLevel::Warning,
+        &number.to_string(),
+        slug,
+        &quote(actual),
+    )
+}
+
+impl<'a> Import<'a> {
+    fn new(table: &'a Table<'_>, name: &'a Column, choices: &'a Choices<'a>) -> Self {
+        let headings = table.sheet.rows.get(&table.heading_row);
+        // The sheet's name acts as a subheading, unless the user has chosen the sheet.
+        let section = match choices.sheet {
+            Some(_) => String::new(),
+            None => table.sheet.name.clone(),
+        };
+        Self {
+            columns: &table.columns,
+            name,
+            choices,
+            width: headings.map_or(0, |row| row.fields),
+            has_encoding: table.assumed_encoding.is_none(),
+            section,
+            other_headings: None,
+            seen: BTreeMap::new(),
+            lacks_task: false,
+        }
+    }
+
+    /// Adds the product in `row` to the plan, unless it is left out. Returns the report on the row.
     fn add(
         &mut self,
         planner: &mut Planner<'_>,
@@ -427,188 +546,181 @@ impl Import<'_> {
         row: &Row,
         next: Option<&Row>,
     ) -> Result<TableRow, Failure> {
-        let continuation = next.filter(|it| {
-            !it.cells.contains_key(&self.name.index) && !mentions(&text_of(it), TOTALS)
-        });
-        let typed = self.choices.cells.get(&number).cloned().unwrap_or_default();
         let mut reader = RowReader {
             planner,
             columns: self.columns,
             number,
             row,
-            continuation,
-            typed,
+            continuation: next.filter(|next| self.may_be_continuation(next)),
+            typed: self.choices.cells.get(&number).cloned().unwrap_or_default(),
             values: Values::new(),
             problems: Vec::new(),
         };
-        let read = self.columns.iter().filter(|it| it.field.is_some());
-        let cells = read.map(|it| (column_name(it.index), reader.raw(it).into()));
         let name = values::plain(&shorten(reader.raw(self.name), CELL_CHARS_MAX));
+        let cells = self
+            .columns_with_field()
+            .map(|column| (column_name(column.index), reader.raw(column).into()))
+            .collect();
         let mut report = TableRow {
             number,
             name: quote(&name).into(),
-            cells: cells.collect(),
+            cells,
             ..TableRow::default()
         };
+
         let choice = self.choices.rows.get(&number).copied();
-        let is_wanted = choice.map(|it| values::boolean(it) != Some(false));
-        let problem = |slug, actual: &str| {
-            Problem::with_args(
-                ProblemLevel::Warning,
-                &number.to_string(),
-                slug,
-                &[("actual", &quote(actual))],
-            )
-        };
-        let doubt = self.doubt(&reader, &name);
-        if let Some(("table_text", text)) = doubt.as_ref().filter(|_| is_wanted != Some(true)) {
-            if !is_headings(row, self.name.index, self.columns) {
-                self.section.clone_from(text);
-            } else if !self.seen.is_empty() {
-                let is_same = self
-                    .columns
-                    .iter()
-                    .filter(|it| it.field.is_some())
-                    .all(|it| quote(reader.raw(it)) == it.heading);
-                self.other_headings = (!is_same).then(|| number.to_string());
-            }
-        }
-        let reason = match is_wanted {
-            Some(false) => Some(("table_declined", String::new())),
-            Some(true) if !name.is_empty() => None,
-            _ => doubt,
-        };
-        if let Some((slug, actual)) = reason {
-            report.problems.push(problem(slug, &actual));
+        if let Some(reason) = self.screen(&reader, &name, choice) {
+            report.problems.push(reason.into_warning(number));
             return Ok(report);
         }
+
         reader.values.insert("product.name".into(), name);
         reader.read();
         let RowReader {
             mut values,
-            mut problems,
+            problems,
             ..
         } = reader;
-        if row.cells.len() == 1 && self.columns.len() > 1 && choice.is_none() {
-            problems.push(problem("table_only_name", ""));
-        }
         report.problems = problems;
-        if let Some(address) = choice.filter(|it| ProductKey::from_address(it).is_some()) {
-            let shown = planner.sources.query().show(&ShowRequest {
-                reference: address.to_owned(),
-                ..ShowRequest::default()
-            })?;
-            let product = shown.data.entry.product.ok_or(ErrorCode::NotFound)?;
-            values.insert(
-                "product.name".into(),
-                product.name.as_untrusted().to_owned(),
-            );
-            values.insert(
-                "product.vendor".into(),
-                product
-                    .vendor
-                    .map(|it| it.as_untrusted().to_owned())
-                    .unwrap_or_default(),
-            );
+        if row.cells.len() == 1 && self.columns.len() > 1 && choice.is_none() {
+            report
+                .problems
+                .push(row_warning(number, "table_only_name", ""));
         }
-        if let Some((slug, actual)) =
-            self.publish(planner, values, is_wanted.is_some(), &mut report)?
-        {
-            report.problems = vec![problem(slug, &actual)];
+        if let Some(address) = choice.filter(|choice| ProductKey::from_address(choice).is_some()) {
+            set_product(planner, address, &mut values)?;
+        }
+
+        if let Some(reason) = self.publish(planner, values, choice.is_some(), &mut report)? {
+            report.problems = vec![reason.into_warning(number)];
         }
         Ok(report)
     }
 
-    /// Returns why the row is left out until the user decides, with the text that causes it.
-    fn doubt(&self, reader: &RowReader<'_>, name: &str) -> Option<(&'static str, String)> {
-        let (row, is_named) = (reader.row, reader.typed.contains_key(&self.name.index));
-        let is_withheld = |column: &&Column| {
-            let answer = reader.raw(column);
-            match column.field {
-                Some(Field::Public) => {
-                    values::boolean(answer) != Some(true)
-                        && !is_one_of(answer, "oeffentlich public")
-                }
-                Some(Field::Confidential) => {
-                    values::boolean(answer) != Some(false) && !values::is_placeholder(answer)
-                }
-                _ => false,
-            }
-        };
-        let is_remark = |it: &&Column| {
-            matches!(it.field, None | Some(Field::Name | Field::Stage)) && !it.is_chosen
-        };
-        let remarks = Vec::from_iter(
-            self.columns
-                .iter()
-                .filter(is_remark)
-                .map(|it| reader.raw(it))
-                .chain([self.section.as_str()]),
-        );
+    fn columns_with_field(&self) -> impl Iterator<Item = &Column> {
+        self.columns.iter().filter(|column| column.field.is_some())
+    }
+
+    /// Whether `row` may belong to the one above it.
+    fn may_be_continuation(&self, row: &Row) -> bool {
+        !row.cells.contains_key(&self.name.index) && !mentions(&text_of(row), TOTALS)
+    }
+
+    /// Returns why the row is left out, given the user's `choice`. Remembers a row of text, which may
+    /// apply to those below it.
+    fn screen(
+        &mut self,
+        reader: &RowReader<'_>,
+        name: &str,
+        choice: Option<&str>,
+    ) -> Option<Reason> {
+        let is_wanted = choice.map(|choice| values::boolean(choice) != Some(false));
+        let is_text_row = name.is_empty()
+            || (!self.is_name_typed(reader) && is_text(reader.row, self.name.index, self.columns));
+        if is_text_row && is_wanted != Some(true) {
+            self.remember_text(reader);
+        }
+
+        match is_wanted {
+            Some(false) => Some(Reason::new("table_declined", "")),
+            Some(true) if !name.is_empty() => None,
+            _ if is_text_row => Some(Reason::new("table_text", &text_of(reader.row))),
+            _ => self.doubt(reader, name),
+        }
+    }
+
+    fn is_name_typed(&self, reader: &RowReader<'_>) -> bool {
+        reader.typed.contains_key(&self.name.index)
+    }
+
+    /// Records a subheading, or headings that follow the first imported product.
+    fn remember_text(&mut self, reader: &RowReader<'_>) {
+        if !is_headings(reader.row, self.name.index, self.columns) {
+            self.section = text_of(reader.row);
+        } else if !self.seen.is_empty() {
+            let is_same = self
+                .columns_with_field()
+                .all(|column| quote(reader.raw(column)) == column.heading);
+            self.other_headings = (!is_same).then(|| reader.number.to_string());
+        }
+    }
+
+    /// Returns why a product's row is left out until the user decides.
+    fn doubt(&self, reader: &RowReader<'_>, name: &str) -> Option<Reason> {
+        self.layout_doubt(reader)
+            .or_else(|| self.status_doubt(reader))
+            .or_else(|| self.text_doubt(reader, name))
+    }
+
+    /// Looks for a row that does not fit the headings, or is hidden or struck through.
+    fn layout_doubt(&self, reader: &RowReader<'_>) -> Option<Reason> {
+        let row = reader.row;
+        // Shifted cells could move a private value into a public column.
+        if row.has_open_quote || row.fields > self.width {
+            return Some(Reason::new("table_shifted", ""));
+        }
+        if let Some(number) = &self.other_headings {
+            return Some(Reason::new("table_other_headings", number));
+        }
+        if row.is_hidden {
+            return Some(Reason::new("table_hidden_row", ""));
+        }
+        let name = row.cells.get(&self.name.index);
+        if name.is_some_and(|cell| cell.font.is_struck) && !self.is_name_typed(reader) {
+            return Some(Reason::new("table_struck_row", ""));
+        }
+        None
+    }
+
+    /// Looks for a sign that the product is confidential or not in use.
+    fn status_doubt(&self, reader: &RowReader<'_>) -> Option<Reason> {
+        let withholding = self
+            .columns
+            .iter()
+            .find(|column| withholds(column, reader.raw(column)));
+        if let Some(column) = withholding {
+            return Some(Reason::new("table_private", &column.heading));
+        }
+
+        let remarks: Vec<&str> = self
+            .columns
+            .iter()
+            .filter(|column| may_hold_remarks(column))
+            .map(|column| reader.raw(column))
+            .chain([self.section.as_str()])
+            .collect();
+        if let Some(remark) = remarks.iter().find(|remark| mentions(remark, SECRET)) {
+            return Some(Reason::new("table_private", remark));
+        }
+
         let stage = self
             .columns
             .iter()
-            .find(|it| it.field == Some(Field::Stage))
-            .map(|it| reader.raw(it));
-        let has_stage = stage.is_some_and(|it| values::term(it, &STAGE).is_some());
-        let mut read = self
-            .columns
-            .iter()
-            .filter(|it| it.field.is_some())
-            .map(|it| reader.raw(it));
-        let doubts = [
-            // Shifted cells could move a private value into a public column.
-            (
-                "table_shifted",
-                (row.has_open_quote || row.fields > self.width).then_some(""),
-            ),
-            ("table_other_headings", self.other_headings.as_deref()),
-            ("table_hidden_row", row.is_hidden.then_some("")),
-            (
-                "table_struck_row",
-                row.cells
-                    .get(&self.name.index)
-                    .filter(|it| it.font.is_struck && !is_named)
-                    .map(|_| ""),
-            ),
-            (
-                "table_private",
-                self.columns
-                    .iter()
-                    .find(is_withheld)
-                    .map(|it| it.heading.as_str()),
-            ),
-            (
-                "table_private",
-                remarks.iter().copied().find(|it| mentions(it, SECRET)),
-            ),
-            (
-                "table_not_in_use",
-                remarks
-                    .iter()
-                    .copied()
-                    .chain(stage)
-                    .find(|it| !has_stage && mentions(it, NOT_IN_USE)),
-            ),
-            (
-                "table_person",
-                Some(name).filter(|it| {
-                    !is_named && (values::is_person(it) || privacy::personal_data(it).is_some())
-                }),
-            ),
-            (
-                "table_garbled",
-                read.find(|it| {
-                    it.contains(['Ã', '\u{fffd}']) || !self.has_encoding && !it.is_ascii()
-                }),
-            ),
-        ];
-        if name.is_empty() || !is_named && is_text(row, self.name.index, self.columns) {
-            return Some(("table_text", text_of(row)));
+            .find(|column| column.field == Some(Field::Stage))
+            .map(|column| reader.raw(column));
+        if stage.is_some_and(|stage| values::term(stage, &STAGE).is_some()) {
+            return None;
         }
-        doubts
-            .into_iter()
-            .find_map(|(slug, actual)| Some((slug, actual?.to_owned())))
+        let mut texts = remarks.into_iter().chain(stage);
+        let text = texts.find(|text| mentions(text, NOT_IN_USE))?;
+        Some(Reason::new("table_not_in_use", text))
+    }
+
+    /// Looks for a person in place of the product, and for text in the wrong encoding.
+    fn text_doubt(&self, reader: &RowReader<'_>, name: &str) -> Option<Reason> {
+        if !self.is_name_typed(reader)
+            && (values::is_person(name) || privacy::personal_data(name).is_some())
+        {
+            return Some(Reason::new("table_person", name));
+        }
+
+        let garbled = self
+            .columns_with_field()
+            .map(|column| reader.raw(column))
+            .find(|text| {
+                text.contains(['Ã', '\u{fffd}']) || (!self.has_encoding && !text.is_ascii())
+            })?;
+        Some(Reason::new("table_garbled", garbled))
     }
 
     /// Adds the adoption with `values` to the plan, or returns why the row is left out.
@@ -618,7 +730,7 @@ impl Import<'_> {
         mut values: Values,
         is_decided: bool,
         report: &mut TableRow,
-    ) -> Result<Option<(&'static str, String)>, Failure> {
+    ) -> Result<Option<Reason>, Failure> {
         let product = KnownRequest {
             name: privacy::without_version(&values["product.name"]).to_owned(),
             vendor: values.get("product.vendor").cloned(),
@@ -629,59 +741,41 @@ impl Import<'_> {
             .uses
             .find(&product.name, product.vendor.as_deref())
             .first()
-            .map(|it| (*it).clone());
-        if let Some(other) = before
-            .as_ref()
-            .and_then(|it| self.seen.get(it.slug().as_str()))
+            .map(|entry| (*entry).clone());
+        if let Some(before) = &before
+            && let Some(other_row) = self.seen.get(before.slug().as_str())
         {
-            return Ok(Some(("table_duplicate", other.to_string())));
+            return Ok(Some(Reason::new("table_duplicate", &other_row.to_string())));
         }
+
         let mut fields = planner.fields(before.as_ref());
         if let Some(before) = &before {
-            let (today, confirmed) = (
-                planner.sources.clock.today(),
-                before.adoption().and_then(|it| it.confirmed_on()),
-            );
-            if confirmed.is_some_and(|day| (today - day).get_days() >= RECONFIRM_AFTER_DAYS) {
-                fields.insert("confirmed_on".into(), today.to_string().into());
-            }
+            reconfirm_if_due(before, planner.sources.clock.today(), &mut fields);
         } else {
             let stage = values
                 .entry("stage".into())
                 .or_insert(Stage::Operation.value().into());
-            let first = stem(&uses::slug_name(&product.name))
-                .parse()
-                .map_err(Failure::internal)?;
-            match is_decided {
-                false if *stage == Stage::Ended.value() => {
-                    return Ok(Some(("table_ended", String::new())));
-                }
-                false if planner.is_retired(&first)? => {
-                    return Ok(Some(("table_withdrawn", first.to_string())));
-                }
-                // Suggestions need the search index, and an import must not.
-                _ => {
-                    report.known = planner
-                        .sources
-                        .query()
-                        .known(&product)
-                        .unwrap_or_default()
-                        .solutions
-                }
+            if !is_decided && let Some(reason) = new_product_doubt(planner, &product.name, stage)? {
+                return Ok(Some(reason));
             }
+            // Suggestions need the search index, and an import must not.
+            let known = planner.sources.query().known(&product).unwrap_or_default();
+            report.known = known.solutions;
         }
+
         form_values::patch(Kind::Adoption, &mut fields, &values);
-        if self.choices.suggests_tasks && !fields.contains_key("tasks") {
-            // The words of the task column that name no task have become keywords.
-            let mut keywords = values.get("keywords").into_iter().flat_map(|it| it.lines());
-            let task = match keywords.find_map(suggest_task) {
-                Some(task) => Some(task.id().to_owned()),
-                None => planner.sources.query().known(&product)?.task,
-            };
-            fields.extend(task.map(|id| ("tasks".to_owned(), vec![id].into())));
+        if self.choices.suggests_tasks
+            && !fields.contains_key("tasks")
+            && let Some(task) = suggested_task(planner, &product, &values)?
+        {
+            fields.insert("tasks".into(), vec![task].into());
         }
         self.lacks_task |= !fields.contains_key("tasks");
-        let slug = before.map_or_else(|| planner.slug_for(&fields), |it| Ok(it.slug().clone()))?;
+
+        let slug = match &before {
+            Some(before) => before.slug().clone(),
+            None => planner.slug_for(&fields)?,
+        };
         let checked = planner.check_pruned(&report.number.to_string(), &slug, fields, is_error)?;
         let problems = planner.accept(checked);
         if !has_errors(&problems) {
@@ -691,4 +785,79 @@ impl Import<'_> {
         report.problems.extend(problems);
         Ok(None)
     }
+}
+
+/// Whether `answer` in `column` forbids publishing its row.
+fn withholds(column: &Column, answer: &str) -> bool {
+    match column.field {
+        Some(Field::Public) => {
+            values::boolean(answer) != Some(true) && !is_one_of(answer, "oeffentlich public")
+        }
+        Some(Field::Confidential) => {
+            values::boolean(answer) != Some(false) && !values::is_placeholder(answer)
+        }
+        _ => false,
+    }
+}
+
+fn may_hold_remarks(column: &Column) -> bool {
+    matches!(column.field, None | Some(Field::Name | Field::Stage)) && !column.is_chosen
+}
+
+/// Replaces the name and the vendor in `values` with those of the product at `address`.
+fn set_product(planner: &Planner<'_>, address: &str, values: &mut Values) -> Result<(), Failure> {
+    let shown = planner.sources.query().show(&ShowRequest {
+        reference: address.to_owned(),
+        ..ShowRequest::default()
+    })?;
+    let product = shown.data.entry.product.ok_or(ErrorCode::NotFound)?;
+    let name = product.name.as_untrusted().to_owned();
+    let vendor = product
+        .vendor
+        .map(|vendor| vendor.as_untrusted().to_owned());
+    values.insert("product.name".into(), name);
+    values.insert("product.vendor".into(), vendor.unwrap_or_default());
+    Ok(())
+}
+
+/// Dates the confirmation in `fields` anew if that of the published adoption is old.
+fn reconfirm_if_due(published: &Entry, today: Date, fields: &mut toml::Table) {
+    let confirmed = published
+        .adoption()
+        .and_then(|adoption| adoption.confirmed_on());
+    if confirmed.is_some_and(|day| (today - day).get_days() >= RECONFIRM_AFTER_DAYS) {
+        fields.insert("confirmed_on".into(), today.to_string().into());
+    }
+}
+
+/// Returns why a product that has no adoption yet gets none until the user decides.
+fn new_product_doubt(
+    planner: &Planner<'_>,
+    name: &str,
+    stage: &str,
+) -> Result<Option<Reason>, Failure> {
+    let slug: Slug = stem(&uses::slug_name(name))
+        .parse()
+        .map_err(Failure::internal)?;
+    if stage == Stage::Ended.value() {
+        return Ok(Some(Reason::new("table_ended", "")));
+    }
+    if planner.is_retired(&slug)? {
+        return Ok(Some(Reason::new("table_withdrawn", slug.as_str())));
+    }
+    Ok(None)
+}
+
+/// Returns the ID of the task that the keywords in `values` suggest, or else `product` does.
+fn suggested_task(
+    planner: &Planner<'_>,
+    product: &KnownRequest,
+    values: &Values,
+) -> Result<Option<String>, Failure> {
+    // The words of the task column that name no task have become keywords.
+    let keywords = values.get("keywords").map_or("", String::as_str);
+    if let Some(task) = keywords.lines().find_map(suggest_task) {
+        return Ok(Some(task.id().to_owned()));
+    }
+    Ok(planner.sources.query().known(product)?.task)
 }

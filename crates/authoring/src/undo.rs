@@ -43,35 +43,41 @@ impl<N: Announce> Authoring<N> {
 }
 
 pub(crate) fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
-    let (view, mut set) = (sources.view(), ChangeSet::default());
+    let view = sources.view();
+    let mut set = ChangeSet::default();
     for replaced in load(&sources.home)? {
-        let slug: Slug = replaced.slug.parse().map_err(Failure::internal)?;
-        let (leaf, current) = (sources.leaf(&slug)?, sources.published(&slug)?);
-        let is_current = current.as_ref().map(|it| it.digest().to_string()) == replaced.after;
-        match (
-            leaf.filter(|it| is_current && !it.is_permanent()),
-            Entry::parse(&replaced.before),
-        ) {
-            (Some(_), Ok(before)) => {
-                let files = before
-                    .manifest()
-                    .and_then(|_| Manifest::new(sources.published_files(Some(&before))).ok());
-                set.files.extend(files.map(|it| (slug, (it, None))));
-                set.put(&before, current.as_ref());
-            }
-            (Some(leaf), Err(_)) => set.withdraw(&leaf, current, MISTAKE),
-            (None, _) => set.problems.push(Problem::with_args(
-                ProblemLevel::Note,
-                slug.as_str(),
-                "undo_changed",
-                &[],
-            )),
-        }
+        revert(sources, &replaced, &mut set)?;
     }
     if set.changes.is_empty() {
         return Err(Failure::new(ErrorCode::NotFound).detail("undo"));
     }
     Plan::new(sources, view, next, set)
+}
+
+/// Adds the change that reverts one entry to `set`, or a note if the entry has changed since.
+fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Result<(), Failure> {
+    let slug: Slug = replaced.slug.parse().map_err(Failure::internal)?;
+    let leaf = sources.leaf(&slug)?;
+    let current = sources.published(&slug)?;
+    let is_current = current.as_ref().map(|entry| entry.digest().to_string()) == replaced.after;
+    let Some(leaf) = leaf.filter(|leaf| is_current && !leaf.is_permanent()) else {
+        let note = Problem::with_args(ProblemLevel::Note, slug.as_str(), "undo_changed", &[]);
+        set.problems.push(note);
+        return Ok(());
+    };
+
+    let Ok(before) = Entry::parse(&replaced.before) else {
+        // The publication added the entry.
+        set.withdraw(&leaf, current, MISTAKE);
+        return Ok(());
+    };
+    if before.manifest().is_some()
+        && let Ok(manifest) = Manifest::new(sources.published_files(Some(&before)))
+    {
+        set.files.insert(slug, (manifest, None));
+    }
+    set.put(&before, current.as_ref());
+    Ok(())
 }
 
 /// Whether `change` can be reverted. A catalog keeps its profile, and a permanent withdrawal stands.

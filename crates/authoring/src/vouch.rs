@@ -87,27 +87,30 @@ pub(super) fn plan(
         .map(|earlier| earlier.publisher())
         .filter(|earlier| *earlier != id);
     let seq_before = plan.view.rank().map_or(0, |rank| rank.seq);
+    let seq_after = if plan.set.changes.is_empty() {
+        seq_before
+    } else {
+        next.seq
+    };
+    let (op, undo) = if earlier.is_some() {
+        let undo = replaces.map(|old| format!("kreisnetz vouch {old}"));
+        (Operation::Change, undo)
+    } else {
+        let undo = format!("kreisnetz vouch {} --withdraw", unique_name(&view, known));
+        (Operation::Add, Some(undo))
+    };
+
     let issued = IssuedVouch {
         publisher: view.membership.publisher(known),
         check_digits: id.check_digits().to_string(),
-        op: earlier.map_or(Operation::Add, |_| Operation::Change),
+        op,
         reference,
         replaces: replaces.map(|id| id.to_string()),
         lapsing: plan.lapsing.clone(),
         epoch: next.epoch,
         seq_before,
-        seq_after: if plan.set.changes.is_empty() {
-            seq_before
-        } else {
-            next.seq
-        },
-        undo: match (earlier, replaces) {
-            (None, _) => Some(format!(
-                "kreisnetz vouch {} --withdraw",
-                unique_name(&view, known)
-            )),
-            (_, old) => old.map(|old| format!("kreisnetz vouch {old}")),
-        },
+        seq_after,
+        undo,
     };
     Ok((plan, issued))
 }

@@ -91,40 +91,18 @@ fn select(
     let mut selected = Vec::new();
     for name in &request.slugs {
         let name = name.strip_prefix(&prefix).unwrap_or(name);
-        let count_before = selected.len();
-        if name.contains('*') {
-            let is_content = |leaf: &&Leaf| {
-                leaf.entry().is_some()
-                    && has_form(leaf.kind())
-                    && leaf.kind() != Kind::County.name()
-            };
-            selected.extend(
-                leaves
-                    .iter()
-                    .filter(is_content)
-                    .filter(|leaf| matches(name, leaf.slug().as_str()))
-                    .cloned(),
-            );
+        let found: Vec<Leaf> = if name.contains('*') {
+            matching_content(&leaves, name)
         } else {
-            selected.extend(sources.leaf(&view.own_slug(name)?)?);
-        }
-        if selected.len() == count_before {
+            sources.leaf(&view.own_slug(name)?)?.into_iter().collect()
+        };
+        if found.is_empty() {
             return Err(view.not_found(reader, name)?);
         }
+        selected.extend(found);
     }
-
     if let Some(source) = &request.source {
-        let mut mirrors = sources.all_published(Kind::Asset)?;
-        mirrors.retain(|entry| is_from(entry, source));
-        if mirrors.is_empty() {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("mirror")
-                .hint("mirror")
-                .with("source", source));
-        }
-        for mirror in mirrors {
-            selected.extend(sources.leaf(mirror.slug())?);
-        }
+        selected.extend(mirrors_from(sources, source)?);
     }
 
     if selected.is_empty() {
@@ -136,6 +114,36 @@ fn select(
         .into_iter()
         .map(|leaf| (leaf.slug().clone(), leaf))
         .collect())
+}
+
+/// Returns the live entries that match `pattern`, except the profile and technical entries.
+fn matching_content(leaves: &[Leaf], pattern: &str) -> Vec<Leaf> {
+    let is_content = |leaf: &Leaf| {
+        leaf.entry().is_some() && has_form(leaf.kind()) && leaf.kind() != Kind::County.name()
+    };
+    leaves
+        .iter()
+        .filter(|leaf| is_content(leaf) && matches(pattern, leaf.slug().as_str()))
+        .cloned()
+        .collect()
+}
+
+/// Returns the leaves of our mirrors from `source`. Fails if there are none.
+fn mirrors_from(sources: &PlanSources, source: &str) -> Result<Vec<Leaf>, Failure> {
+    let mut mirrors = sources.all_published(Kind::Asset)?;
+    mirrors.retain(|entry| is_from(entry, source));
+    if mirrors.is_empty() {
+        return Err(Failure::new(ErrorCode::NotFound)
+            .detail("mirror")
+            .hint("mirror")
+            .with("source", source));
+    }
+
+    let mut leaves = Vec::new();
+    for mirror in mirrors {
+        leaves.extend(sources.leaf(mirror.slug())?);
+    }
+    Ok(leaves)
 }
 
 /// Whether `slug` matches `pattern`, in which `*` stands for any characters.

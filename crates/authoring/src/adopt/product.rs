@@ -14,6 +14,12 @@ use crate::desk::Values;
 use crate::planner::Planner;
 use crate::planner::uses::key_of;
 
+/// Our adoptions that a request may mean, and the values that it implies.
+struct Matches<'p> {
+    adoptions: Vec<&'p Entry>,
+    defaults: Values,
+}
+
 /// Finds the product to adopt. Returns `None` if `request` adopts a catalog entry instead.
 ///
 /// # Errors
@@ -27,91 +33,125 @@ pub(super) fn find(
     let input = request.reference.trim();
     let is_address = ProductKey::from_address(input).is_some();
     let url = if is_address { None } else { parse_url(input)? };
+
+    let Matches {
+        adoptions,
+        defaults,
+    } = if url.is_some() || input.is_empty() {
+        match_name_or_url(planner, url.as_deref(), values)?
+    } else {
+        let entry = referenced_entry(&planner.sources.store_view.reader, &planner.view, input)?;
+        match entry.and_then(|entry| match_product_of(planner, &entry, values)) {
+            Some(matches) => matches,
+            None if is_address => {
+                return Err(Failure::new(ErrorCode::NotFound)
+                    .detail("ref")
+                    .with("ref", input));
+            }
+            None => return Ok(None),
+        }
+    };
+
+    reject_version_flags(request)?;
+    if adoptions.len() > 1 {
+        let slugs: Vec<_> = adoptions
+            .iter()
+            .map(|entry| entry.slug().as_str())
+            .collect();
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("product_ambiguous")
+            .with("refs", slugs.join(", ")));
+    }
+    Ok(Some(Selection {
+        before: adoptions.first().map(|entry| (*entry).clone()),
+        defaults,
+        entry: None,
+    }))
+}
+
+/// Finds our adoptions of the product that `values` name, or without a name of the one at `url`.
+fn match_name_or_url<'p>(
+    planner: &'p Planner<'_>,
+    url: Option<&str>,
+    values: &Values,
+) -> Result<Matches<'p>, Failure> {
     let value = |name: &str| {
         values
             .get(name)
             .map(String::as_str)
             .filter(|value| !value.is_empty())
     };
+    let has_url =
+        |entry: &&Entry| url.is_some() && entry.product().and_then(|product| product.url) == url;
+    let name = value("product.name");
+    let adoptions = match name {
+        Some(name) => planner.uses.find(name, value("product.vendor")),
+        None => planner.uses.all().filter(has_url).collect(),
+    };
+    if adoptions.is_empty() && name.is_none() {
+        let missing = Failure::new(ErrorCode::MissingInput);
+        return Err(match url {
+            Some(url) => missing.detail("product_title").with("ref", url),
+            None => missing.detail("product_source"),
+        });
+    }
 
     let mut defaults = Values::new();
-    if let Some(url) = &url {
-        defaults.insert("product.url".to_owned(), url.clone());
+    if let Some(url) = url {
+        defaults.insert("product.url".into(), url.into());
     }
-    let (found, stage) = if url.is_some() || input.is_empty() {
-        let has_url = |entry: &&Entry| {
-            url.is_some() && entry.product().and_then(|product| product.url) == url.as_deref()
-        };
-        let found = match value("product.name") {
-            Some(name) => planner.uses.find(name, value("product.vendor")),
-            None => planner.uses.all().filter(has_url).collect(),
-        };
-        if found.is_empty() && value("product.name").is_none() {
-            let missing = Failure::new(ErrorCode::MissingInput);
-            return Err(match &url {
-                Some(url) => missing.detail("product_title").with("ref", url),
-                None => missing.detail("product_source"),
-            });
-        }
-        (found, Stage::Operation)
-    } else {
-        let entry = referenced_entry(&planner.sources.store_view.reader, &planner.view, input)?;
-        let Some(product) = entry.as_ref().and_then(Entry::product) else {
-            return if is_address {
-                Err(Failure::new(ErrorCode::NotFound)
-                    .detail("ref")
-                    .with("ref", input))
-            } else {
-                Ok(None)
-            };
-        };
-
-        let mut found = planner.uses.find(product.name, product.vendor);
-        found.retain(|ours| key_of(ours) == Some(product.key()));
-        found.truncate(1);
-        // The product's address is the other publisher's statement, and its wording must not replace ours.
-        if found.is_empty() {
-            defaults.insert("product.name".into(), product.name.into());
-            if let Some(vendor) = product.vendor {
-                defaults.insert("product.vendor".into(), vendor.into());
-            }
-            if let Some(entry) = &entry
-                && entry.mirror().is_some()
-                && !values.contains_key("tasks[0]")
-            {
-                for (index, task) in entry.tasks().enumerate() {
-                    defaults.insert(format!("tasks[{index}]"), task.to_owned());
-                }
-            }
-        }
-        (found, Stage::Interest)
-    };
-
-    if request.update || request.publish_version.is_some() {
-        let flag = if request.update {
-            "--update"
-        } else {
-            "--publish-version"
-        };
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("product_version")
-            .with("flag", flag));
+    if adoptions.is_empty() {
+        defaults.insert("stage".into(), Stage::Operation.value().into());
     }
-    if found.len() > 1 {
-        let slugs: Vec<_> = found.iter().map(|entry| entry.slug().as_str()).collect();
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("product_ambiguous")
-            .with("refs", slugs.join(", ")));
-    }
-
-    if found.is_empty() {
-        defaults.insert("stage".into(), stage.value().into());
-    }
-    Ok(Some(Selection {
-        before: found.first().map(|entry| (*entry).clone()),
+    Ok(Matches {
+        adoptions,
         defaults,
-        entry: None,
-    }))
+    })
+}
+
+/// Finds our adoption of the product that `entry` is about. Returns `None` if it is about none.
+fn match_product_of<'p>(
+    planner: &'p Planner<'_>,
+    entry: &Entry,
+    values: &Values,
+) -> Option<Matches<'p>> {
+    let product = entry.product()?;
+    let mut adoptions = planner.uses.find(product.name, product.vendor);
+    adoptions.retain(|ours| key_of(ours) == Some(product.key()));
+    adoptions.truncate(1);
+
+    let mut defaults = Values::new();
+    // The product's address is the other publisher's statement, and its wording must not replace ours.
+    if adoptions.is_empty() {
+        defaults.insert("stage".into(), Stage::Interest.value().into());
+        defaults.insert("product.name".into(), product.name.into());
+        if let Some(vendor) = product.vendor {
+            defaults.insert("product.vendor".into(), vendor.into());
+        }
+        if entry.mirror().is_some() && !values.contains_key("tasks[0]") {
+            for (index, task) in entry.tasks().enumerate() {
+                defaults.insert(format!("tasks[{index}]"), task.to_owned());
+            }
+        }
+    }
+    Some(Matches {
+        adoptions,
+        defaults,
+    })
+}
+
+/// Rejects the flags that concern a version, which only an entry has.
+fn reject_version_flags(request: &AdoptRequest) -> Result<(), Failure> {
+    let flag = if request.update {
+        "--update"
+    } else if request.publish_version.is_some() {
+        "--publish-version"
+    } else {
+        return Ok(());
+    };
+    Err(Failure::new(ErrorCode::Usage)
+        .detail("product_version")
+        .with("flag", flag))
 }
 
 /// Adds notes on what a new product may be, and on its likely task.

@@ -258,25 +258,31 @@ fn strip_metadata(jpeg: &[u8]) -> Option<(Vec<u8>, Orientation)> {
                 if let Some(exif) = segment.get(4..)?.strip_prefix(b"Exif\0\0") {
                     orientation = orientation.or(Orientation::from_exif_chunk(exif));
                 }
-                // APP0 and APP14 define the colour space.
-                let is_thumbnail = marker == 0xe0 && length > 16;
-                if !matches!(marker, 0xe1..=0xed | 0xef | 0xfe) && !is_thumbnail {
+                if !is_metadata(marker, length) {
                     kept.extend_from_slice(segment);
                 }
 
-                // A scan's data ends at the next marker, except restart markers (T.81, B.1.1.5).
-                let is_end = |pair: &[u8]| pair[0] == 0xff && !matches!(pair[1], 0 | 0xd0..=0xd7);
-                let data = if marker == SOS {
-                    after.windows(2).position(is_end).unwrap_or(after.len())
-                } else {
-                    0
-                };
-                kept.extend_from_slice(&after[..data]);
-                rest = &after[data..];
+                let scan_bytes = if marker == SOS { scan_length(after) } else { 0 };
+                kept.extend_from_slice(&after[..scan_bytes]);
+                rest = &after[scan_bytes..];
             }
             _ => return None,
         }
     }
+}
+
+/// Whether a JPEG segment is a comment or application data that is not needed for display.
+const fn is_metadata(marker: u8, length: usize) -> bool {
+    // APP0 and APP14 define the colour space.
+    let is_thumbnail = marker == 0xe0 && length > 16;
+    matches!(marker, 0xe1..=0xed | 0xef | 0xfe) || is_thumbnail
+}
+
+/// Returns the length of a scan's data, which ends at the next marker, except restart markers (T.81,
+/// B.1.1.5).
+fn scan_length(data: &[u8]) -> usize {
+    let is_end = |pair: &[u8]| pair[0] == 0xff && !matches!(pair[1], 0 | 0xd0..=0xd7);
+    data.windows(2).position(is_end).unwrap_or(data.len())
 }
 
 /// Whether the JPEG file has a single sequential scan. Such a file needs little memory to decode.

@@ -77,51 +77,57 @@ impl Planner<'_> {
             .map_err(|_| RefError::NotFound)
     }
 
+    /// Returns the accepted entry `slug`, if this plan changes it.
+    fn changed_entry(&self, publisher: &PublisherId, slug: &Slug) -> Option<Entry> {
+        if *publisher != self.view.own() {
+            return None;
+        }
+        let entry = self.accepted.get(slug)?;
+        (self.previous(entry.slug()).as_ref() != Some(entry)).then(|| entry.clone())
+    }
+
+    /// Resolves a reference to an entry that is gone. Our published entries may go on naming it.
+    fn find_gone(&self, publisher: &PublisherId, reference: &Reference) -> Option<EntryRef> {
+        if let Some(pin) = reference.pin() {
+            return self.find_referenced_version(publisher, reference, pin);
+        }
+        let subject = (*publisher, reference.slug().clone());
+        if referenced_versions(&self.view.derived, self.view.own(), &subject).is_empty() {
+            return None;
+        }
+        Some(
+            EntryRef::any_version(*publisher, reference.slug().clone())
+                .with_ags(self.ags_of(publisher))
+                .with_part(reference.part().map(str::to_owned)),
+        )
+    }
+
+    /// Replaces an error about an unknown name with one that suggests a similar reference, if any.
+    fn with_suggestion(&self, error: RefError, reference: &Reference) -> RefError {
+        if !matches!(error, RefError::NotFound | RefError::Publisher) {
+            return error;
+        }
+        let input = reference.to_string();
+        let similar = self.view.suggester(self.reader()).references(&input);
+        similar.into_iter().next().map_or(error, RefError::Similar)
+    }
+
     pub(super) fn find(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {
-        let own = self.view.own();
-        let with_suggestion = |error| match error {
-            RefError::NotFound | RefError::Publisher => {
-                let input = reference.to_string();
-                let similar = self.view.suggester(self.reader()).references(&input);
-                similar.into_iter().next().map_or(error, RefError::Similar)
-            }
-            other => other,
+        let (publisher, head_seq) = match reference.publisher() {
+            Some(name) => self
+                .resolve(name)
+                .map_err(|error| self.with_suggestion(error, reference))?,
+            None => (self.view.own(), self.next.seq),
         };
-
-        let (publisher, newest) = match reference.publisher() {
-            Some(name) => self.resolve(name).map_err(with_suggestion)?,
-            None => (own, self.next.seq),
-        };
-
-        let resolved = if publisher == own {
-            self.accepted.get(reference.slug()).cloned()
-        } else {
-            None
-        };
-        let (seq, newest, entry) = match resolved {
-            Some(entry) if self.previous(entry.slug()).as_ref() != Some(&entry) => {
-                (self.next.seq, self.next.seq, entry)
-            }
-            _ => match (
-                self.live_entry(&publisher, reference.slug()),
-                reference.pin(),
-            ) {
-                // Our published entries may go on naming an entry that is gone.
-                (Err(error), Some(pin)) => {
+        let (seq, newest, entry) = match self.changed_entry(&publisher, reference.slug()) {
+            Some(entry) => (self.next.seq, self.next.seq, entry),
+            None => match self.live_entry(&publisher, reference.slug()) {
+                Ok((rev, entry)) => (rev, head_seq, entry),
+                Err(error) => {
                     return self
-                        .find_referenced_version(&publisher, reference, pin)
-                        .ok_or_else(|| with_suggestion(error));
+                        .find_gone(&publisher, reference)
+                        .ok_or_else(|| self.with_suggestion(error, reference));
                 }
-                (Err(error), None) => {
-                    let subject = (publisher, reference.slug().clone());
-                    if referenced_versions(&self.view.derived, own, &subject).is_empty() {
-                        return Err(with_suggestion(error));
-                    }
-                    return Ok(EntryRef::any_version(publisher, subject.1)
-                        .with_ags(self.ags_of(&publisher))
-                        .with_part(reference.part().map(str::to_owned)));
-                }
-                (Ok((rev, entry)), _) => (rev, newest, entry),
             },
         };
 

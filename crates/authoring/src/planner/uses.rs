@@ -101,17 +101,8 @@ pub(crate) fn complete(
     }
 
     let today = Tree::from(planner.today().to_string());
-    let mut is_kept = |key| {
-        let is_kept = body
-            .get(key)
-            .is_none_or(|value| Some(value) == old.get(key));
-        if is_kept && let Some(value) = old.get(key) {
-            body.insert(key, value.clone());
-        }
-        is_kept
-    };
-    let keeps_since = is_kept("since");
-    let keeps_confirmation = is_kept("confirmed_on");
+    let keeps_since = carry_over(&mut body, old, "since");
+    let keeps_confirmation = carry_over(&mut body, old, "confirmed_on");
 
     if let Some(before) = before
         && body == *old
@@ -147,6 +138,18 @@ pub(crate) fn complete(
         ));
     }
     Ok((entry, findings))
+}
+
+/// Copies the `old` value of `key` to `body`. Returns `false` instead if `body` has another value.
+fn carry_over(body: &mut TreeMap, old: &TreeMap, key: &str) -> bool {
+    let old_value = old.get(key);
+    if body.get(key).is_some_and(|value| Some(value) != old_value) {
+        return false;
+    }
+    if let Some(value) = old_value {
+        body.insert(key, value.clone());
+    }
+    true
 }
 
 /// Returns the top-level fields of an entry, without its body and its dates.

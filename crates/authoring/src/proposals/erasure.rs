@@ -59,6 +59,20 @@ impl Proposals {
     }
 
     fn erase_log(&self, view: &QueryView) -> Result<(), Failure> {
+        let names = self.deleted_in_log(view)?;
+        if !self.log_has_text_of(&names)? {
+            return Ok(());
+        }
+
+        self.rewrite_log(|record| {
+            if let Some(name) = names.get(&record.proposal.id) {
+                redact(&mut record.proposal, name);
+            }
+        })
+    }
+
+    /// Returns the name of the deleted entry that each logged proposal concerns, by the proposal's ID.
+    fn deleted_in_log(&self, view: &QueryView) -> Result<BTreeMap<String, String>, Failure> {
         // Only the last record of a proposal for a new entry has its slug.
         let mut names = BTreeMap::new();
         self.visit_log(|_, record| {
@@ -77,24 +91,21 @@ impl Proposals {
             }
             Ok(())
         })?;
+        Ok(names)
+    }
 
+    /// Whether the log still has a title or a comment of one of the proposals in `names`.
+    fn log_has_text_of(&self, names: &BTreeMap<String, String>) -> Result<bool, Failure> {
         let mut has_text = false;
         self.visit_log(|_, record| {
-            has_text |= record.is_some_and(|LogRecord { proposal, .. }| {
-                let name = names.get(&proposal.id);
-                name.is_some_and(|name| proposal.title != *name || proposal.comment.is_some())
-            });
+            if let Some(LogRecord { proposal, .. }) = record
+                && let Some(name) = names.get(&proposal.id)
+            {
+                has_text |= proposal.title != *name || proposal.comment.is_some();
+            }
             Ok(())
         })?;
-        if !has_text {
-            return Ok(());
-        }
-
-        self.rewrite_log(|record| {
-            if let Some(name) = names.get(&record.proposal.id) {
-                redact(&mut record.proposal, name);
-            }
-        })
+        Ok(has_text)
     }
 }
 

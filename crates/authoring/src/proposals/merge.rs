@@ -112,15 +112,14 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
     let conflicts_before = record.conflicts.clone();
     let posted = clean_all(&edit.values);
     let rendered = parse(&edit.seen);
-    let form = rendered.iter().find(|(key, _)| *key == FORM);
-    let form = form.map_or("", |(_, form)| *form);
+    let form = form_id(&rendered);
 
     // After the back button, the same form arrives again. Its user has seen their earlier input.
     let last_post = record.last_post.take().unwrap_or_default();
     let earlier = parse(&last_post);
     let is_repeated = !form.is_empty() && earlier.contains(&(FORM, form));
     let seen = if is_repeated { &earlier } else { &rendered };
-    let seen: BTreeMap<_, _> = seen.iter().copied().collect();
+    let seen_hashes: BTreeMap<_, _> = seen.iter().copied().collect();
 
     let is_shown =
         |conflict: &Conflict| rendered.contains(&(CONFLICT, conflict_hash(conflict).as_str()));
@@ -128,17 +127,18 @@ pub(super) fn apply(record: &mut Record, edit: &Edit) -> bool {
 
     let nothing = hash(&Values::new());
     for field in &edit.fields {
-        let seen = seen.get(field.as_str()).copied().unwrap_or(&nothing);
+        let seen_hash = seen_hashes.get(field.as_str()).copied().unwrap_or(&nothing);
         let mut ours = select(&posted, field);
         let theirs = select(&record.values, field);
-        let is_untouched = hash(&ours) == seen;
+        let is_untouched = hash(&ours) == seen_hash;
         if field == FILES {
             keep_unseen_uploads(record, &rendered, &mut ours);
         }
         if is_untouched || ours == theirs {
             continue;
         }
-        if hash(&theirs) != seen {
+        let has_changed_meanwhile = hash(&theirs) != seen_hash;
+        if has_changed_meanwhile {
             add_conflict(record, field.clone(), theirs);
         }
         set(&mut record.values, field, ours);
@@ -181,6 +181,12 @@ fn fingerprint(values: &Values, form: &str) -> String {
 fn parse(fingerprint: &str) -> Vec<(&str, &str)> {
     let parts = fingerprint.split(' ');
     parts.filter_map(|part| part.split_once(':')).collect()
+}
+
+/// Returns the form's ID in a parsed fingerprint, or an empty string.
+fn form_id<'a>(fingerprint: &[(&str, &'a str)]) -> &'a str {
+    let part = fingerprint.iter().find(|(key, _)| *key == FORM);
+    part.map_or("", |(_, form)| *form)
 }
 
 fn add_conflict(record: &mut Record, field: String, theirs: Values) {

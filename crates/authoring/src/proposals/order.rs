@@ -1,6 +1,7 @@
 //! Plans and signs a proposal with the code of the corresponding command.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
@@ -72,16 +73,45 @@ pub(super) fn preview(
     next: Position,
 ) -> Result<(Preview, Prepared), Failure> {
     let make_plan = order(sources, record, target)?;
-    let mut plan = make_plan(sources, next).map_err(|failure| {
-        match (failure.code(), &record.summary.action) {
-            (ErrorCode::Recalled, _) => Failure::new(ErrorCode::Recalled)
-                .detail("proposal")
-                .with(INPUT, "despite_recall"),
-            (_, Action::Table) => failure.with(INPUT, "table"),
-            _ => failure,
-        }
-    })?;
+    let mut plan =
+        make_plan(sources, next).map_err(|failure| with_input(failure, &record.summary.action))?;
+    let changes = entry_changes(sources, &plan)?;
 
+    let set = &plan.set;
+    // With the revision, an editor cannot swap a file while the approver opens it, and swap it back
+    // afterwards.
+    let digest = Digest::of(format!("{} {}", plan.digest, record.revision).as_bytes());
+    let is_update = set.version.is_some() && is_ticked(&record.values, "update");
+    let preview = Preview {
+        version_in_use: set
+            .version
+            .as_ref()
+            .and_then(|version| version.name.clone()),
+        digest: (!changes.is_empty() || is_update).then(|| digest.to_string()),
+        profile_contact: plan.profile_contact(sources),
+        lapsing: plan.lapsing.clone(),
+        problems: std::mem::take(&mut plan.set.problems),
+        warnings: std::mem::take(&mut plan.set.warnings),
+        table: plan.set.table.take(),
+        changes,
+        ..Preview::default()
+    };
+    Ok((preview, Prepared { make_plan, plan }))
+}
+
+/// Names the form input that can resolve a failure to plan `action`.
+fn with_input(failure: Failure, action: &Action) -> Failure {
+    match (failure.code(), action) {
+        (ErrorCode::Recalled, _) => Failure::new(ErrorCode::Recalled)
+            .detail("proposal")
+            .with(INPUT, "despite_recall"),
+        (_, Action::Table) => failure.with(INPUT, "table"),
+        _ => failure,
+    }
+}
+
+/// Describes the changes of `plan` in terms of form values.
+fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>, Failure> {
     let county = plan.view.own_publisher()?.slug;
     let set = &plan.set;
     let values = |entry: &Option<Entry>| {
@@ -104,43 +134,18 @@ pub(super) fn preview(
             files: file_changes(&sources.published_files(change.before.as_ref()), &files),
         }
     });
-    let changes: Vec<_> = changes.collect();
-
-    // With the revision, an editor cannot swap a file while the approver opens it, and swap it back
-    // afterwards.
-    let digest = Digest::of(format!("{} {}", plan.digest, record.revision).as_bytes());
-    let is_update = set.version.is_some() && is_ticked(&record.values, "update");
-    let preview = Preview {
-        version_in_use: set
-            .version
-            .as_ref()
-            .and_then(|version| version.name.clone()),
-        digest: (!changes.is_empty() || is_update).then(|| digest.to_string()),
-        profile_contact: plan.profile_contact(sources),
-        lapsing: plan.lapsing.clone(),
-        problems: std::mem::take(&mut plan.set.problems),
-        warnings: std::mem::take(&mut plan.set.warnings),
-        table: plan.set.table.take(),
-        changes,
-        ..Preview::default()
-    };
-    Ok((preview, Prepared { make_plan, plan }))
+    Ok(changes.collect())
 }
 
 fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<MakePlan, Failure> {
     let values = &record.values;
-    let id = &record.summary.id;
-    let folder = Some(sources.upload(id)?);
+    let folder = sources.upload(&record.summary.id)?;
 
     Ok(match &record.summary.action {
         Action::New { kind } if kind == Kind::Adoption.name() => {
             let values = edited(Kind::Adoption, record, target);
             required(&values, "product.name")?;
-            Box::new(move |sources, next| {
-                let request = AdoptRequest::default();
-                let (plan, _) = adopt::plan(sources, &request, &values, folder.clone(), next)?;
-                Ok(plan)
-            })
+            order_adoption(AdoptRequest::default(), values, folder)
         }
         Action::Use { reference } => {
             let request = AdoptRequest {
@@ -150,33 +155,9 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
                 despite_recall: is_ticked(values, "despite_recall"),
                 ..AdoptRequest::default()
             };
-            let values = edited(Kind::Adoption, record, target);
-            Box::new(move |sources, next| {
-                let (plan, _) = adopt::plan(sources, &request, &values, folder.clone(), next)?;
-                Ok(plan)
-            })
+            order_adoption(request, edited(Kind::Adoption, record, target), folder)
         }
-        Action::New { .. } | Action::Change { .. } => {
-            let kind = target.kind.parse().map_err(Failure::internal)?;
-            let values = edited(kind, record, target);
-            let slug = target.entry.as_ref().map(|entry| entry.slug().clone());
-            Box::new(move |sources, next| {
-                let mut planner = Planner::new(sources, next)?;
-                let before = match &slug {
-                    Some(slug) => sources.published(slug)?,
-                    None => None,
-                };
-                let mut fields = planner.fields(before.as_ref());
-                form_values::patch(kind, &mut fields, &values);
-
-                let slug = match &slug {
-                    Some(slug) => slug.clone(),
-                    None => planner.slug_for(&fields)?,
-                };
-                planner.add_fields(&slug, &fields, folder.clone())?;
-                planner.finish()
-            })
-        }
+        Action::New { .. } | Action::Change { .. } => order_edit(record, target, folder)?,
         Action::Confirm { slug } => {
             let slug = slug.parse().map_err(Failure::internal)?;
             Box::new(move |sources, next| {
@@ -211,24 +192,61 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
             let id = vouched(sources, values)?;
             Box::new(move |sources, next| Ok(vouch::plan(sources, &id, next)?.0))
         }
-        Action::Table => {
-            let path = values
-                .get("table")
-                .filter(|name| record.uploads.contains_key(*name))
-                .ok_or_else(|| missing("table"))?;
-            let table = TableInput {
-                path: path.clone(),
-                file: format!("{id}/{path}"),
-                choices: record.choices.clone(),
-            };
-            let request = PublishRequest {
-                table: Some(table),
-                ..PublishRequest::default()
-            };
-            Box::new(move |sources, next| publish::plan(sources, &request, next))
-        }
+        Action::Table => order_import(record)?,
         Action::Undo => Box::new(undo::plan),
     })
+}
+
+/// Plans an adoption whose own files are in `folder`.
+fn order_adoption(request: AdoptRequest, values: Values, folder: PathBuf) -> MakePlan {
+    Box::new(move |sources, next| {
+        let (plan, _) = adopt::plan(sources, &request, &values, Some(folder.clone()), next)?;
+        Ok(plan)
+    })
+}
+
+/// Plans a new or changed entry whose uploaded files are in `folder`.
+fn order_edit(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
+    let kind = target.kind.parse().map_err(Failure::internal)?;
+    let values = edited(kind, record, target);
+    let published_slug = target.entry.as_ref().map(|entry| entry.slug().clone());
+    Ok(Box::new(move |sources, next| {
+        let mut planner = Planner::new(sources, next)?;
+        let before = match &published_slug {
+            Some(slug) => sources.published(slug)?,
+            None => None,
+        };
+        let mut fields = planner.fields(before.as_ref());
+        form_values::patch(kind, &mut fields, &values);
+
+        let slug = match &published_slug {
+            Some(slug) => slug.clone(),
+            None => planner.slug_for(&fields)?,
+        };
+        planner.add_fields(&slug, &fields, Some(folder.clone()))?;
+        planner.finish()
+    }))
+}
+
+/// Plans the import of the uploaded table.
+fn order_import(record: &Record) -> Result<MakePlan, Failure> {
+    let path = record
+        .values
+        .get("table")
+        .filter(|name| record.uploads.contains_key(*name))
+        .ok_or_else(|| missing("table"))?;
+    let table = TableInput {
+        path: path.clone(),
+        file: format!("{}/{path}", record.summary.id),
+        choices: record.choices.clone(),
+    };
+    let request = PublishRequest {
+        table: Some(table),
+        ..PublishRequest::default()
+    };
+    Ok(Box::new(move |sources, next| {
+        publish::plan(sources, &request, next)
+    }))
 }
 
 /// Returns the values that replace the fields in which the form differs from the published entry.

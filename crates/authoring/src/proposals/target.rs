@@ -15,6 +15,7 @@ use kreisnetz_entries::text::shorten;
 use kreisnetz_query::Context;
 use kreisnetz_query::page_source::PageSource;
 use kreisnetz_store::StoreReader;
+use toml::Table;
 
 use super::merge::clean_all;
 use super::store::Record;
@@ -76,34 +77,20 @@ impl Target {
             target.values = entry.map(|entry| values_of(reader, entry));
         }
 
-        let draft = entry.map(|entry| draft_text::fields(reader, entry));
-        let text = |field: &str, part: Option<&str>| {
-            let value = draft.as_ref()?.get(field)?;
-            let value = part.and_then(|part| value.get(part)).unwrap_or(value);
-            Some(value.as_str()?.to_owned())
+        let draft = entry
+            .map(|entry| draft_text::fields(reader, entry))
+            .unwrap_or_default();
+        if target.adopted.is_none() && target.kind == Kind::Adoption.name() {
+            target.adopted = adopted_reference(&draft);
+        }
+        let name = match &target.adopted {
+            Some(reference) => Some(catalog_title(context, reference)),
+            None => own_title(&draft),
         };
-        let about = if target.kind == Kind::Adoption.name() {
-            text("about", None)
-        } else {
-            None
-        };
-        let about = about.and_then(|about| Some(about.split(['@', '#']).next()?.to_owned()));
-        let adopted = target.adopted.take().or(about);
-        let adopted_title = adopted.as_ref().map(|reference| {
-            let title = context.title(reference, Language::German);
-            title.map_or_else(
-                || reference.clone(),
-                |title| title.as_untrusted().to_owned(),
-            )
-        });
-
-        let name = adopted_title.or_else(|| text("title", Some("de")));
-        let name = name.or_else(|| text("product", Some("name")));
-        Ok(Self {
-            adopted,
-            name: name.unwrap_or_else(|| target.name.clone()),
-            ..target
-        })
+        if let Some(name) = name {
+            target.name = name;
+        }
+        Ok(target)
     }
 
     /// Returns the slug of the published entry that is being edited, if any.
@@ -185,6 +172,30 @@ impl Target {
             ..Self::default()
         })
     }
+}
+
+/// Returns the entry that an adoption is about, without a version or a part.
+fn adopted_reference(draft: &Table) -> Option<String> {
+    let about = draft.get("about")?.as_str()?;
+    about.split(['@', '#']).next().map(str::to_owned)
+}
+
+/// Returns the title of the entry `reference`, or else the reference itself.
+fn catalog_title(context: &Context<'_>, reference: &str) -> String {
+    match context.title(reference, Language::German) {
+        Some(title) => title.as_untrusted().to_owned(),
+        None => reference.to_owned(),
+    }
+}
+
+/// Returns the title in `draft`, or else the name of its product.
+fn own_title(draft: &Table) -> Option<String> {
+    let text = |field: &str, part: &str| {
+        let value = draft.get(field)?;
+        value.get(part).unwrap_or(value).as_str()
+    };
+    let title = text("title", "de").or_else(|| text("product", "name"));
+    title.map(str::to_owned)
 }
 
 pub(super) fn not_editable() -> Failure {

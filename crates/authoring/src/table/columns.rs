@@ -25,6 +25,8 @@ pub(super) const UNITS: &str = "teur tsd tausend keur mio million netto net- zzg
 /// Words for a product. A heading that consists of these and of [`FILLERS`] names the product.
 const PRODUCT: &str = "produkt produkts produktes product software softwareprodukt programm programms anwendung verfahren verfahrens fachverfahren fachverfahrens fachanwendung applikation application loesung";
 const FILLERS: &str = "name bezeichnung des der it eingesetzte eingesetztes modul";
+/// Stems that show that an unknown heading speaks of the product.
+const PRODUCT_STEMS: &str = "software- produkt- verfahren- anwendung- programm- fachverfahren-";
 const MONEY: &str = "kosten preis betrag gebuehr entgelt cost price eur brutto netto";
 /// Words for something that has a price, but also a date or a rate. Such a column needs a decision.
 const MAYBE_MONEY: &str = "wartung- anschaffung-";
@@ -166,44 +168,61 @@ impl Field {
 /// Returns the fields that `heading` stands for, each with whether it yields to other headings.
 pub(super) fn candidates(heading: &str) -> Vec<(bool, Field)> {
     let slug = slugify(heading).replace("p-a", "pa");
-    let words = Vec::from_iter(slug.split('-').filter(|word| !is_one_of(word, COST_WORDS)));
-    for (payments, period) in [(1, YEARLY), (0, ONCE)] {
-        let names_money = is_money(heading) || is_one_of(heading, "jaehrlich einmalig");
-        if names_money
-            && !mentions(heading, UNITS)
-            && !words.is_empty()
-            && words.iter().all(|it| is_one_of(it, period))
-        {
-            return vec![(
-                false,
-                Field::Cost(Unit {
-                    payments,
-                    is_thousands: false,
-                    is_net: false,
-                }),
-            )];
-        }
+    let words: Vec<_> = slug
+        .split('-')
+        .filter(|word| !is_one_of(word, COST_WORDS))
+        .collect();
+    if let Some(unit) = gross_unit(heading, &words) {
+        return vec![(false, Field::Cost(unit))];
     }
-    if words.iter().any(|it| is_one_of(it, PRODUCT))
+
+    let names_product = words.iter().any(|word| is_one_of(word, PRODUCT))
         && slug
             .split('-')
-            .all(|it| is_one_of(it, PRODUCT) || is_one_of(it, FILLERS))
-    {
+            .all(|word| is_one_of(word, PRODUCT) || is_one_of(word, FILLERS));
+    if names_product {
         return vec![(false, Field::Name)];
     }
-    // `Hersteller / Anbieter` names one field twice, and `Vertraulich (ja/nein)` adds nothing.
-    let heading = heading
-        .split_once('(')
-        .filter(|(_, rest)| is_one_of(rest, "ja-nein j-n x"))
-        .map_or(heading, |it| it.0);
-    let fields = FIELDS.iter().filter_map(|(field, _, headings)| {
-        let (first, second) = headings.split_once('|').unwrap_or((headings, "-"));
+    listed_fields(heading)
+}
+
+/// Returns the unit of a plain heading for gross euros. `words` are those besides [`COST_WORDS`].
+fn gross_unit(heading: &str, words: &[&str]) -> Option<Unit> {
+    let names_money = is_money(heading) || is_one_of(heading, "jaehrlich einmalig");
+    if !names_money || mentions(heading, UNITS) || words.is_empty() {
+        return None;
+    }
+    let (payments, _) = [(1, YEARLY), (0, ONCE)]
+        .into_iter()
+        .find(|(_, period)| words.iter().all(|word| is_one_of(word, period)))?;
+    Some(Unit {
+        payments,
+        is_thousands: false,
+        is_net: false,
+    })
+}
+
+/// Returns the [`candidates`] for which [`FIELDS`] lists `heading`.
+fn listed_fields(heading: &str) -> Vec<(bool, Field)> {
+    // `Vertraulich (ja/nein)` says no more than `Vertraulich`.
+    let heading = match heading.split_once('(') {
+        Some((before, rest)) if is_one_of(rest, "ja-nein j-n x") => before,
+        _ => heading,
+    };
+
+    let mut fields = Vec::new();
+    for (field, _, headings) in FIELDS {
+        let (preferred, yielding) = headings.split_once('|').unwrap_or((headings, "-"));
+        // `Hersteller / Anbieter` names one field twice.
         let is_listed = heading
             .split('/')
-            .all(|it| is_one_of(it, first) || is_one_of(it, second));
-        is_listed.then(|| (!heading.split('/').any(|it| is_one_of(it, first)), *field))
-    });
-    fields.collect()
+            .all(|part| is_one_of(part, preferred) || is_one_of(part, yielding));
+        if is_listed {
+            let yields = !heading.split('/').any(|part| is_one_of(part, preferred));
+            fields.push((yields, *field));
+        }
+    }
+    fields
 }
 
 fn is_money(heading: &str) -> bool {
@@ -297,91 +316,175 @@ pub(super) fn list(sheet: &Sheet, row: u32) -> Vec<Column> {
         .collect()
 }
 
+/// What the headings of one column say about it, regardless of the other columns.
+enum Verdict {
+    Unread,
+    /// It says whether a row may be published.
+    Clearance(Field),
+    /// It needs a decision.
+    Question {
+        slug: &'static str,
+        actual: String,
+    },
+    /// It competes for these [`candidates`].
+    Candidates(Vec<(bool, Field)>),
+}
+
+/// A column that competes for a field.
+struct Claim {
+    field: Field,
+    /// Whether it yields to a column with a better heading.
+    yields: bool,
+    /// The column's position in the list of columns.
+    position: usize,
+}
+
 /// Proposes a field for each column that the user has not chosen. `is_confirmed` says that the user
 /// has named `row` as the only row of headings.
 pub(super) fn propose(columns: &mut [Column], sheet: &Sheet, row: u32, is_confirmed: bool) {
-    let mut options = Vec::new();
-    for (position, column) in columns
-        .iter_mut()
-        .enumerate()
-        .filter(|(_, it)| !it.is_chosen)
-    {
-        let (found, heading) = (candidates(&column.heading), column.heading.clone());
-        let group = group_heading(sheet, row, column.index)
-            .map(|it| it.text.as_str())
-            .filter(|it| quote(it) != heading);
-        let is_cost = found.iter().any(|it| matches!(it.1, Field::Cost(_)));
-        // `Fachverfahren` above `Hersteller`, and `Kosten` above `einmalig`, change nothing.
-        let is_plain = |group: &str| {
-            candidates(group).iter().any(|it| it.1 == Field::Name)
-                || is_cost
-                    && slugify(group)
-                        .split('-')
-                        .all(|it| is_one_of(it, COST_WORDS))
-        };
-        match group {
-            _ if let Some(field) = clearance(sheet, row, column) => column.field = Some(field),
-            Some(group) if mentions(group, PRIVATE) || mentions(group, SECRET) => {}
-            _ if found.is_empty() && (is_money(&heading) || mentions(&heading, MAYBE_MONEY)) => {
-                column.ask("table_cost_heading", &heading)
-            }
-            _ if found.is_empty() => {}
-            _ if sheet.is_column_hidden(column.index) => column.ask("table_hidden_column", ""),
-            Some(group) if !is_plain(group) && (!is_confirmed || is_cost) => {
-                column.ask("table_group", group)
-            }
-            _ => options.extend(
-                found
-                    .into_iter()
-                    .map(|(yields, field)| (yields, field, position)),
-            ),
+    let mut claims = Vec::new();
+    for (position, column) in columns.iter_mut().enumerate() {
+        if column.is_chosen {
+            continue;
         }
-    }
-    // `Name` may be a person's, if another heading speaks of the product.
-    let rival = columns
-        .iter()
-        .find(|it| {
-            !it.is_chosen
-                && it.field.is_none()
-                && candidates(&it.heading).is_empty()
-                && mentions(
-                    &it.heading,
-                    "software- produkt- verfahren- anwendung- programm- fachverfahren-",
-                )
-        })
-        .map(|it| it.heading.clone());
-    if let Some(rival) = rival.filter(|_| columns.iter().all(|it| it.field != Some(Field::Name))) {
-        columns
-            .iter_mut()
-            .filter(|it| !it.is_chosen && is_one_of(&it.heading, "name"))
-            .for_each(|it| it.ask("table_rivals", &format!("{}, {rival}", it.heading)));
-    }
-    for yielding in [false, true] {
-        let mut fields =
-            Vec::from_iter(options.iter().filter(|it| it.0 == yielding).map(|it| it.1));
-        fields.sort_by_key(|field| FIELDS.iter().position(|it| it.0 == *field));
-        for field in fields {
-            let is_open =
-                |at: &usize| columns[*at].field.is_none() && columns[*at].question.is_none();
-            let rivals = Vec::from_iter(
-                options
-                    .iter()
-                    .filter(|it| (it.0, it.1) == (yielding, field))
-                    .map(|it| it.2)
-                    .filter(is_open),
-            );
-            let is_taken = columns.iter().any(|it| it.field == Some(field));
-            let headings =
-                Vec::from_iter(rivals.iter().map(|at| columns[*at].heading.as_str())).join(", ");
-            for at in &rivals {
-                match (is_taken, rivals.len()) {
-                    _ if field.is_repeatable() => columns[*at].field = Some(field),
-                    (true, _) => {}
-                    (false, 1) => columns[*at].field = Some(field),
-                    (false, _) => columns[*at].ask("table_rivals", &headings),
+        match assess(column, sheet, row, is_confirmed) {
+            Verdict::Unread => {}
+            Verdict::Clearance(field) => column.field = Some(field),
+            Verdict::Question { slug, actual } => column.ask(slug, &actual),
+            Verdict::Candidates(found) => {
+                for (yields, field) in found {
+                    claims.push(Claim {
+                        field,
+                        yields,
+                        position,
+                    });
                 }
             }
         }
+    }
+    question_plain_name(columns);
+
+    let (yielding, preferred): (Vec<Claim>, Vec<Claim>) =
+        claims.into_iter().partition(|claim| claim.yields);
+    settle(columns, &preferred);
+    settle(columns, &yielding);
+}
+
+/// Judges `column` by its heading in `row`, and by the heading of its group.
+fn assess(column: &Column, sheet: &Sheet, row: u32, is_confirmed: bool) -> Verdict {
+    let question = |slug: &'static str, actual: &str| Verdict::Question {
+        slug,
+        actual: actual.to_owned(),
+    };
+    if let Some(field) = clearance(sheet, row, column) {
+        return Verdict::Clearance(field);
+    }
+
+    let heading = column.heading.as_str();
+    let group = group_heading(sheet, row, column.index)
+        .map(|cell| cell.text.as_str())
+        .filter(|group| quote(group) != heading);
+    if group.is_some_and(|group| mentions(group, PRIVATE) || mentions(group, SECRET)) {
+        return Verdict::Unread;
+    }
+
+    let found = candidates(heading);
+    if found.is_empty() {
+        if is_money(heading) || mentions(heading, MAYBE_MONEY) {
+            return question("table_cost_heading", heading);
+        }
+        return Verdict::Unread;
+    }
+    if sheet.is_column_hidden(column.index) {
+        return question("table_hidden_column", "");
+    }
+
+    let is_cost = found
+        .iter()
+        .any(|(_, field)| matches!(field, Field::Cost(_)));
+    let group_matters = is_cost || !is_confirmed;
+    match group {
+        Some(group) if group_matters && !is_neutral_group(group, is_cost) => {
+            question("table_group", group)
+        }
+        _ => Verdict::Candidates(found),
+    }
+}
+
+/// Whether `group` changes nothing, like `Fachverfahren` above `Hersteller` or `Kosten` above
+/// `einmalig`.
+fn is_neutral_group(group: &str, is_cost: bool) -> bool {
+    let names_product = candidates(group)
+        .iter()
+        .any(|(_, field)| *field == Field::Name);
+    names_product
+        || (is_cost
+            && slugify(group)
+                .split('-')
+                .all(|word| is_one_of(word, COST_WORDS)))
+}
+
+/// Asks about the heading `Name`, which may be a person's if another heading speaks of the product.
+fn question_plain_name(columns: &mut [Column]) {
+    if columns
+        .iter()
+        .any(|column| column.field == Some(Field::Name))
+    {
+        return;
+    }
+    let rival = columns.iter().find(|column| {
+        !column.is_chosen
+            && column.field.is_none()
+            && candidates(&column.heading).is_empty()
+            && mentions(&column.heading, PRODUCT_STEMS)
+    });
+    let Some(rival) = rival.map(|column| column.heading.clone()) else {
+        return;
+    };
+
+    for column in columns {
+        if !column.is_chosen && is_one_of(&column.heading, "name") {
+            let headings = format!("{}, {rival}", column.heading);
+            column.ask("table_rivals", &headings);
+        }
+    }
+}
+
+/// Awards the fields of `claims` in the order of [`FIELDS`], each among the columns that are still open.
+fn settle(columns: &mut [Column], claims: &[Claim]) {
+    let mut fields: Vec<Field> = claims.iter().map(|claim| claim.field).collect();
+    fields.sort_by_key(|field| FIELDS.iter().position(|(listed, ..)| listed == field));
+    for field in fields {
+        let rivals: Vec<usize> = claims
+            .iter()
+            .filter(|claim| claim.field == field)
+            .map(|claim| claim.position)
+            .filter(|at| columns[*at].field.is_none() && columns[*at].question.is_none())
+            .collect();
+        award(columns, field, &rivals);
+    }
+}
+
+/// Gives `field` to the columns at the positions `rivals`, or asks if only one of them can have it.
+fn award(columns: &mut [Column], field: Field, rivals: &[usize]) {
+    let is_taken = columns.iter().any(|column| column.field == Some(field));
+    if is_taken && !field.is_repeatable() {
+        return;
+    }
+    if field.is_repeatable() || rivals.len() == 1 {
+        for at in rivals {
+            columns[*at].field = Some(field);
+        }
+        return;
+    }
+
+    let headings: Vec<_> = rivals
+        .iter()
+        .map(|at| columns[*at].heading.as_str())
+        .collect();
+    let headings = headings.join(", ");
+    for at in rivals {
+        columns[*at].ask("table_rivals", &headings);
     }
 }
 

@@ -156,15 +156,7 @@ fn read_csv(text: &str, separator: u8) -> Result<Sheet, ReadError> {
         index += (with_blank_lines.len() - raw.len()) as u32;
 
         for (column, field) in (0..).zip(&record) {
-            let is_error = field.starts_with('=')
-                || field.starts_with('#') && field.ends_with(['!', '?'])
-                || matches!(field, "#NV" | "#N/A");
-            let cell = if is_error {
-                Cell::error()
-            } else {
-                Cell::from_text(field)
-            };
-            sheet.insert((index, column), cell, &mut budget)?;
+            sheet.insert((index, column), csv_cell(field), &mut budget)?;
         }
         if let Some(row) = sheet.rows.get_mut(&index) {
             row.fields = record.len();
@@ -174,4 +166,16 @@ fn read_csv(text: &str, separator: u8) -> Result<Sheet, ReadError> {
         start = end;
     }
     Ok(sheet)
+}
+
+/// Converts a field of a CSV file. A formula, or an error value such as `#REF!`, has no usable value.
+fn csv_cell(field: &str) -> Cell {
+    let is_error = field.starts_with('=')
+        || (field.starts_with('#') && field.ends_with(['!', '?']))
+        || matches!(field, "#NV" | "#N/A");
+    if is_error {
+        Cell::error()
+    } else {
+        Cell::from_text(field)
+    }
 }

@@ -7,7 +7,7 @@ use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::{clean_line, fits, shorten};
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE, Vocabulary};
 
-use super::columns::{Column, Field, UNITS, quote};
+use super::columns::{Column, Field, UNITS, Unit, quote};
 use super::grid::{self, column_name};
 use super::values;
 use crate::desk::Values;
@@ -21,6 +21,8 @@ const SUMMARY_MAX: usize = 150;
 const TEXT_MAX: usize = 10_000;
 const KEYWORD_MAX: usize = 40;
 const KEYWORDS_MAX: usize = 12;
+/// Maximum number of items that are read from one cell of tasks.
+const TASK_ITEMS_MAX: usize = 4 * KEYWORDS_MAX;
 /// Maximum number of suspect words that are removed from a text before all of it is left out.
 const REDACTIONS_MAX: usize = 10;
 /// The standard rate of German VAT, in percent.
@@ -43,57 +45,69 @@ pub(super) struct RowReader<'a> {
 impl<'a> RowReader<'a> {
     /// Reads all values but the name. A cell that is not understood is left out with a warning.
     pub(super) fn read(&mut self) {
-        let own = self.planner.own.name();
-        let is_own = self
+        self.read_vendor();
+        self.read_urls();
+        self.read_provider();
+        self.term("stage", Field::Stage, &STAGE);
+        self.term("operating_model", Field::OperatingModel, &OPERATING_MODEL);
+        self.term("procurement", Field::Procurement, &PROCUREMENT);
+        self.read_contract_end();
+        self.read_costs();
+        self.read_texts();
+        self.read_tasks();
+    }
+
+    fn read_vendor(&mut self) {
+        let is_own_development = self
             .text(Field::Own)
             .is_some_and(|(_, text)| values::boolean(&text) == Some(true));
-        let vendor = self.organisation(Field::Vendor).map(|it| {
-            if values::is_ourselves(&it) {
-                own.to_string()
-            } else {
-                it
-            }
-        });
-        self.set("product.vendor", vendor.or(is_own.then(|| own.to_string())));
-        let (website, repository) = (self.url(Field::Url), self.url(Field::Repository));
-        if let Some(repository) = repository
-            .clone()
-            .filter(|it| website.as_ref().is_some_and(|website| website != it))
+        let mut vendor = self.organisation(Field::Vendor);
+        if vendor
+            .as_deref()
+            .map_or(is_own_development, values::is_ourselves)
         {
+            vendor = Some(self.planner.own.name().to_string());
+        }
+        self.set("product.vendor", vendor);
+    }
+
+    /// Reads the product's URL. A repository becomes a link if there is also a website.
+    fn read_urls(&mut self) {
+        let website = self.url(Field::Url);
+        let repository = self.url(Field::Repository);
+        if website.is_some() && repository.is_some() && website != repository {
             self.set("links[0].rel", Some("repository"));
-            self.set("links[0].url", Some(repository));
+            self.set("links[0].url", repository.clone());
         }
         self.set("product.url", website.or(repository));
+    }
+
+    fn read_provider(&mut self) {
         match self.organisation(Field::Provider) {
             Some(provider) if values::is_ourselves(&provider) => {
                 self.set("operating_model", Some("self-hosted"))
             }
             provider => self.set("provider", provider),
         }
-        self.term("stage", Field::Stage, &STAGE);
-        self.term("operating_model", Field::OperatingModel, &OPERATING_MODEL);
-        self.term("procurement", Field::Procurement, &PROCUREMENT);
-        if let Some((column, text)) = self.text(Field::ContractUntil).filter(|(_, it)| {
-            !values::is_one_of(it, "unbefristet unbegrenzt laufend unlimited indefinite")
-        }) {
-            match values::last_day(&text) {
-                Some(day) => self.set("contract_until", Some(day.to_string())),
-                None => self.warn(column, "table_date", &text),
-            }
+    }
+
+    fn read_contract_end(&mut self) {
+        let Some((column, text)) = self.text(Field::ContractUntil) else {
+            return;
+        };
+        if values::is_one_of(&text, "unbefristet unbegrenzt laufend unlimited indefinite") {
+            return;
         }
-        self.read_costs();
-        self.read_texts();
-        self.read_tasks();
+        match values::last_day(&text) {
+            Some(day) => self.set("contract_until", Some(day.to_string())),
+            None => self.warn(column, "table_date", &text),
+        }
     }
 
     fn read_costs(&mut self) {
-        let mut unread = self
-            .columns
-            .iter()
-            .filter(|it| it.field.is_none())
-            .filter_map(|it| self.row.cells.get(&it.index));
-        let remark = unread.find(|it| values::mentions(&it.text, UNITS));
-        let (mut sums, mut headings) = (BTreeMap::<_, Option<u64>>::new(), Vec::new());
+        let remark = self.remark_on_units();
+        let mut sums: BTreeMap<&str, Option<u64>> = BTreeMap::new();
+        let mut headings = Vec::new();
         for column in self.columns {
             let Some(Field::Cost(unit)) = column.field else {
                 continue;
@@ -101,68 +115,83 @@ impl<'a> RowReader<'a> {
             let Some(text) = self.text_in(column) else {
                 continue;
             };
-            let is_typed = self.typed.contains_key(&column.index);
-            let doubt = match (values::amount(&text), remark) {
-                (None, _) => Some(("table_amount", text.as_str())),
-                _ if is_typed => None,
-                _ if self
-                    .row
-                    .cells
-                    .get(&column.index)
-                    .is_some_and(|it| it.spans_rows || it.spans_columns > 0) =>
-                {
-                    Some(("table_shared_amount", text.as_str()))
-                }
-                _ if self
-                    .continuation
-                    .is_some_and(|it| it.cells.contains_key(&column.index)) =>
-                {
-                    Some(("table_continued", text.as_str()))
-                }
-                (_, remark) => remark.map(|it| ("table_remark", it.text.as_str())),
+            let amount = self.read_amount(column, &text, remark);
+
+            let name = if unit.payments == 0 {
+                "costs.once"
+            } else {
+                "costs.yearly"
             };
-            let amount =
-                values::amount(&text)
-                    .filter(|_| doubt.is_none())
-                    .map(|(cents, is_estimate)| {
-                        self.set("costs.estimate", is_estimate.then_some("true"));
-                        let cents =
-                            cents * unit.payments.max(1) * if unit.is_thousands { 1000 } else { 1 };
-                        if unit.is_net {
-                            (cents * (100 + VAT) + 50) / 100
-                        } else {
-                            cents
-                        }
-                    });
-            if let Some((slug, actual)) = doubt {
-                self.warn(column, slug, actual);
-            }
+            let sum = sums.entry(name).or_insert(Some(0));
             // A sum that lacks a part would be wrong.
-            let sum = sums
-                .entry(if unit.payments == 0 {
-                    "costs.once"
-                } else {
-                    "costs.yearly"
-                })
-                .or_insert(Some(0));
             *sum = sum
                 .zip(amount)
-                .map(|(sum, cents)| sum.saturating_add(cents));
+                .map(|(sum, cents)| sum.saturating_add(gross_total(cents, unit)));
             headings.push(column.heading.as_str());
         }
+
         if sums.values().any(Option::is_some) {
+            // The empty value removes a published mark as an estimate.
             self.values.entry("costs.estimate".to_owned()).or_default();
-            self.set(
-                "costs.covers.de",
-                (headings.len() > sums.len()).then(|| shorten(&headings.join(", "), SUMMARY_MAX)),
-            );
+            if headings.len() > sums.len() {
+                let covers = shorten(&headings.join(", "), SUMMARY_MAX);
+                self.set("costs.covers.de", Some(covers));
+            }
         }
         for (name, cents) in sums {
-            self.set(
-                name,
-                cents.map(|cents| format!("{}.{:02}", cents / 100, cents % 100)),
-            );
+            let euros = cents.map(|cents| format!("{}.{:02}", cents / 100, cents % 100));
+            self.set(name, euros);
         }
+    }
+
+    /// Returns the first text in an unread column that may change what the row's amounts mean.
+    fn remark_on_units(&self) -> Option<&'a str> {
+        let row = self.row;
+        self.columns
+            .iter()
+            .filter(|column| column.field.is_none())
+            .filter_map(|column| row.cells.get(&column.index))
+            .map(|cell| cell.text.as_str())
+            .find(|text| values::mentions(text, UNITS))
+    }
+
+    /// Returns the cents in `text`, and notes if they are an estimate. Warns if they are doubtful.
+    fn read_amount(&mut self, column: &Column, text: &str, remark: Option<&str>) -> Option<u64> {
+        let Some((cents, is_estimate)) = values::amount(text) else {
+            self.warn(column, "table_amount", text);
+            return None;
+        };
+        if let Some((slug, actual)) = self.amount_doubt(column, text, remark) {
+            self.warn(column, slug, actual);
+            return None;
+        }
+        if is_estimate {
+            self.set("costs.estimate", Some("true"));
+        }
+        Some(cents)
+    }
+
+    /// Returns why the amount `text` may not be this product's price, with the text to quote.
+    fn amount_doubt<'t>(
+        &self,
+        column: &Column,
+        text: &'t str,
+        remark: Option<&'t str>,
+    ) -> Option<(&'static str, &'t str)> {
+        if self.typed.contains_key(&column.index) {
+            return None;
+        }
+        let cell = self.row.cells.get(&column.index);
+        if cell.is_some_and(|cell| cell.spans_rows || cell.spans_columns > 0) {
+            return Some(("table_shared_amount", text));
+        }
+        if self
+            .continuation
+            .is_some_and(|next| next.cells.contains_key(&column.index))
+        {
+            return Some(("table_continued", text));
+        }
+        remark.map(|remark| ("table_remark", remark))
     }
 
     fn read_texts(&mut self) {
@@ -188,37 +217,24 @@ impl<'a> RowReader<'a> {
     }
 
     fn read_tasks(&mut self) {
-        let (mut tasks, mut keywords) = (Vec::new(), Vec::new());
-        for column in self
-            .columns
-            .iter()
-            .filter(|it| it.field == Some(Field::Tasks))
-        {
+        let mut tasks = Vec::new();
+        let mut keywords = Vec::new();
+        for column in self.columns {
+            if column.field != Some(Field::Tasks) {
+                continue;
+            }
             let text = self
                 .text_in(column)
                 .and_then(|text| self.redact(column, text))
                 .unwrap_or_default();
-            // The label of a task may itself contain a comma.
-            let separators: &[char] = if task::by_label(&text).is_some() {
-                &[]
-            } else {
-                &[',', ';', '|']
-            };
-            for word in text
-                .split(separators)
-                .map(str::trim)
-                .filter(|it| !it.is_empty())
-                .take(4 * KEYWORDS_MAX)
-            {
-                let (list, item) = match task::by_label(word) {
-                    Some(task) => (&mut tasks, task.id().to_owned()),
-                    None => (&mut keywords, shorten(word, KEYWORD_MAX)),
-                };
-                if !list.contains(&item) {
-                    list.push(item);
+            for item in task_items(&text) {
+                match task::by_label(item) {
+                    Some(task) => push_new(&mut tasks, task.id().to_owned()),
+                    None => push_new(&mut keywords, shorten(item, KEYWORD_MAX)),
                 }
             }
         }
+
         for (row, task) in tasks.into_iter().take(TASKS_MAX).enumerate() {
             self.set(&format!("tasks[{row}]"), Some(task));
         }
@@ -251,29 +267,37 @@ impl<'a> RowReader<'a> {
         if values::mentions(&text, super::columns::SECRET) {
             self.warn(column, "table_secret_text", &text);
         }
+
         for _ in 0..REDACTIONS_MAX {
-            let name = self.values.get("product.name").map_or("", String::as_str);
-            let is_internal = |word: &&str| {
-                word.contains("\\\\")
-                    || word.contains("://")
-                        && privacy::is_internal(
-                            word.trim_end_matches(|c: char| !c.is_alphanumeric()),
-                            uses::own_domain(self.planner, ""),
-                        )
-            };
-            let found = text
-                .split_whitespace()
-                .find(is_internal)
-                .map(str::to_owned)
-                .or_else(|| privacy::personal_data(&text))
-                .or_else(|| Some(privacy::stated_version(&text, name)?.to_owned()));
-            let Some(found) = found else {
+            let Some(suspect) = self.first_suspect(&text) else {
                 return Some(text);
             };
-            self.warn(column, "table_suspect", &found);
-            text = text.contains(&found).then(|| text.replace(&found, "[…]"))?;
+            self.warn(column, "table_suspect", &suspect);
+            if !text.contains(&suspect) {
+                return None;
+            }
+            text = text.replace(&suspect, "[…]");
         }
         None
+    }
+
+    /// Returns an internal address in `text`, or else personal data, or else the product's version.
+    fn first_suspect(&self, text: &str) -> Option<String> {
+        let product = self.values.get("product.name").map_or("", String::as_str);
+        text.split_whitespace()
+            .find(|word| self.is_internal_address(word))
+            .map(str::to_owned)
+            .or_else(|| privacy::personal_data(text))
+            .or_else(|| privacy::stated_version(text, product).map(str::to_owned))
+    }
+
+    /// Whether `word` is the path of a network share, or an internal URL.
+    fn is_internal_address(&self, word: &str) -> bool {
+        if word.contains("\\\\") {
+            return true;
+        }
+        let url = word.trim_end_matches(|c: char| !c.is_alphanumeric());
+        word.contains("://") && privacy::is_internal(url, uses::own_domain(self.planner, ""))
     }
 
     fn organisation(&mut self, field: Field) -> Option<String> {
@@ -383,5 +407,36 @@ impl<'a> RowReader<'a> {
         self.problems.push(
             Problem::with_args(ProblemLevel::Warning, &cell, slug, args).with_key(&column.heading),
         );
+    }
+}
+
+/// Converts an amount in `unit` to gross cents, for a whole year if it recurs.
+fn gross_total(cents: u64, unit: Unit) -> u64 {
+    let scale = if unit.is_thousands { 1000 } else { 1 };
+    let total = cents * unit.payments.max(1) * scale;
+    if unit.is_net {
+        (total * (100 + VAT) + 50) / 100
+    } else {
+        total
+    }
+}
+
+/// Splits a cell that lists tasks or keywords.
+fn task_items(text: &str) -> impl Iterator<Item = &str> {
+    // The label of a task may itself contain a comma.
+    let separators: &'static [char] = if task::by_label(text).is_some() {
+        &[]
+    } else {
+        &[',', ';', '|']
+    };
+    text.split(separators)
+        .map(str::trim)
+        .filter(|item| !item.is_empty())
+        .take(TASK_ITEMS_MAX)
+}
+
+fn push_new(list: &mut Vec<String>, item: String) {
+    if !list.contains(&item) {
+        list.push(item);
     }
 }

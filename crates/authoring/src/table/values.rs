@@ -97,16 +97,9 @@ pub(super) fn amount(text: &str) -> Option<(u64, bool)> {
 
 /// Removes Markdown markup, images and line breaks.
 pub(super) fn plain(markdown: &str) -> String {
-    // The asterisks in `Bürger*innen und Nutzer*innen` would otherwise mark emphasis.
-    let mut escaped = String::new();
-    for (at, c) in markdown.char_indices() {
-        let is_inside_word = c == '*'
-            && markdown[..at].ends_with(char::is_alphanumeric)
-            && markdown[at + 1..].starts_with(char::is_alphanumeric);
-        escaped.extend(is_inside_word.then_some('\\'));
-        escaped.push(c);
-    }
-    let (mut text, mut is_in_image) = (String::new(), false);
+    let escaped = escape_inner_asterisks(markdown);
+    let mut text = String::new();
+    let mut is_in_image = false;
     for event in Parser::new(&escaped) {
         match event {
             Event::Start(Tag::Image { .. }) => is_in_image = true,
@@ -126,6 +119,21 @@ pub(super) fn plain(markdown: &str) -> String {
         }
     }
     clean_line(&text).text
+}
+
+/// Escapes asterisks such as those in `Bürger*innen und Nutzer*innen`, which would mark emphasis.
+fn escape_inner_asterisks(markdown: &str) -> String {
+    let mut escaped = String::new();
+    for (at, c) in markdown.char_indices() {
+        let is_inside_word = c == '*'
+            && markdown[..at].ends_with(char::is_alphanumeric)
+            && markdown[at + 1..].starts_with(char::is_alphanumeric);
+        if is_inside_word {
+            escaped.push('\\');
+        }
+        escaped.push(c);
+    }
+    escaped
 }
 
 /// Returns the first URL in `text`, adding `https://` if it has no scheme. Fails if the URL is
@@ -160,31 +168,42 @@ pub(super) fn last_day(text: &str) -> Option<Date> {
     let text = text
         .trim_start_matches("bis ")
         .trim_end_matches(" 00:00:00");
-    let parts = text
-        .split(['.', '/', '-'])
-        .map(|part| part.trim().parse::<i32>());
-    let day = |year: i32, month: i32, day: i32| {
-        let (year, month) = (year.try_into().ok()?, month.try_into().ok()?);
-        Date::new(year, month, day.try_into().ok()?).ok()
-    };
-    let found =
-        lenient::date(text).or_else(|| match parts.collect::<Result<Vec<_>, _>>().as_deref() {
-            Ok(&[year @ 2000..2100]) => day(year, 12, 31),
-            // A date without a date format is Excel's serial number.
-            Ok(&[serial @ 36_526..73_051]) => date(1899, 12, 30).checked_add(serial.days()).ok(),
-            Ok(&[month, year @ 2000..2100] | &[year @ 2000..2100, month]) => {
-                Some(day(year, month, 1)?.last_of_month())
-            }
-            Ok(&[first, month, year @ 0..100]) if text.contains('.') => {
-                day(2000 + year, month, first)
-            }
-            Ok(&[first @ 13..32, month, year] | &[month, first @ 13..32, year]) => {
-                day(year, month, first)
-            }
-            Ok(_) => None,
-            Err(_) => Some(lenient::date(&format!("1 {text}"))?.last_of_month()),
-        });
+    let found = lenient::date(text).or_else(|| irregular_date(text));
     found.filter(|day| (2000..2100).contains(&day.year()))
+}
+
+/// Parses a year, a month, or a day in a notation that [`lenient::date`] does not accept.
+fn irregular_date(text: &str) -> Option<Date> {
+    let numbers: Result<Vec<i32>, _> = text
+        .split(['.', '/', '-'])
+        .map(|part| part.trim().parse::<i32>())
+        .collect();
+    let Ok(numbers) = numbers else {
+        // The month may be given by its name.
+        return Some(lenient::date(&format!("1 {text}"))?.last_of_month());
+    };
+
+    match numbers[..] {
+        [year @ 2000..2100] => checked_date(year, 12, 31),
+        // A date without a date format is Excel's serial number.
+        [serial @ 36_526..73_051] => date(1899, 12, 30).checked_add(serial.days()).ok(),
+        [month, year @ 2000..2100] | [year @ 2000..2100, month] => {
+            Some(checked_date(year, month, 1)?.last_of_month())
+        }
+        [day, month, year @ 0..100] if text.contains('.') => checked_date(2000 + year, month, day),
+        // A number above 12 cannot be the month.
+        [day @ 13..32, month, year] | [month, day @ 13..32, year] => checked_date(year, month, day),
+        _ => None,
+    }
+}
+
+fn checked_date(year: i32, month: i32, day: i32) -> Option<Date> {
+    Date::new(
+        year.try_into().ok()?,
+        month.try_into().ok()?,
+        day.try_into().ok()?,
+    )
+    .ok()
 }
 
 /// Whether `text` is a person's name, also in the form `Tönnies, Jan-Ole`.

@@ -50,29 +50,7 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
     let related = relationships(&mut parts, &path)?;
 
     let mut workbook = Workbook::default();
-    let mut listed: Vec<(Sheet, &Relationship)> = Vec::new();
-    visit(parts.remove(&path), |_, element| {
-        let get = |name| attribute(element, name);
-        match element.local_name().as_ref() {
-            b"workbookPr" => workbook.is_1904 = is_true(get("date1904")),
-            b"sheet" if listed.len() == SHEETS_MAX => return Err(ReadError::TooLarge),
-            b"sheet" => {
-                let part = get("id").and_then(|id| related.get(&id));
-                let part = part.filter(|part| part.kind.ends_with("/worksheet"));
-                let sheet = Sheet {
-                    name: get("name").unwrap_or_default(),
-                    is_hidden: get("state").is_some_and(|state| state != "visible"),
-                    ..Sheet::default()
-                };
-                if let Some(part) = part {
-                    listed.push((sheet, part));
-                }
-            }
-            _ => {}
-        }
-        Ok(())
-    })?;
-
+    let mut listed = workbook.list_sheets(parts.remove(&path), &related)?;
     let mut take = |kind| parts.remove(&find(&related, &path, kind)?);
     workbook.read_strings(take("/sharedStrings"))?;
     workbook.read_styles(take("/styles"))?;
@@ -88,6 +66,37 @@ pub(super) fn read(mut parts: Parts) -> Result<Vec<Sheet>, ReadError> {
 }
 
 impl Workbook {
+    /// Reads the workbook's main part. Returns its sheets, still empty, each with the link to its cells.
+    fn list_sheets<'r>(
+        &mut self,
+        xml: Option<Vec<u8>>,
+        related: &'r BTreeMap<String, Relationship>,
+    ) -> Result<Vec<(Sheet, &'r Relationship)>, ReadError> {
+        let mut listed: Vec<(Sheet, &Relationship)> = Vec::new();
+        visit(xml, |_, element| {
+            let get = |name| attribute(element, name);
+            match element.local_name().as_ref() {
+                b"workbookPr" => self.is_1904 = is_true(get("date1904")),
+                b"sheet" if listed.len() == SHEETS_MAX => return Err(ReadError::TooLarge),
+                b"sheet" => {
+                    let part = get("id").and_then(|id| related.get(&id));
+                    let part = part.filter(|part| part.kind.ends_with("/worksheet"));
+                    let sheet = Sheet {
+                        name: get("name").unwrap_or_default(),
+                        is_hidden: get("state").is_some_and(|state| state != "visible"),
+                        ..Sheet::default()
+                    };
+                    if let Some(part) = part {
+                        listed.push((sheet, part));
+                    }
+                }
+                _ => {}
+            }
+            Ok(())
+        })?;
+        Ok(listed)
+    }
+
     fn read_strings(&mut self, xml: Option<Vec<u8>>) -> Result<(), ReadError> {
         let mut budget = Budget::default();
         visit(xml, |reader, element| {
@@ -116,38 +125,32 @@ impl Workbook {
                 }
                 b"xf" => {
                     budget.charge(0)?;
-                    let font = self
-                        .fonts
-                        .get(number(element, "fontId").unwrap_or(0) as usize);
-                    let mut font = font.copied().unwrap_or_default();
-                    // The first two fills are reserved, and mean no colour.
-                    font.is_coloured |= number(element, "fillId") > Some(1);
+                    let font = self.style_font(element);
                     self.styles.push((id, font));
                 }
                 b"font" => {
                     budget.charge(0)?;
                     self.fonts.push(Font::default());
                 }
-                b"color" => {
+                // These are children of the `font` element that was opened last.
+                b"color" | b"b" | b"strike" => {
                     if let Some(font) = self.fonts.last_mut() {
-                        font.is_coloured |=
-                            attribute(element, "rgb").is_some_and(|rgb| !rgb.ends_with("000000"));
-                    }
-                }
-                b"b" => {
-                    if let Some(font) = self.fonts.last_mut() {
-                        font.is_bold = is_set(element);
-                    }
-                }
-                b"strike" => {
-                    if let Some(font) = self.fonts.last_mut() {
-                        font.is_struck = is_set(element);
+                        set_property(font, element);
                     }
                 }
                 _ => {}
             }
             Ok(())
         })
+    }
+
+    /// Returns the font of the cell style `element`, which counts as coloured if the cell is filled.
+    fn style_font(&self, element: &BytesStart<'_>) -> Font {
+        let index = number(element, "fontId").unwrap_or(0) as usize;
+        let mut font = self.fonts.get(index).copied().unwrap_or_default();
+        // The first two fills are reserved, and mean no colour.
+        font.is_coloured |= number(element, "fillId") > Some(1);
+        font
     }
 
     fn read_sheet(
@@ -299,6 +302,19 @@ impl Format {
             }
         }
         Self::Unit(unit.trim().to_owned())
+    }
+}
+
+/// Applies a child of a `font` element to `font`.
+fn set_property(font: &mut Font, element: &BytesStart<'_>) {
+    match element.local_name().as_ref() {
+        b"color" => {
+            font.is_coloured |=
+                attribute(element, "rgb").is_some_and(|rgb| !rgb.ends_with("000000"))
+        }
+        b"b" => font.is_bold = is_set(element),
+        b"strike" => font.is_struck = is_set(element),
+        _ => {}
     }
 }
 
