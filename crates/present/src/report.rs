@@ -298,89 +298,98 @@ impl<'a> Report<'a> {
     /// Converts the report to a document that can be opened in a word processor.
     pub fn paper(&self) -> Paper {
         let language = self.language;
-        let cell = |text, note| TableCell { text, note };
-        let plain = |text| cell(text, String::new());
-        let table = |name: &str, headings: &[&str], rows: Vec<Vec<TableCell>>| Section {
-            heading: language.say(&format!("ours-list-{name}")),
-            blocks: vec![if rows.is_empty() {
-                Block::Paragraph(language.say(&format!("ours-empty-{name}")))
-            } else {
-                Block::Table(headings.iter().map(|key| language.say(key)).collect(), rows)
-            }],
-        };
-
-        let offers = self.entries.offers.iter().map(|own| {
-            vec![
-                cell(self.title(&own.entry), self.description(&own.entry)),
-                plain(adopters::usage_summary(language, own.entry.adopters, &[])),
-                plain(utc_day(language, own.entry.updated)),
-            ]
-        });
-        let adoptions = self.adopters().map(|(entry, item)| {
-            let stage = adopters::stage(language, item.stage, item.since);
-            vec![
-                plain(self.title(entry)),
-                plain(line(&item.publisher.name)),
-                cell(stage, self.caveats(item)),
-                plain(self.experience(item, QUOTE_CHARS_MAX)),
-            ]
-        });
-        let findings = self.findings().map(|(entry, item)| {
-            let finding = self.finding(item, QUOTE_CHARS_MAX);
-            vec![plain(self.title(entry)), plain(finding)]
-        });
-        let uses = self.entries.uses.iter().map(|own| {
-            let item = &own.adoption;
-            vec![
-                cell(line(&own.title), self.use_kind(own)),
-                plain(provider(own)),
-                cell(
-                    adopters::stage(language, item.stage, item.since),
-                    notices::provider_state(language, item).unwrap_or_default(),
-                ),
-            ]
-        });
-
         let figures = self
             .figures()
             .map(|(label, count)| format!("{label}: {}", integer(language, count)));
-        let section = |key, block| Section {
-            heading: language.say(key),
-            blocks: vec![block],
-        };
-        let title = "compare-title";
-        let stage = "column-stage";
+        let limits = format!("{} {}", self.basis(), self.limits());
+        let letterhead = args!["county" => self.county(), "day" => day(language, self.day)];
 
         Paper {
             language,
-            letterhead: language.text(
-                "ours-report-letterhead",
-                &args!["county" => self.county(), "day" => day(language, self.day)],
-            ),
+            letterhead: language.text("ours-report-letterhead", &letterhead),
             title: language.say("ours-report-title"),
             sections: vec![
-                section("ours-report-summary", Block::List(figures.into())),
-                table(
-                    "offers",
-                    &[title, "heading-use", "column-updated"],
-                    offers.collect(),
-                ),
-                table(
-                    "adopters",
-                    &[title, "column-county", stage, "ours-column-says"],
-                    adoptions.collect(),
-                ),
-                table(
-                    "findings",
-                    &[title, "ours-column-finding"],
-                    findings.collect(),
-                ),
-                table("uses", &[title, "column-publisher", stage], uses.collect()),
-                section(
-                    "ours-report-limits",
-                    Block::Paragraph(format!("{} {}", self.basis(), self.limits())),
-                ),
+                self.section("ours-report-summary", Block::List(figures.into())),
+                self.offers_section(),
+                self.adopters_section(),
+                self.findings_section(),
+                self.uses_section(),
+                self.section("ours-report-limits", Block::Paragraph(limits)),
             ],
+        }
+    }
+
+    fn offers_section(&self) -> Section {
+        let language = self.language;
+        let rows = self.entries.offers.iter().map(|own| {
+            vec![
+                noted_cell(self.title(&own.entry), self.description(&own.entry)),
+                plain_cell(adopters::usage_summary(language, own.entry.adopters, &[])),
+                plain_cell(utc_day(language, own.entry.updated)),
+            ]
+        });
+        let headings = ["compare-title", "heading-use", "column-updated"];
+        self.table_section("offers", &headings, rows.collect())
+    }
+
+    fn adopters_section(&self) -> Section {
+        let rows = self.adopters().map(|(entry, item)| {
+            let stage = adopters::stage(self.language, item.stage, item.since);
+            vec![
+                plain_cell(self.title(entry)),
+                plain_cell(line(&item.publisher.name)),
+                noted_cell(stage, self.caveats(item)),
+                plain_cell(self.experience(item, QUOTE_CHARS_MAX)),
+            ]
+        });
+        let headings = [
+            "compare-title",
+            "column-county",
+            "column-stage",
+            "ours-column-says",
+        ];
+        self.table_section("adopters", &headings, rows.collect())
+    }
+
+    fn findings_section(&self) -> Section {
+        let rows = self.findings().map(|(entry, item)| {
+            let finding = self.finding(item, QUOTE_CHARS_MAX);
+            vec![plain_cell(self.title(entry)), plain_cell(finding)]
+        });
+        let headings = ["compare-title", "ours-column-finding"];
+        self.table_section("findings", &headings, rows.collect())
+    }
+
+    fn uses_section(&self) -> Section {
+        let rows = self.entries.uses.iter().map(|own| {
+            let item = &own.adoption;
+            let stage = adopters::stage(self.language, item.stage, item.since);
+            let provider_state = notices::provider_state(self.language, item);
+            vec![
+                noted_cell(line(&own.title), self.use_kind(own)),
+                plain_cell(provider(own)),
+                noted_cell(stage, provider_state.unwrap_or_default()),
+            ]
+        });
+        let headings = ["compare-title", "column-publisher", "column-stage"];
+        self.table_section("uses", &headings, rows.collect())
+    }
+
+    /// Builds the section for the list `name`. Without rows, a sentence replaces the table.
+    fn table_section(&self, name: &str, headings: &[&str], rows: Vec<Vec<TableCell>>) -> Section {
+        let language = self.language;
+        let block = if rows.is_empty() {
+            Block::Paragraph(language.say(&format!("ours-empty-{name}")))
+        } else {
+            Block::Table(headings.iter().map(|key| language.say(key)).collect(), rows)
+        };
+        self.section(&format!("ours-list-{name}"), block)
+    }
+
+    fn section(&self, heading_key: &str, block: Block) -> Section {
+        Section {
+            heading: self.language.say(heading_key),
+            blocks: vec![block],
         }
     }
 
@@ -431,4 +440,12 @@ fn is_offered(entry: &Entry) -> bool {
     entry.state != Some(State::Discontinued)
         && !entry.recalled
         && entry.freshness != Freshness::Expired
+}
+
+fn noted_cell(text: String, note: String) -> TableCell {
+    TableCell { text, note }
+}
+
+fn plain_cell(text: String) -> TableCell {
+    noted_cell(text, String::new())
 }

@@ -2,7 +2,7 @@
 //!
 //! A form is a list of schema fields (`layout`), rendered as `controls` by `form`. A posted form is
 //! read by `input` and stored by the [`Desk`] before it is validated. `preview` shows the result
-//! and takes the decision. `values` converts between form values and drafts.
+//! and takes the decision.
 
 mod controls;
 mod description;
@@ -76,24 +76,35 @@ pub fn reject(
 }
 
 fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
-    let reference = editor.ui.parameter("ref");
+    let has_reference = editor.ui.parameter("ref").is_some();
+    match *segments {
+        [] => overview::start(editor),
+        ["proposals"] => overview::proposals(editor),
+        ["proposals", id] => preview::page(editor, id, None),
+        ["proposals", id, "form"] => form::stored(editor, id),
+        ["searches"] => searches::page(editor),
+        ["news"] => crate::pages::news::page(editor.ui).map(Outcome::Page),
+        ["use"] if !has_reference => solution::page(editor),
+        ["table.xlsx"] => table::template(),
+        _ => {
+            let action = form_action(editor.ui, segments).ok_or_else(not_found)?;
+            let is_release = matches!(segments, ["entries", _, "release"]);
+            let is_answer = segments == ["answer"] && has_reference;
+            form::blank(editor, &action, is_release || is_answer)
+        }
+    }
+}
+
+/// Returns the action of the blank form at `segments`, if there is such a form.
+fn form_action(ui: &Ui<'_>, segments: &[&str]) -> Option<Action> {
     let new = |kind: Kind| Action::New {
         kind: kind.name().to_owned(),
     };
 
-    let action = match *segments {
-        [] => return overview::start(editor),
-        ["proposals"] => return overview::proposals(editor),
-        ["proposals", id] => return preview::page(editor, id, None),
-        ["proposals", id, "form"] => return form::stored(editor, id),
-        ["searches"] => return searches::page(editor),
-        ["news"] => return crate::pages::news::page(editor.ui).map(Outcome::Page),
-        ["new", kind] => new(layout::writable(kind).ok_or_else(not_found)?),
+    Some(match *segments {
+        ["new", kind] => new(layout::writable(kind)?),
         ["answer"] => new(Kind::Offer),
-        ["use"] => match reference {
-            Some(reference) => solution::action(editor.ui, reference),
-            None => return solution::page(editor),
-        },
+        ["use"] => solution::action(ui, ui.parameter("ref")?),
         ["entries", slug, ref task @ ..] => {
             let slug = slug.to_owned();
             match task {
@@ -102,19 +113,14 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
                 ["recall"] => Action::Recall { slug },
                 ["all-clear"] => Action::AllClear { slug },
                 ["withdraw"] => Action::Withdraw { slug },
-                _ => return Err(not_found()),
+                _ => return None,
             }
         }
         ["vouch"] => Action::Vouch,
         ["table"] => Action::Table,
-        ["table.xlsx"] => return table::template(),
         ["undo"] => Action::Undo,
-        _ => return Err(not_found()),
-    };
-
-    let is_short = matches!(segments, ["entries", _, "release"])
-        || segments == ["answer"] && reference.is_some();
-    form::blank(editor, &action, is_short)
+        _ => return None,
+    })
 }
 
 fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Outcome, Failure> {

@@ -77,30 +77,42 @@ fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
     let mut paragraphs: Vec<(Kind, String)> = Vec::new();
     let mut is_open = false;
     for line in lines() {
-        let (first, rest) = line.split_once(' ').unwrap_or((line, ""));
-        let (kind, text) = match first {
-            _ if rest.is_empty() => (Kind::Text, line),
-            "-" => (Kind::Item, rest),
-            "*" if has_star_list => (Kind::Item, rest),
-            "#" | "##" | "###" | "####" => (Kind::Heading, rest),
-            _ => (Kind::Text, line),
-        };
-        let is_label = first
-            .strip_suffix(['.', ')'])
-            .is_some_and(|number| number.parse::<u32>().is_ok())
-            || matches!(first, "*" | "+");
+        if line.is_empty() {
+            is_open = false;
+            continue;
+        }
 
+        let (kind, text) = strip_mark(line, has_star_list);
+        let is_continuation = is_open && kind == Kind::Text && !starts_with_label(line);
         match paragraphs.last_mut() {
-            _ if line.is_empty() => {}
-            Some((_, open)) if is_open && kind == Kind::Text && !is_label => {
+            Some((_, open)) if is_continuation => {
                 open.push(' ');
                 open.push_str(text);
             }
             _ => paragraphs.push((kind, text.to_owned())),
         }
-        is_open = !line.is_empty() && kind != Kind::Heading;
+        is_open = kind != Kind::Heading;
     }
     paragraphs
+}
+
+/// Returns the kind of a trimmed line, and its text without the bullet or heading mark.
+fn strip_mark(line: &str, has_star_list: bool) -> (Kind, &str) {
+    match line.split_once(' ') {
+        Some(("-", text)) => (Kind::Item, text),
+        Some(("*", text)) if has_star_list => (Kind::Item, text),
+        Some(("#" | "##" | "###" | "####", text)) => (Kind::Heading, text),
+        _ => (Kind::Text, line),
+    }
+}
+
+/// Whether `line` starts with a label such as `1.`, `2)` or `*`, which begins a new paragraph.
+fn starts_with_label(line: &str) -> bool {
+    let first_word = line.split(' ').next().unwrap_or_default();
+    let is_number = first_word
+        .strip_suffix(['.', ')'])
+        .is_some_and(|number| number.parse::<u32>().is_ok());
+    is_number || matches!(first_word, "*" | "+")
 }
 
 /// Splits a line into plain, bold and link spans.

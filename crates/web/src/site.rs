@@ -45,17 +45,7 @@ pub fn export(
     settings: &Settings,
     mut add: impl FnMut(&str, Content) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let mut waiting = vec!["/".to_owned()];
-    waiting.extend(assets::paths());
-    for member in source.overview(&OverviewRequest::default())?.data.members {
-        let references = source.references(&member.id)?;
-        waiting.extend(
-            references
-                .iter()
-                .map(|reference| format!("/entries/{reference}")),
-        );
-    }
-
+    let mut waiting = starting_paths(source)?;
     let mut written = BTreeSet::new();
     while let Some(path) = waiting.pop() {
         let file = file_of(&path);
@@ -66,26 +56,55 @@ pub fn export(
         let content = match stored(&path) {
             Some(content) => content,
             None => {
-                let request = Request {
-                    path,
-                    ..Request::default()
-                };
-                let ui = Ui::new(source, settings, &request)?;
-                let page = public_response(&ui, source)?;
-
-                // A page builds some links that it does not show.
-                let shown: BTreeSet<_> = page.body.split(|byte| b"\"#".contains(byte)).collect();
-                let linked = ui.linked.take().into_iter().filter(|to| {
-                    !written.contains(&file_of(to))
-                        && shown.contains(relative_link(&ui.path, to).as_bytes())
-                });
-                waiting.extend(linked);
+                let page = render(source, settings, path)?;
+                let unwritten = page
+                    .links
+                    .into_iter()
+                    .filter(|to| !written.contains(&file_of(to)));
+                waiting.extend(unwritten);
                 Content::Bytes(page.body)
             }
         };
         add(&file, content)?;
     }
     Ok(())
+}
+
+/// Returns the paths that are exported even if no page links to them.
+fn starting_paths(source: &dyn PublicSource) -> Result<Vec<String>, Failure> {
+    let mut paths = vec!["/".to_owned()];
+    paths.extend(assets::paths());
+    for member in source.overview(&OverviewRequest::default())?.data.members {
+        for reference in source.references(&member.id)? {
+            paths.push(format!("/entries/{reference}"));
+        }
+    }
+    Ok(paths)
+}
+
+struct RenderedPage {
+    body: Vec<u8>,
+    /// The paths that the page links to.
+    links: BTreeSet<String>,
+}
+
+fn render(
+    source: &dyn PublicSource,
+    settings: &Settings,
+    path: String,
+) -> Result<RenderedPage, Failure> {
+    let request = Request {
+        path,
+        ..Request::default()
+    };
+    let ui = Ui::new(source, settings, &request)?;
+    let body = public_response(&ui, source)?.body;
+
+    // A page builds some links that it does not show.
+    let shown: BTreeSet<_> = body.split(|byte| b"\"#".contains(byte)).collect();
+    let mut links = ui.linked.take();
+    links.retain(|to| shown.contains(relative_link(&ui.path, to).as_bytes()));
+    Ok(RenderedPage { body, links })
 }
 
 /// Returns the content at `path`, unless it is a page that has to be rendered.

@@ -54,19 +54,13 @@ impl<'a> Ui<'a> {
         settings: &'a Settings,
         request: &Request,
     ) -> Result<Self, Failure> {
-        let sanitise = |text: &str| {
-            kreisnetz_api::terminal::line(&text[..text.floor_char_boundary(PARAMETER_BYTES_MAX)])
-                .trim()
-                .to_owned()
-        };
-        let (chosen, parameters): (Vec<_>, Vec<_>) =
-            form_urlencoded::parse(request.query.as_bytes())
-                .take(PARAMETERS_MAX)
-                .map(|(name, value)| (sanitise(&name), sanitise(&value)))
-                .filter(|(_, value)| !value.is_empty())
-                .partition(|(name, _)| name == "lang");
+        let (language_parameters, parameters): (Vec<_>, Vec<_>) = parse_query(&request.query)
+            .into_iter()
+            .partition(|(name, _)| name == "lang");
 
-        let chosen = chosen.first().and_then(|(_, tag)| tag.parse().ok());
+        let chosen: Option<Language> = language_parameters
+            .first()
+            .and_then(|(_, tag)| tag.parse().ok());
         let language = chosen
             .or(settings.language)
             .unwrap_or_else(|| negotiate_language(&request.accept_language));
@@ -510,6 +504,19 @@ impl Ui<'_> {
         ];
         self.text("web-foot", &args)
     }
+}
+
+/// Returns the sanitised parameters that have a value, within the limits of number and length.
+fn parse_query(query: &str) -> Vec<(String, String)> {
+    let sanitise = |text: &str| {
+        let start = &text[..text.floor_char_boundary(PARAMETER_BYTES_MAX)];
+        kreisnetz_api::terminal::line(start).trim().to_owned()
+    };
+    form_urlencoded::parse(query.as_bytes())
+        .take(PARAMETERS_MAX)
+        .map(|(name, value)| (sanitise(&name), sanitise(&value)))
+        .filter(|(_, value)| !value.is_empty())
+        .collect()
 }
 
 fn build_href<'p>(

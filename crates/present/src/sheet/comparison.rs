@@ -3,7 +3,7 @@
 use std::iter::once;
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, FactValue, Freshness, terminal};
+use kreisnetz_api::{CompareData, Entry, FactValue, Freshness, terminal};
 
 use super::{Cell, Sheet};
 use crate::wording::{comparison, labels};
@@ -12,34 +12,14 @@ use crate::wording::{comparison, labels};
 pub fn sheet(data: &CompareData, language: Language) -> Sheet {
     let items = || data.items.iter();
     let mut rows = Vec::new();
-    let mut push = |label: String, cells: Vec<Cell>| {
-        rows.push(once(Cell::text(label)).chain(cells).collect());
-    };
-
     if items().any(|item| item.freshness != Freshness::Current || item.recalled) {
-        let cells = items().map(|item| match labels::freshness(language, item) {
-            text if item.recalled => Cell::alert(Some(text)),
-            text => Cell::text(text),
-        });
-        push(language.say("column-freshness"), cells.collect());
+        let cells = items().map(|item| freshness_cell(language, item));
+        rows.push(labelled(&language.say("column-freshness"), cells));
     }
-
     for row in comparison::rows(language, data) {
-        let cell = |(value, text): (&Option<FactValue>, &String)| match value {
-            Some(FactValue::Price(price)) => {
-                price.median().map_or_else(|| Cell::text(text), Cell::Cents)
-            }
-            Some(FactValue::Cents(cents)) => Cell::Cents(*cents),
-            Some(FactValue::Number(number) | FactValue::Counties(number)) => Cell::Number(*number),
-            // Other numbers keep their unit.
-            Some(FactValue::Json(json)) if ["participants", "population"].contains(&row.key) => {
-                json.as_u64().map_or_else(|| Cell::text(text), Cell::Number)
-            }
-            _ => Cell::text(text),
-        };
-
-        let cells = row.values.iter().zip(&row.texts).map(cell).collect();
-        push(row.label, cells);
+        let values = row.values.iter().zip(&row.texts);
+        let cells = values.map(|(value, text)| value_cell(row.key, value.as_ref(), text));
+        rows.push(labelled(&row.label, cells));
     }
 
     let headings = once(language.say("column-compared"))
@@ -50,4 +30,34 @@ pub fn sheet(data: &CompareData, language: Language) -> Sheet {
         headings,
         rows,
     }
+}
+
+fn labelled(label: &str, cells: impl Iterator<Item = Cell>) -> Vec<Cell> {
+    once(Cell::text(label)).chain(cells).collect()
+}
+
+fn freshness_cell(language: Language, entry: &Entry) -> Cell {
+    let text = labels::freshness(language, entry);
+    if entry.recalled {
+        Cell::alert(Some(text))
+    } else {
+        Cell::text(text)
+    }
+}
+
+/// Returns a numeric cell for a value in the row `key` if possible, and otherwise its `text`.
+fn value_cell(key: &str, value: Option<&FactValue>, text: &str) -> Cell {
+    let numeric = match value {
+        Some(FactValue::Price(price)) => price.median().map(Cell::Cents),
+        Some(FactValue::Cents(cents)) => Some(Cell::Cents(*cents)),
+        Some(FactValue::Number(number) | FactValue::Counties(number)) => {
+            Some(Cell::Number(*number))
+        }
+        // Other numbers keep their unit.
+        Some(FactValue::Json(json)) if ["participants", "population"].contains(&key) => {
+            json.as_u64().map(Cell::Number)
+        }
+        _ => None,
+    };
+    numeric.unwrap_or_else(|| Cell::text(text))
 }

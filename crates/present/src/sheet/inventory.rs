@@ -16,7 +16,8 @@ pub fn template() -> Result<Vec<u8>, Failure> {
     write().map_err(Failure::internal)
 }
 
-fn write() -> Result<Vec<u8>, XlsxError> {
+/// Returns the heading of each column, with its choices. A column for free text has none.
+fn columns() -> Vec<(&'static str, Vec<&'static str>)> {
     let terms = |vocabulary: &Vocabulary| {
         vocabulary
             .terms
@@ -26,7 +27,8 @@ fn write() -> Result<Vec<u8>, XlsxError> {
     };
     let mut tasks: Vec<_> = task::all().iter().map(|task| task.term.de).collect();
     tasks.sort_unstable();
-    let columns = [
+
+    vec![
         ("Name", Vec::new()),
         ("Hersteller", Vec::new()),
         ("Aufgabe", tasks),
@@ -40,8 +42,11 @@ fn write() -> Result<Vec<u8>, XlsxError> {
         ("Vertragsende", Vec::new()),
         ("Webseite", Vec::new()),
         ("Vertraulich", vec!["ja", "nein"]),
-    ];
+    ]
+}
 
+fn write() -> Result<Vec<u8>, XlsxError> {
+    let columns = columns();
     let mut workbook = Workbook::new();
     let bold = Format::new().set_bold().set_text_wrap();
     let sheet = workbook
@@ -53,18 +58,8 @@ fn write() -> Result<Vec<u8>, XlsxError> {
             .write_string_with_format(0, column, *heading, &bold)?
             .set_column_width(column, 22)?;
         if !choices.is_empty() {
-            let letter = column_number_to_name(column);
-            let range = Formula::new(format!(
-                "={LISTS_SHEET}!${letter}$1:${letter}${}",
-                choices.len()
-            ));
-            sheet.add_data_validation(
-                1,
-                column,
-                ROWS,
-                column,
-                &DataValidation::new().allow_list_formula(range),
-            )?;
+            let validation = list_validation(column, choices.len());
+            sheet.add_data_validation(1, column, ROWS, column, &validation)?;
         }
     }
 
@@ -77,4 +72,11 @@ fn write() -> Result<Vec<u8>, XlsxError> {
     }
 
     workbook.save_to_buffer()
+}
+
+/// Offers the first `count` cells of the same column in the hidden sheet of lists.
+fn list_validation(column: u16, count: usize) -> DataValidation {
+    let letter = column_number_to_name(column);
+    let range = Formula::new(format!("={LISTS_SHEET}!${letter}$1:${letter}${count}"));
+    DataValidation::new().allow_list_formula(range)
 }

@@ -41,17 +41,8 @@ impl<'a> Row<'a> {
             None => language.say(&format!("compare-{key}")),
         };
 
-        let is_cost = ["once", "year", "five_years"].contains(&key);
-        let is_free = |entry: &Entry| {
-            let free = data.rows.iter().filter(|row| row.key == "free");
-            let mut cells = free.flat_map(|row| row.cells.iter().zip(&data.items));
-            cells.any(|(cell, item)| cell.is_some() && item.reference == entry.reference)
-        };
         let text = |(cell, entry): (&Option<FactValue>, &Entry)| match (cell, field) {
-            (None, _) if matches!(key, "free" | "publisher_costs") => "–".to_owned(),
-            (None, _) if key == "used_by" => language.say("use-nobody"),
-            (None, _) if is_cost && is_free(entry) => language.say("cost-free"),
-            (None, _) => language.say("not-stated"),
+            (None, _) => missing_text(language, data, key, entry),
             (Some(FactValue::Json(json)), Some((_, field))) => {
                 fields::phrase(language, key, field, json)
             }
@@ -108,6 +99,25 @@ impl<'a> Row<'a> {
         let (largest, _) = *values.last()?;
         (best_value.abs_diff(next_value) > largest / 10).then_some((best_column, key))
     }
+}
+
+/// Returns the text for an `entry` that has no value in the row `key`.
+fn missing_text(language: Language, data: &CompareData, key: &str, entry: &Entry) -> String {
+    match key {
+        "free" | "publisher_costs" => "–".to_owned(),
+        "used_by" => language.say("use-nobody"),
+        "once" | "year" | "five_years" if is_free(data, entry) => language.say("cost-free"),
+        _ => language.say("not-stated"),
+    }
+}
+
+/// Whether `entry` has a value in the row `free`.
+fn is_free(data: &CompareData, entry: &Entry) -> bool {
+    data.rows
+        .iter()
+        .filter(|row| row.key == "free")
+        .flat_map(|row| row.cells.iter().zip(&data.items))
+        .any(|(cell, item)| cell.is_some() && item.reference == entry.reference)
 }
 
 #[cfg(test)]

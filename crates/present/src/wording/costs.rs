@@ -12,20 +12,15 @@ pub fn price(language: Language, key: &str, price: &Price) -> String {
     let amount = |cents| language.text(key, &args!["amount" => labels::euros(language, cents)]);
     match price {
         Price::Figures(figures) => {
-            let named = figures.iter().map(
-                |Figure {
-                     name,
-                     cents,
-                     is_estimate,
-                 }| {
-                    let key = if *is_estimate {
-                        "cost-estimated-by"
-                    } else {
-                        "according-to"
-                    };
-                    language.text(key, &args!["text" => amount(*cents), "name" => name])
-                },
-            );
+            let named = figures.iter().map(|figure: &Figure| {
+                let source_key = if figure.is_estimate {
+                    "cost-estimated-by"
+                } else {
+                    "according-to"
+                };
+                let args = args!["text" => amount(figure.cents), "name" => &figure.name];
+                language.text(source_key, &args)
+            });
             join_nonempty(named, ", ")
         }
         Price::Median(Median {
@@ -107,28 +102,16 @@ pub struct Table {
 impl Table {
     /// Returns `None` if nobody has the solution.
     pub fn new(language: Language, data: &ShowData) -> Option<Self> {
-        let row = |user: &Adopter| {
-            let euros = |cents: Option<u64>| {
-                cents
-                    .map(|it| labels::euros(language, it))
-                    .unwrap_or_default()
-            };
-            [
-                line(&user.publisher.name),
-                user.inhabitants
-                    .map(|it| integer(language, it))
-                    .unwrap_or_default(),
-                euros(user.costs.year_cents),
-                euros(user.costs.once_cents),
-                note(language, &user.costs),
-                user.contract
-                    .provider
-                    .as_ref()
-                    .map(line)
-                    .unwrap_or_default(),
-                utc_day(language, user.updated),
-            ]
-        };
+        let rows: Vec<_> = data
+            .adopters_list
+            .iter()
+            .filter(|adopter| adopter.stage.is_in_use())
+            .map(|adopter| Self::row(language, adopter))
+            .collect();
+        if rows.is_empty() {
+            return None;
+        }
+
         let headings = [
             "column-county",
             "compare-population",
@@ -138,15 +121,24 @@ impl Table {
             "label-adoption-provider",
             "record-changed",
         ];
-        let rows = Vec::from_iter(
-            data.adopters_list
-                .iter()
-                .filter(|it| it.stage.is_in_use())
-                .map(row),
-        );
-        (!rows.is_empty()).then(|| Self {
+        Some(Self {
             headings: headings.map(|key| language.say(key)),
             rows,
         })
+    }
+
+    fn row(language: Language, user: &Adopter) -> [String; 7] {
+        let euros = |cents: Option<u64>| cents.map(|cents| labels::euros(language, cents));
+        let inhabitants = user.inhabitants.map(|count| integer(language, count));
+        let provider = user.contract.provider.as_ref().map(line);
+        [
+            line(&user.publisher.name),
+            inhabitants.unwrap_or_default(),
+            euros(user.costs.year_cents).unwrap_or_default(),
+            euros(user.costs.once_cents).unwrap_or_default(),
+            note(language, &user.costs),
+            provider.unwrap_or_default(),
+            utc_day(language, user.updated),
+        ]
     }
 }

@@ -86,32 +86,35 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
     let mut label = fields::label(language, kind, field);
     let mut shape = field.shape;
     for step in steps {
-        let (suffix, inner) = match shape {
-            Shape::List { element: of, .. } => {
-                let index: u16 = step.strip_suffix(']')?.parse().ok()?;
-                (format!(" {}", u32::from(index) + 1), *of)
-            }
-            Shape::Table(table) => {
-                let field = table.iter().find(|field| field.name == step)?;
-                (format!(", {}", fields::name(field, language)), field.shape)
-            }
-            Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
-                let name = language.text("language-name", &args!["tag" => step]);
-                if step == language.tag() {
-                    (String::new(), TEXT)
-                } else {
-                    (format!(" ({name})"), TEXT)
-                }
-            }
-            _ if !is_reference(&shape) => return None,
-            _ if step == "ref" => (String::new(), TEXT),
-            _ if step == "seq" => (format!(", {}", language.say("column-seq")), TEXT),
-            _ => return None,
-        };
+        let (suffix, inner) = descend(language, shape, step)?;
         label += &suffix;
         shape = inner;
     }
     Some((label, shape))
+}
+
+/// Follows one step of a path into `shape`. Returns the addition to the label, and the inner type.
+fn descend(language: Language, shape: Shape, step: &str) -> Option<(String, Shape)> {
+    match shape {
+        Shape::List { element, .. } => {
+            let index: u16 = step.strip_suffix(']')?.parse().ok()?;
+            Some((format!(" {}", u32::from(index) + 1), *element))
+        }
+        Shape::Table(table) => {
+            let field = table.iter().find(|field| field.name == step)?;
+            Some((format!(", {}", fields::name(field, language)), field.shape))
+        }
+        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
+            if step == language.tag() {
+                return Some((String::new(), TEXT));
+            }
+            let name = language.text("language-name", &args!["tag" => step]);
+            Some((format!(" ({name})"), TEXT))
+        }
+        Shape::Ref(_) if step == "ref" => Some((String::new(), TEXT)),
+        Shape::Ref(_) if step == "seq" => Some((format!(", {}", language.say("column-seq")), TEXT)),
+        _ => None,
+    }
 }
 
 const fn is_reference(shape: &Shape) -> bool {

@@ -8,7 +8,9 @@ use kreisnetz_entries::vocabulary::{ASSET_TYPE, STAGE, STATE};
 use super::text::{format_list, join_nonempty, line, quoted};
 use super::{Fact, adopters, costs, fields, findings, labels, related, solution, sourcing};
 use kreisnetz_api::i18n::{Language, args, size, utc_day};
-use kreisnetz_api::{AdoptionCounts, ContactInfo, Freshness, Publisher, ShowData, terminal};
+use kreisnetz_api::{
+    AdoptionCounts, ContactInfo, Freshness, Publisher, ShowData, UntrustedText, terminal,
+};
 
 /// Returns the byline, such as "Lösung (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 pub fn byline(language: Language, data: &ShowData) -> String {
@@ -131,7 +133,7 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
 
     facts.extend(usage_and_costs(language, data));
     facts.extend(sourcing::facts(language, data, items));
-    facts.extend(results(language, data, Some(items)));
+    facts.extend(brief_results(language, data, items));
     facts.extend(sourcing::notes(language, data, items, usize::MAX));
     facts.extend(solution::tasks(language, data, items));
 
@@ -206,7 +208,7 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let mut facts = solution::statements(language, data, usize::MAX);
     facts.extend(usage_and_costs(language, data));
     facts.extend(sourcing::facts(language, data, usize::MAX));
-    facts.extend(results(language, data, None));
+    facts.extend(full_results(language, data));
     facts.extend(contacts(language, data));
     if let Some(contact) = &data.contact
         && let Some(url) = &contact.url
@@ -252,6 +254,17 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
         return Vec::new();
     }
 
+    let operators = operator_names(data);
+    let usage = adopters::usage_summary(language, data.entry.adopters, &operators);
+    let mut facts = vec![Fact::new(language, "heading-use", usage)];
+    for text in cost_lines(language, data) {
+        facts.push(Fact::new(language, "heading-costs", text));
+    }
+    facts
+}
+
+/// Returns the names of those who operate the entry, one for each county.
+fn operator_names(data: &ShowData) -> Vec<UntrustedText> {
     let mut counties = std::collections::BTreeSet::new();
     let mut names = Vec::new();
     for adopter in &data.adopters_list {
@@ -259,74 +272,71 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
             names.push(adopter.publisher.name.clone());
         }
     }
+    names
+}
 
+/// Returns the costs with their basis, or says why there are no figures.
+fn cost_lines(language: Language, data: &ShowData) -> Vec<String> {
     let mut lines = costs::summary(language, &data.costs, &data.entry.publisher.name);
     if lines.is_empty() {
-        lines.push(language.say(if data.body.contains_key("uses") {
+        let key = if data.body.contains_key("uses") {
             "cost-see-asset"
         } else {
             "cost-unknown"
-        }));
+        };
+        lines.push(language.say(key));
     } else if !data.costs.is_free {
         lines.push(language.say("cost-basis"));
     }
-
-    let mut facts = vec![Fact::new(
-        language,
-        "heading-use",
-        adopters::usage_summary(language, data.entry.adopters, &names),
-    )];
-    facts.extend(
-        lines
-            .into_iter()
-            .map(|text| Fact::new(language, "heading-costs", text)),
-    );
-    facts
+    lines
 }
 
-/// Returns the reports from up to `max` counties.
-fn results(language: Language, data: &ShowData, max: Option<usize>) -> Vec<Fact> {
-    let in_full = max.is_none();
+/// Returns one report each from up to `max` counties.
+fn brief_results(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let fact = |text| Fact::new(language, "heading-results", text);
-    let (notes, further) = data.findings();
-    let mut shown: Vec<_> = notes
-        .iter()
-        .copied()
-        .take(max.unwrap_or(usize::MAX))
-        .collect();
-    if in_full {
-        shown.extend(further);
-    }
+    let (reports, _) = data.findings();
 
     let mut facts = Vec::new();
-    for note in shown {
-        facts.push(Fact {
-            see: in_full.then(|| note.reference.clone()),
-            ..fact(findings::finding(language, note, usize::MAX))
-        });
-        facts.extend(findings::scope(language, note, usize::MAX).map(fact));
-        if in_full {
-            facts.extend(findings::omitted(language, note).map(fact));
-        }
+    for report in reports.iter().take(max) {
+        facts.push(fact(findings::finding(language, report, usize::MAX)));
+        facts.extend(findings::scope(language, report, usize::MAX).map(fact));
     }
 
     // A single report must not hide the experience of the adopters.
-    if notes.len() < 2 && !in_full {
-        let voice = notes.first().map(|note| note.publisher.voice());
-        let mut others = data
-            .all_adopters()
-            .filter(|adopter| Some(adopter.publisher.voice()) != voice);
-        facts.extend(others.find_map(|adopter| {
-            let lessons = quoted(language, adopter.experience.as_ref()?, usize::MAX);
-            Some(fact(format!(
-                "{}: {lessons}",
-                line(&adopter.publisher.name)
-            )))
-        }));
+    if reports.len() < 2 {
+        let quoted_voice = reports.first().map(|report| report.publisher.voice());
+        facts.extend(other_experience(language, data, quoted_voice).map(fact));
     }
 
-    if let Some(max) = max {
-        append_count_to_headings(&mut facts, max, notes.len().saturating_sub(max));
+    append_count_to_headings(&mut facts, max, reports.len().saturating_sub(max));
+    facts
+}
+
+/// Quotes the first experience of an adopter that does not speak for `quoted_voice`.
+fn other_experience(
+    language: Language,
+    data: &ShowData,
+    quoted_voice: Option<&str>,
+) -> Option<String> {
+    data.all_adopters()
+        .filter(|adopter| Some(adopter.publisher.voice()) != quoted_voice)
+        .find_map(|adopter| {
+            let lessons = quoted(language, adopter.experience.as_ref()?, usize::MAX);
+            Some(format!("{}: {lessons}", line(&adopter.publisher.name)))
+        })
+}
+
+/// Returns all reports, each with its reference.
+fn full_results(language: Language, data: &ShowData) -> Vec<Fact> {
+    let fact = |text| Fact::new(language, "heading-results", text);
+    let (first, further) = data.findings();
+
+    let mut facts = Vec::new();
+    for report in first.into_iter().chain(further) {
+        let finding = findings::finding(language, report, usize::MAX);
+        facts.push(fact(finding).see(&report.reference));
+        facts.extend(findings::scope(language, report, usize::MAX).map(fact));
+        facts.extend(findings::omitted(language, report).map(fact));
     }
     facts
 }

@@ -41,38 +41,57 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
         return Some(text);
     }
-    let reason = item.reason.as_deref().unwrap_or_default();
     if item.what == InboxKind::ContractEnding {
         return Some(contract(language, item));
     }
-
-    if let (Some(successor), Some(publisher)) = (&item.successor, &item.publisher) {
-        let values = args![
-            "name" => &publisher.name,
-            "entry" => entry_name(language, item.title.as_ref(), &item.reference),
-            "successor" => solution::with_maker(&successor.title, successor.maker.as_ref()),
-        ];
-        return Some(language.text("notice-handed_over", &values));
-    }
-    if let (Some(text), Some(publisher)) = (&item.text, &item.publisher) {
-        let values =
-            args!["name" => &publisher.name, "text" => quoted(language, text, QUOTE_CHARS_MAX)];
-        return Some(language.text(&format!("notice-{}", item.what.name()), &values));
-    }
-    if item.what == InboxKind::Withdrawn && matches!(reason, "personal-data" | "legal") {
-        let values =
-            args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
-        return Some(language.text("notice-erased", &values));
+    if let Some(text) = handover(language, item).or_else(|| quotation(language, item)) {
+        return Some(text);
     }
 
-    let is_one_sentence = matches!(
-        item.what,
-        InboxKind::PublisherReturned | InboxKind::Continued | InboxKind::NewIdentity
-    );
-    if !is_one_sentence && !item.what.is_loss_of_support() {
-        return None;
+    let reason = item.reason.as_deref().unwrap_or_default();
+    match item.what {
+        InboxKind::Withdrawn if matches!(reason, "personal-data" | "legal") => {
+            let values =
+                args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
+            Some(language.text("notice-erased", &values))
+        }
+        InboxKind::PublisherReturned | InboxKind::Continued | InboxKind::NewIdentity => {
+            Some(event(language, item))
+        }
+        what if what.is_loss_of_support() => Some(format!(
+            "{} {}",
+            event(language, item),
+            other_users(language, item)
+        )),
+        _ => None,
     }
+}
 
+/// Names the successor of an entry, if `item` has one.
+fn handover(language: Language, item: &InboxItem) -> Option<String> {
+    let successor = item.successor.as_ref()?;
+    let publisher = item.publisher.as_ref()?;
+    let values = args![
+        "name" => &publisher.name,
+        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
+        "successor" => solution::with_maker(&successor.title, successor.maker.as_ref()),
+    ];
+    Some(language.text("notice-handed_over", &values))
+}
+
+/// Quotes the question or answer, if `item` has one.
+fn quotation(language: Language, item: &InboxItem) -> Option<String> {
+    let text = item.text.as_ref()?;
+    let publisher = item.publisher.as_ref()?;
+    let values =
+        args!["name" => &publisher.name, "text" => quoted(language, text, QUOTE_CHARS_MAX)];
+    Some(language.text(&format!("notice-{}", item.what.name()), &values))
+}
+
+/// Says in one sentence what has happened to an entry or its publisher.
+fn event(language: Language, item: &InboxItem) -> String {
+    // Depending on the kind of item, the reason is a source or a day.
+    let reason = item.reason.as_deref().unwrap_or_default();
     let name = item
         .publisher
         .as_ref()
@@ -84,22 +103,21 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
         "source" => reason,
         "day" => reason.parse::<Day>().map(|date| day(language, date)).unwrap_or_default(),
     ];
-    let sentence = language.text(&format!("notice-{}", item.what.name()), &values);
-    if is_one_sentence {
-        return Some(sentence);
-    }
+    language.text(&format!("notice-{}", item.what.name()), &values)
+}
 
+/// Lists the email addresses of the other users of an entry.
+fn other_users(language: Language, item: &InboxItem) -> String {
     let listed = item.other_users.iter().take(ADDRESSES_MAX);
     let mut mailboxes: Vec<String> = listed.map(line).collect();
     if item.other_users.len() > ADDRESSES_MAX {
         mailboxes.push("…".to_owned());
     }
-    let users = if mailboxes.is_empty() {
+    if mailboxes.is_empty() {
         language.say("other-users-none")
     } else {
         language.text("other-users", &args!["mailboxes" => mailboxes.join(", ")])
-    };
-    Some(format!("{sentence} {users}"))
+    }
 }
 
 /// Says when a contract ends, and what other counties state about its subject.

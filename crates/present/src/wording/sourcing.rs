@@ -15,9 +15,26 @@ const ANSWER_CHARS_MAX: usize = 1_200;
 
 /// Describes how to obtain a solution. Lists up to `max` related entries under each heading.
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
-    let fact = |key, text| Fact::new(language, key, text);
     let mut facts = Vec::new();
+    let procedures = procedures_in_use(language, data);
+    if !procedures.is_empty() {
+        facts.push(Fact::new(language, "heading-procurement", procedures));
+    }
 
+    let mut groups: BTreeMap<&str, Vec<Fact>> = BTreeMap::new();
+    for item in &data.related_list {
+        let heading = related_heading(&data.entry.kind, item);
+        let fact = Fact::new(language, heading, related(language, item)).see(&item.reference);
+        groups.entry(heading).or_default().push(fact);
+    }
+    for group in groups.into_values() {
+        facts.extend(limited(language, group, max));
+    }
+    facts
+}
+
+/// Lists how the current users have procured a solution, each procedure with their names.
+fn procedures_in_use(language: Language, data: &ShowData) -> String {
     let procedures = data
         .adopters_list
         .iter()
@@ -26,32 +43,19 @@ pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
             let procedure = procurement(language, &adopter.contract)?;
             Some((procedure, &adopter.publisher.name))
         });
-    let procedures = super::solution::attributed(language, "heading-procurement", procedures);
-    let procedures = join_nonempty(procedures.into_iter().map(|fact| fact.text), "; ");
-    if !procedures.is_empty() {
-        facts.push(fact("heading-procurement", procedures));
-    }
+    let facts = super::solution::attributed(language, "heading-procurement", procedures);
+    join_nonempty(facts.into_iter().map(|fact| fact.text), "; ")
+}
 
-    let heading = |item: &Related| match (data.entry.kind.parse(), item.kind.parse()) {
+/// Returns the key of the heading under which an entry of `shown_kind` lists `item`.
+fn related_heading(shown_kind: &str, item: &Related) -> &'static str {
+    match (shown_kind.parse(), item.kind.parse()) {
         (Ok(Kind::Programme), _) => "heading-funded",
         (Ok(Kind::Request), _) => "heading-answers",
         (_, Ok(Kind::Offer)) => "heading-offers",
         (_, Ok(Kind::Service)) => "heading-services",
         _ => "heading-papers",
-    };
-    let mut groups = BTreeMap::<_, Vec<_>>::new();
-    for item in &data.related_list {
-        groups
-            .entry(heading(item))
-            .or_default()
-            .push(fact(heading(item), related(language, item)).see(&item.reference));
     }
-    facts.extend(
-        groups
-            .into_values()
-            .flat_map(|group| limited(language, group, max)),
-    );
-    facts
 }
 
 /// Returns up to `max` notes from current adopters, each cut to `chars_max` characters.

@@ -115,6 +115,16 @@ impl Control {
     }
 }
 
+/// What the rows of one list have in common.
+struct ListField<'a> {
+    name: String,
+    /// What one row is called, without its number.
+    item_label: String,
+    element: &'a Shape,
+    max: usize,
+    is_required: bool,
+}
+
 pub(super) struct Builder<'a> {
     wording: Wording<'a>,
     proposal: &'a Proposal,
@@ -302,32 +312,23 @@ impl<'a> Builder<'a> {
             .collect();
         let chosen: Vec<_> = stored.iter().map(|name| self.value(name)).collect();
 
-        let offered = match ui.parameter(tasks::FILTER) {
-            Some(words) => {
-                let found = tasks::matching(words);
-                words.clone_into(&mut control.value);
-                control.note = ui.say(if found.is_empty() {
-                    "edit-no-hits"
-                } else {
-                    "edit-hits"
-                });
-                found
-            }
-            None if chosen.is_empty() => {
-                let suggested = tasks::suggestion(ui, values);
-                if suggested.is_some() {
-                    control.note.push_str(&ui.say("edit-task-suggested"));
-                }
-                suggested.into_iter().collect()
-            }
-            None => Vec::new(),
-        };
-        let offered = offered
+        let mut offered = Vec::new();
+        if let Some(words) = ui.parameter(tasks::FILTER) {
+            offered = tasks::matching(words);
+            words.clone_into(&mut control.value);
+            control.note = self.search_note(offered.len());
+        } else if chosen.is_empty()
+            && let Some(suggested) = tasks::suggestion(ui, values)
+        {
+            offered.push(suggested);
+            control.note.push_str(&ui.say("edit-task-suggested"));
+        }
+        let unchosen = offered
             .into_iter()
             .map(|task| task.id())
             .filter(|id| !chosen.contains(id));
 
-        for (row, id) in chosen.iter().copied().chain(offered).enumerate() {
+        for (row, id) in chosen.iter().copied().chain(unchosen).enumerate() {
             control.choices.push(Choice {
                 name: format!("tasks[{row}]"),
                 value: id.to_owned(),
@@ -336,9 +337,19 @@ impl<'a> Builder<'a> {
             });
         }
 
+        // The menu of all tasks fills the row after the checkboxes.
         control.name = format!("tasks[{}]", control.choices.len());
         self.shown.extend(stored);
         self.push(control, Widget::Tasks);
+    }
+
+    fn search_note(&self, hits: usize) -> String {
+        let key = if hits == 0 {
+            "edit-no-hits"
+        } else {
+            "edit-hits"
+        };
+        self.wording.ui.say(key)
     }
 
     fn one_of(&mut self, mut control: Control, shape: &Shape) {
@@ -440,11 +451,7 @@ impl<'a> Builder<'a> {
         if !value.contains("://") && (is_requested || is_pending) {
             self.searches += 1;
             let hits = references::search(ui, targets, value);
-            control.note = ui.say(if hits.is_empty() {
-                "edit-no-hits"
-            } else {
-                "edit-hits"
-            });
+            control.note = self.search_note(hits.len());
             let choice = |(value, label)| Choice {
                 name: format!("{PICK}{}", control.name),
                 value,
@@ -511,44 +518,59 @@ impl<'a> Builder<'a> {
     }
 
     fn list(&mut self, control: Control, element: &Shape, max: usize) {
-        let name = control.name.clone();
-        let is_required = control.is_required;
-        let label = self.wording.item(&name, element);
-        let is_files = name == "files";
-        let shown = if is_files {
-            rows(&self.proposal.values, &name)
-        } else {
-            self.rows_of(&name, self.open_groups.is_empty())
+        let list = ListField {
+            name: control.name.clone(),
+            item_label: self.wording.item(&control.name, element),
+            element,
+            max,
+            is_required: control.is_required,
         };
-        let stored = rows(&self.proposal.values, &name);
 
+        // Files are added by uploading them, so their list has no blank row.
+        if list.name == "files" {
+            let stored = rows(&self.proposal.values, &list.name);
+            self.group(control, |this| {
+                this.list_rows(&list, &stored);
+                this.files_upload();
+            });
+            return;
+        }
+
+        let shown = self.rows_of(&list.name, self.open_groups.is_empty());
         self.group(control, |this| {
-            // One row beyond the limit is enough to show the error.
-            for &row in shown.iter().take(max + 1) {
-                let args = args!["label" => &label, "number" => u64::from(row) + 1];
-                let label = this.wording.ui.text("edit-row", &args);
-                let control = part(format!("{name}[{row}]"), label);
-                match element {
-                    Shape::Table(fields) => {
-                        this.row(control, fields, is_required, stored.contains(&row));
-                    }
-                    _ => this.shape(control, element),
-                }
-            }
-
-            if is_files {
-                let ui = this.wording.ui;
-                let control = Control {
-                    hint: ui.say("edit-upload-hint"),
-                    class: "several".to_owned(),
-                    ..part("_upload".to_owned(), ui.say("edit-upload"))
-                };
-                this.push(control, Widget::Upload);
-            } else if shown.len() < max {
-                let text = this.wording.ui.fill("edit-add", &label);
-                this.button(text, format!("add:{name}"));
+            this.list_rows(&list, &shown);
+            if shown.len() < max {
+                let text = this.wording.ui.fill("edit-add", &list.item_label);
+                this.button(text, format!("add:{}", list.name));
             }
         });
+    }
+
+    /// Adds the controls for the rows of `list` that have the indices `shown`.
+    fn list_rows(&mut self, list: &ListField<'_>, shown: &BTreeSet<u16>) {
+        let stored = rows(&self.proposal.values, &list.name);
+        // One row beyond the limit is enough to show the error.
+        for &row in shown.iter().take(list.max + 1) {
+            let args = args!["label" => &list.item_label, "number" => u64::from(row) + 1];
+            let label = self.wording.ui.text("edit-row", &args);
+            let control = part(format!("{}[{row}]", list.name), label);
+            match list.element {
+                Shape::Table(fields) => {
+                    self.row(control, fields, list.is_required, stored.contains(&row));
+                }
+                element => self.shape(control, element),
+            }
+        }
+    }
+
+    fn files_upload(&mut self) {
+        let ui = self.wording.ui;
+        let control = Control {
+            hint: ui.say("edit-upload-hint"),
+            class: "several".to_owned(),
+            ..part("_upload".to_owned(), ui.say("edit-upload"))
+        };
+        self.push(control, Widget::Upload);
     }
 
     fn row(&mut self, control: Control, fields: &[Field], is_required: bool, is_stored: bool) {

@@ -135,31 +135,29 @@ pub(super) fn page(
     let (mut layout, is_short) = layout(proposal, is_short, mistakes)?;
     let fields = layout.names();
 
-    let question = match proposal.values.get("about[0]") {
-        Some(about) if is_short => about.split('@').next(),
-        _ => None,
+    let question = if is_short {
+        answered_question(proposal)
+    } else {
+        None
     };
     let subject = editor
         .subject(action)
         .or(question.map(str::to_owned))
-        .filter(|reference| ui.source.title(reference, ui.language).is_some())
-        .and_then(|reference| Some(ui.show(&reference).ok()?.data));
+        .and_then(|reference| load_if_stored(ui, &reference));
     let question_text = match &subject {
-        Some(data) if question.is_some() => data
-            .description
-            .iter()
-            .flat_map(|text| rich_text::blocks(text.as_untrusted()))
-            .collect(),
+        Some(data) if question.is_some() => description_blocks(data),
         _ => Vec::new(),
     };
 
     let has_version = subject
         .as_ref()
         .is_some_and(|data| data.entry.version.is_some());
-    let is_recalled = subject.as_ref().is_some_and(is_recalled);
+    let is_subject_recalled = subject.as_ref().is_some_and(is_recalled);
     layout.first.retain(|field| match field.name {
         "update" => has_version && proposal.slug.is_some(),
-        "despite_recall" => is_recalled || mistakes.iter().any(|mistake| mistake.key == field.name),
+        "despite_recall" => {
+            is_subject_recalled || mistakes.iter().any(|mistake| mistake.key == field.name)
+        }
         _ => true,
     });
 
@@ -171,24 +169,23 @@ pub(super) fn page(
     let mut first = builder.section(&layout.first, true);
     let mut more = builder.section(&layout.more, false);
     let mut hidden = builder.hidden(&fields);
-    let own = [
-        (
-            "_action",
-            serde_json::to_string(action).map_err(Failure::internal)?,
-        ),
-        ("_kind", summary.kind.clone()),
-        ("_seen", proposal.seen.clone()),
-    ];
-    hidden.extend(own.map(|(name, value)| (name.to_owned(), value)));
+    hidden.extend(context_inputs(proposal)?);
 
     let mut controls: Vec<&mut Control> = first.iter_mut().chain(&mut more).collect();
     let errors = assign(ui, &mut controls, mistakes);
-    if errors.is_empty()
-        && let Some(focus) = ui.parameter("at")
-        && let Some(control) = controls.iter_mut().find(|control| control.key == focus)
-    {
-        control.has_focus = true;
+    if errors.is_empty() {
+        focus_requested(ui, &mut controls);
     }
+    let errors_title = match status {
+        200 | 422 => ui.fill("edit-mistakes", errors.len()),
+        _ => ui.say("edit-unsaved"),
+    };
+    let has_upload = controls
+        .iter()
+        .any(|control| control.widget == Widget::Upload);
+    let is_more_open = more
+        .iter()
+        .any(|control| control.has_focus || !control.error.is_empty());
 
     let id = &summary.id;
     let page = Page {
@@ -198,30 +195,59 @@ pub(super) fn page(
         intro: wording::intro(ui, action, is_short),
         question: question_text,
         subject: subject.as_ref().map(|data| subject_link(ui, data)),
-        pointers: pointers(editor, proposal, is_recalled),
+        pointers: pointers(editor, proposal, is_subject_recalled),
         comment: editor.comment(summary),
         is_stored_now: ui.parameter("saved").is_some(),
-        errors_title: match status {
-            200 | 422 => ui.fill("edit-mistakes", errors.len()),
-            _ => ui.say("edit-unsaved"),
-        },
+        errors_title,
         errors,
         conflicts: conflicts(wording, proposal, &layout),
         target: editor.form_href(id, is_short, &[]),
         hidden,
         more_title: wording.more(),
-        is_more_open: more
-            .iter()
-            .any(|control| control.has_focus || !control.error.is_empty()),
-        has_upload: first
-            .iter()
-            .chain(&more)
-            .any(|control| control.widget == Widget::Upload),
+        is_more_open,
+        has_upload,
         first,
         more,
         discard: proposal.is_saved.then(|| editor.preview_href(id, false)),
     };
     Outcome::html(status, &page)
+}
+
+/// Returns the reference of the question that `proposal` answers, without a version.
+fn answered_question(proposal: &Proposal) -> Option<&str> {
+    proposal.values.get("about[0]")?.split('@').next()
+}
+
+fn load_if_stored(ui: &Ui<'_>, reference: &str) -> Option<ShowData> {
+    // `show` on a missing entry would scan all catalogs for suggestions.
+    ui.source.title(reference, ui.language)?;
+    Some(ui.show(reference).ok()?.data)
+}
+
+fn description_blocks(data: &ShowData) -> Vec<Block> {
+    match &data.description {
+        Some(text) => rich_text::blocks(text.as_untrusted()),
+        None => Vec::new(),
+    }
+}
+
+/// Returns the hidden inputs that say what the posted values are meant for.
+fn context_inputs(proposal: &Proposal) -> Result<[(String, String); 3], Failure> {
+    let action = serde_json::to_string(&proposal.summary.action).map_err(Failure::internal)?;
+    Ok([
+        ("_action".to_owned(), action),
+        ("_kind".to_owned(), proposal.summary.kind.clone()),
+        ("_seen".to_owned(), proposal.seen.clone()),
+    ])
+}
+
+/// Gives the focus to the control that the parameter `at` names.
+fn focus_requested(ui: &Ui<'_>, controls: &mut [&mut Control]) {
+    if let Some(key) = ui.parameter("at")
+        && let Some(control) = controls.iter_mut().find(|control| control.key == key)
+    {
+        control.has_focus = true;
+    }
 }
 
 /// Chooses the form's layout. Also returns whether it is a short form.

@@ -21,6 +21,22 @@ use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
 /// Maximum length of an input name, in bytes.
 const NAME_BYTES_MAX: usize = 64;
 
+/// The pressed button, whose value is `VERB` or `VERB:TARGET`.
+#[derive(Clone, Copy)]
+struct Button<'f> {
+    verb: &'f str,
+    /// Name of the field or row that the button acts on. May be empty.
+    target: &'f str,
+}
+
+impl<'f> Button<'f> {
+    fn pressed_in(form: &'f Submission) -> Self {
+        let value = text(form, "_op");
+        let (verb, target) = value.split_once(':').unwrap_or((value, ""));
+        Self { verb, target }
+    }
+}
+
 /// Returns the first text field with this name, or an empty string.
 pub(super) fn text<'f>(form: &'f Submission, name: &str) -> &'f str {
     let found = form.fields.iter().find(|(key, _)| key == name);
@@ -34,21 +50,10 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let action: Action = serde_json::from_str(text(form, "_action")).map_err(|_| usage())?;
     let kind = text(form, "_kind");
     let layout = Layout::new(&action, kind, is_short).ok_or_else(usage)?;
-    let operation = text(form, "_op");
-    let (verb, target) = operation.split_once(':').unwrap_or((operation, ""));
+    let button = Button::pressed_in(form);
 
     let fields = layout.names();
-    let mut values = read(form);
-    values.retain(|name, _| fields.contains(field_of(name)));
-    if verb == "remove" {
-        values.retain(|name, _| !is_within(name, target));
-    }
-
-    // A task may be both ticked and chosen from the menu.
-    let mut tasks = BTreeSet::new();
-    values.retain(|name, id| field_of(name) != "tasks" || tasks.insert(id.clone()));
-    let mut values = renumber(&values);
-
+    let mut values = values_to_store(form, &fields, button);
     let mut mistakes = attach(ui, &action, form, &mut values);
     let edit = Edit {
         id: id.to_owned(),
@@ -70,45 +75,76 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
             text: ui.say("edit-was-closed"),
         });
     }
-    // A short form has one field that its kind of entry does not require.
-    if is_short
-        && verb == "preview"
-        && let Some(main) = layout.first.first()
-        && !proposal
-            .values
-            .keys()
-            .any(|name| field_of(name) == main.name)
-    {
-        mistakes.push(Mistake {
-            key: main.name.to_owned(),
-            text: ui.say("edit-problem-missing"),
-        });
+    if is_short && button.verb == "preview" {
+        mistakes.extend(missing_main_field(ui, &layout, &proposal));
     }
     if !mistakes.is_empty() {
         return form::page(editor, &proposal, is_short, &mistakes, 422);
     }
 
+    Ok(Outcome::SeeOther(next_href(
+        editor, form, &proposal, button,
+    )))
+}
+
+/// Returns the posted values of `fields`, without removed rows and repeated tasks.
+fn values_to_store(form: &Submission, fields: &BTreeSet<String>, button: Button<'_>) -> Values {
+    let mut values = read(form);
+    values.retain(|name, _| fields.contains(field_of(name)));
+    if button.verb == "remove" {
+        values.retain(|name, _| !is_within(name, button.target));
+    }
+
+    // A task may be both ticked and chosen from the menu.
+    let mut seen_tasks = BTreeSet::new();
+    values.retain(|name, id| field_of(name) != "tasks" || seen_tasks.insert(id.clone()));
+    renumber(&values)
+}
+
+/// Checks the first field of a short form, which its kind of entry does not require.
+fn missing_main_field(ui: &Ui<'_>, layout: &Layout, proposal: &Proposal) -> Option<Mistake> {
+    let main = layout.first.first()?;
+    if proposal
+        .values
+        .keys()
+        .any(|name| field_of(name) == main.name)
+    {
+        return None;
+    }
+    Some(Mistake {
+        key: main.name.to_owned(),
+        text: ui.say("edit-problem-missing"),
+    })
+}
+
+/// Returns the URL to which `button` leads once the form is stored.
+fn next_href(
+    editor: &Editor<'_>,
+    form: &Submission,
+    proposal: &Proposal,
+    button: Button<'_>,
+) -> String {
+    let Button { verb, target } = button;
     let id = &proposal.summary.id;
+    let is_short = editor.is_short();
+    let task_words = text(form, FILTER);
     let back = |parameters: &[(&str, &str)]| editor.form_href(id, is_short, parameters);
-    Ok(Outcome::SeeOther(match verb {
+
+    match verb {
         "add" if target == "tasks" => back(&[("at", target)]),
         "add" => {
             let row = format!("{target}[{}]", next_row(&proposal.values, target));
             back(&[("add", target), ("at", row.as_str())])
         }
-        "find" => back(&[
-            ("find", target),
-            ("at", target),
-            (FILTER, text(form, FILTER)),
-        ]),
+        "find" => back(&[("find", target), ("at", target), (FILTER, task_words)]),
         "remove" | "upload" => back(&[("at", field_of(target))]),
         "save" => back(&[("saved", "1")]),
         // Enter in the search box for tasks presses the button for the preview.
-        _ if !text(form, FILTER).is_empty() && rows(&proposal.values, "tasks").is_empty() => {
-            back(&[("at", "tasks"), (FILTER, text(form, FILTER))])
+        _ if !task_words.is_empty() && rows(&proposal.values, "tasks").is_empty() => {
+            back(&[("at", "tasks"), (FILTER, task_words)])
         }
         _ => editor.preview_href(id, is_short),
-    }))
+    }
 }
 
 /// Returns the form's non-empty text fields, without invisible characters.

@@ -43,40 +43,41 @@ pub(super) fn writable(name: &str) -> Option<Kind> {
 impl Layout {
     /// Returns the layout of the form for `action`, or `None` if `kind` has no form.
     pub(super) fn new(action: &Action, kind: &str, is_short: bool) -> Option<Self> {
-        let (form, first) = match action {
-            Action::Use { .. } => return Some(Self::use_of_entry()),
-            Action::New { .. } | Action::Change { .. } => {
-                let is_new = matches!(action, Action::New { .. });
-                return Some(match writable(kind)? {
-                    Kind::Asset if is_short => Self::release(),
-                    Kind::Offer if is_short => Self::answer(),
-                    kind => Self::entry(kind, is_new),
-                });
-            }
-            Action::Confirm { .. } | Action::Undo => ("confirm", Vec::new()),
+        Some(match action {
+            Action::Use { .. } => Self::use_of_entry(),
+            Action::New { .. } | Action::Change { .. } => match writable(kind)? {
+                Kind::Asset if is_short => Self::release(),
+                Kind::Offer if is_short => Self::answer(),
+                kind => Self::entry(kind, matches!(action, Action::New { .. })),
+            },
+            Action::Confirm { .. } | Action::Undo => Self::simple("confirm", Vec::new()),
             Action::Recall { .. } => {
                 let reason = field("reason", PLAIN_TEXT, Required);
-                ("recall", vec![reason, VERSIONS])
+                Self::simple("recall", vec![reason, VERSIONS])
             }
             Action::AllClear { .. } => {
                 let reason = field("all_clear", PLAIN_TEXT, Required);
-                ("all-clear", vec![reason, VERSIONS])
+                Self::simple("all-clear", vec![reason, VERSIONS])
             }
             Action::Withdraw { .. } => {
                 let reason = field("reason", Shape::Term(&WITHDRAW_REASON), Required);
-                ("withdraw", vec![reason])
+                Self::simple("withdraw", vec![reason])
             }
             Action::Vouch => {
                 let line = |name| field(name, Shape::Line { max: 100 }, Required);
-                ("vouch", vec![line("county"), line("check_digits")])
+                Self::simple("vouch", vec![line("county"), line("check_digits")])
             }
-            Action::Table => ("table", vec![field("table", Shape::FilePath, Required)]),
-        };
-        Some(Self {
+            Action::Table => Self::simple("table", vec![field("table", Shape::FilePath, Required)]),
+        })
+    }
+
+    /// Returns a form without a "More details" section.
+    fn simple(form: &'static str, first: Vec<Field>) -> Self {
+        Self {
             form,
             first,
             more: Vec::new(),
-        })
+        }
     }
 
     fn entry(kind: Kind, is_new: bool) -> Self {
@@ -126,11 +127,7 @@ impl Layout {
     fn answer() -> Self {
         let mut first = take(&mut editable(Kind::Offer), "description");
         require(&mut first, "description");
-        Self {
-            form: ANSWER,
-            first,
-            more: Vec::new(),
-        }
+        Self::simple(ANSWER, first)
     }
 
     /// Returns the form for the use of an entry or a product that the user has already chosen.

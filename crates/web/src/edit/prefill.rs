@@ -42,19 +42,25 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     } else if kind == Kind::Request {
         let deadline = ui.now.day().date().saturating_add(REQUEST_MONTHS.months());
         set("deadline", &deadline.to_string());
-    } else if let Some(reference) = ui.parameter("ref")
-        && let Some(title) = ui.source.title(reference, Language::German)
-    {
-        set("about[0]", reference);
-        if kind == Kind::Offer {
-            set("title.de", &answer_title(title.as_untrusted()));
-            if let Some(names) = own_solutions(ui, reference) {
-                set(
-                    "description.de",
-                    &Language::German.text("edit-answer-we-use", &args!["names" => names]),
-                );
-            }
-        }
+    } else if let Some(reference) = ui.parameter("ref") {
+        refer_to(ui, kind, reference, values);
+    }
+}
+
+/// Makes a new entry refer to `reference`, if that is stored. An offer is drafted as an answer.
+fn refer_to(ui: &Ui<'_>, kind: Kind, reference: &str, values: &mut Values) {
+    let Some(title) = ui.source.title(reference, Language::German) else {
+        return;
+    };
+    values.insert("about[0]".to_owned(), reference.to_owned());
+    if kind != Kind::Offer {
+        return;
+    }
+
+    values.insert("title.de".to_owned(), answer_title(title.as_untrusted()));
+    if let Some(names) = own_solutions(ui, reference) {
+        let text = Language::German.text("edit-answer-we-use", &args!["names" => names]);
+        values.insert("description.de".to_owned(), text);
     }
 }
 

@@ -12,6 +12,7 @@ use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
@@ -99,6 +100,7 @@ pub(super) struct Refusal<'a> {
 pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let desk = editor.desk;
+    let operation = input::text(form, "_op");
     let comment = input::text(form, "comment").trim();
     let refuse = |status, text| {
         let refusal = Refusal {
@@ -111,41 +113,45 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
 
     // A changed choice needs a new preview, whichever button was pressed.
     let choices = table::choices(form);
-    if input::text(form, "_op") == "choose" || !choices.is_empty() {
+    if operation == "choose" || !choices.is_empty() {
         return match desk.choose(id, choices) {
             Ok(()) => Ok(Outcome::SeeOther(table::back(ui, form))),
             Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
         };
     }
 
-    let none = |()| Vec::new();
-    let (done, result) = match input::text(form, "_op") {
-        "approve" => {
-            let done = match desk.load(id).map(|proposal| proposal.summary.action) {
-                Ok(Action::New { .. }) => "created",
-                Ok(Action::Change { .. }) if editor.is_short() => "released",
-                Ok(Action::Use { .. }) => "reported",
-                Ok(Action::Table) => "imported",
-                Ok(Action::Recall { .. }) => "recalled",
-                Ok(Action::Withdraw { .. }) => "withdrawn",
-                _ => "published",
-            };
-            (done, desk.approve(id, input::text(form, "digest")))
-        }
-        "submit" => ("submitted", desk.submit(id).map(none)),
+    let confirm = |done: &str| confirmation_href(ui, done, &[]);
+    let confirmation = match operation {
+        "approve" => approve(editor, id, input::text(form, "digest")),
+        "submit" => desk.submit(id).map(|()| confirm("submitted")),
         "return" if comment.is_empty() => return refuse(422, ui.say("edit-comment-missing")),
-        "return" => ("returned", desk.send_back(id, comment).map(none)),
-        "discard" => ("discarded", desk.discard(id).map(none)),
+        "return" => desk.send_back(id, comment).map(|()| confirm("returned")),
+        "discard" => desk.discard(id).map(|()| confirm("discarded")),
         _ => return Err(Failure::new(ErrorCode::Usage)),
     };
 
-    match result {
-        Ok(entries) => Ok(Outcome::SeeOther(confirmation_href(ui, done, &entries))),
+    match confirmation {
+        Ok(href) => Ok(Outcome::SeeOther(href)),
         Err(failure) if failure.code() == ErrorCode::ExpectationFailed => {
             refuse(409, ui.say("edit-changed-meanwhile"))
         }
         Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
     }
+}
+
+/// Publishes a proposal. Returns the URL of the page that confirms it.
+fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failure> {
+    let done = match editor.desk.load(id).map(|proposal| proposal.summary.action) {
+        Ok(Action::New { .. }) => "created",
+        Ok(Action::Change { .. }) if editor.is_short() => "released",
+        Ok(Action::Use { .. }) => "reported",
+        Ok(Action::Table) => "imported",
+        Ok(Action::Recall { .. }) => "recalled",
+        Ok(Action::Withdraw { .. }) => "withdrawn",
+        _ => "published",
+    };
+    let entries = editor.desk.approve(id, digest)?;
+    Ok(confirmation_href(editor.ui, done, &entries))
 }
 
 /// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
@@ -195,44 +201,37 @@ pub(super) fn page(
     }
 
     let may_approve = preview.may_approve && preview.digest.is_some();
-    let lead = match (is_submitted, preview.digest.is_some()) {
-        _ if is_invalid => "edit-lead-invalid",
-        (_, false) => "edit-lead-unchanged",
-        _ if may_approve => "edit-lead-approve",
-        (true, true) if user.is_approver => "edit-lead-four-eyes",
-        (true, true) => "edit-lead-waiting",
-        (false, true) => "edit-lead-submit",
-    };
-    let is_editor = summary.editors.contains(&user.name);
-
-    // The links between the pages carry the digest, so that all pages show the same state.
-    let digest = preview.digest.as_deref().unwrap_or_default();
-    let wanted: Option<usize> = ui.parameter("page").and_then(|page| page.parse().ok());
-    let is_outdated = ui.parameter("of").is_some_and(|of| of != digest);
-
-    // A table shows the changes of its rows itself.
-    let rows = preview.table.as_ref().map_or(&[][..], |table| &table.rows);
-    let in_rows: BTreeSet<_> = rows.iter().filter_map(|row| row.slug.as_deref()).collect();
-    let changes: Vec<_> = preview
-        .changes
-        .iter()
-        .filter(|change| !in_rows.contains(table::slug(change)))
-        .collect();
-
-    let pages = rows.len().max(changes.len()).div_ceil(PAGE_ITEMS).max(1);
-    let number = if is_outdated {
-        1
+    let approvable_digest = if may_approve {
+        preview.digest.clone()
     } else {
-        wanted.unwrap_or(1).clamp(1, pages)
+        None
     };
-    let shown = (number - 1) * PAGE_ITEMS..number * PAGE_ITEMS;
-    let changes = changes.into_iter().skip(shown.start).take(PAGE_ITEMS);
+    let lead_key = if is_invalid {
+        "edit-lead-invalid"
+    } else {
+        next_step_key(&preview, is_submitted, user.is_approver)
+    };
+    let approve_key = match summary.action {
+        Action::Withdraw { .. } => "edit-approve-withdraw",
+        _ if summary.editors.contains(&user.name) => "edit-approve-own",
+        _ => "edit-approve",
+    };
+    let has_form = !matches!(summary.action, Action::Confirm { .. } | Action::Undo);
+
+    let all_changes = changes_outside_table(&preview);
+    let row_count = preview.table.as_ref().map_or(0, |table| table.rows.len());
+    let paging = Paging::new(ui, &preview, row_count.max(all_changes.len()));
+    let changes = all_changes
+        .into_iter()
+        .skip(paging.shown().start)
+        .take(PAGE_ITEMS)
+        .map(|change| describe_change(ui, &proposal, change));
 
     let mut errors = Vec::new();
     if let Some(refusal) = &refusal {
         errors.push(refusal.text.clone());
     }
-    if is_outdated {
+    if paging.is_outdated {
         errors.push(ui.say("edit-changed-while-paging"));
     }
     errors.extend(mistakes.into_iter().map(|mistake| mistake.text));
@@ -247,45 +246,115 @@ pub(super) fn page(
             instant(ui.language, summary.changed, ui.now),
             super::overview::state(ui, &summary.state),
         ],
-        lead: ui.say(lead),
+        lead: ui.say(lead_key),
         errors,
         warnings: warnings(ui, &proposal, &preview),
         suggestions: suggestions(editor, &proposal),
         comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
-        table: preview
-            .table
-            .as_ref()
-            .map(|data| table::View::new(ui, data, &preview.changes, shown, number)),
-        changes: changes
-            .map(|entry_change| change(ui, &proposal, entry_change))
-            .collect(),
-        position: (pages > 1).then(|| {
-            let args =
-                args!["page" => number, "pages" => pages, "entries" => preview.changes.len()];
-            ui.text("edit-pages", &args)
+        table: preview.table.as_ref().map(|data| {
+            table::View::new(ui, data, &preview.changes, paging.shown(), paging.number)
         }),
-        neighbours: neighbours(ui, number, pages, digest),
+        changes: changes.collect(),
+        position: paging.position(ui, preview.changes.len()),
+        neighbours: paging.neighbours(ui),
         target: editor.preview_href(id, is_short),
-        digest: if may_approve {
-            preview.digest.clone()
-        } else {
-            None
-        },
-        approve: ui.say(match summary.action {
-            Action::Withdraw { .. } => "edit-approve-withdraw",
-            _ if is_editor => "edit-approve-own",
-            _ => "edit-approve",
-        }),
+        digest: approvable_digest,
+        approve: ui.say(approve_key),
         may_submit: preview.digest.is_some() && !may_approve && !is_submitted,
         may_return: user.is_approver && is_submitted,
         may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
         typed_comment: terminal::block(refusal.as_ref().map_or("", |refusal| refusal.comment)),
-        form: (!matches!(summary.action, Action::Confirm { .. } | Action::Undo))
-            .then(|| editor.form_href(id, is_short, &[])),
+        form: has_form.then(|| editor.form_href(id, is_short, &[])),
     };
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
+}
+
+/// Returns the key of the message that says what happens next with a valid proposal.
+fn next_step_key(preview: &Preview, is_submitted: bool, is_approver: bool) -> &'static str {
+    if preview.digest.is_none() {
+        "edit-lead-unchanged"
+    } else if preview.may_approve {
+        "edit-lead-approve"
+    } else if !is_submitted {
+        "edit-lead-submit"
+    } else if is_approver {
+        "edit-lead-four-eyes"
+    } else {
+        "edit-lead-waiting"
+    }
+}
+
+/// Returns the changes that no row of an uploaded table shows.
+fn changes_outside_table(preview: &Preview) -> Vec<&EntryChange> {
+    let rows = preview.table.iter().flat_map(|table| &table.rows);
+    let in_rows: BTreeSet<_> = rows.filter_map(|row| row.slug.as_deref()).collect();
+    preview
+        .changes
+        .iter()
+        .filter(|change| !in_rows.contains(table::slug(change)))
+        .collect()
+}
+
+/// The position in a preview that may have several pages.
+struct Paging<'a> {
+    /// Number of the current page, starting at 1.
+    number: usize,
+    pages: usize,
+    /// The links between the pages carry the digest, so that all pages show the same state.
+    digest: &'a str,
+    /// Whether the proposal has changed since the user saw the previous page.
+    is_outdated: bool,
+}
+
+impl<'a> Paging<'a> {
+    fn new(ui: &Ui<'_>, preview: &'a Preview, items: usize) -> Self {
+        let digest = preview.digest.as_deref().unwrap_or_default();
+        let is_outdated = ui.parameter("of").is_some_and(|of| of != digest);
+        let pages = items.div_ceil(PAGE_ITEMS).max(1);
+        let wanted: Option<usize> = ui.parameter("page").and_then(|page| page.parse().ok());
+        let number = match wanted {
+            Some(wanted) if !is_outdated => wanted.clamp(1, pages),
+            _ => 1,
+        };
+        Self {
+            number,
+            pages,
+            digest,
+            is_outdated,
+        }
+    }
+
+    /// Returns the indices of the items on the current page.
+    fn shown(&self) -> Range<usize> {
+        (self.number - 1) * PAGE_ITEMS..self.number * PAGE_ITEMS
+    }
+
+    fn position(&self, ui: &Ui<'_>, entries: usize) -> Option<String> {
+        if self.pages == 1 {
+            return None;
+        }
+        let args = args!["page" => self.number, "pages" => self.pages, "entries" => entries];
+        Some(ui.text("edit-pages", &args))
+    }
+
+    fn neighbours(&self, ui: &Ui<'_>) -> Vec<Link> {
+        let link = |key: &str, page: usize| {
+            let page = page.to_string();
+            let href = ui.href(&ui.path, [("page", page.as_str()), ("of", self.digest)]);
+            Link::new(ui.say(key), href)
+        };
+
+        let mut links = Vec::new();
+        if self.number > 1 {
+            links.push(link("web-previous", self.number - 1));
+        }
+        if self.number < self.pages {
+            links.push(link("web-next", self.number + 1));
+        }
+        links
+    }
 }
 
 fn suggestions(editor: &Editor<'_>, proposal: &Proposal) -> Vec<Link> {
@@ -302,17 +371,6 @@ fn suggestions(editor: &Editor<'_>, proposal: &Proposal) -> Vec<Link> {
         };
         let note = ui.fill("edit-same", solution::known(ui.language, &candidate));
         Link::new(ui.say("edit-same-accept"), href).note(note)
-    });
-    links.collect()
-}
-
-fn neighbours(ui: &Ui<'_>, page: usize, pages: usize, digest: &str) -> Vec<Link> {
-    let targets = [("web-previous", page - 1), ("web-next", page + 1)].into_iter();
-    let links = targets.filter(|(_, page)| (1..=pages).contains(page));
-    let links = links.map(|(key, page)| {
-        let page = page.to_string();
-        let href = ui.href(&ui.path, [("page", page.as_str()), ("of", digest)]);
-        Link::new(ui.say(key), href)
     });
     links.collect()
 }
@@ -399,7 +457,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     facts
 }
 
-fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
+fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
     let wording = Wording {
         ui,
         form: &change.kind,
@@ -408,18 +466,14 @@ fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
         [&change.values_before, &change.values_after].map(|values| Description { wording, values });
     let fields = change.kind.parse().map(public_fields).unwrap_or_default();
 
-    let named = match change.op {
-        Operation::Withdraw => &change.values_before,
-        Operation::Add | Operation::Change => &change.values_after,
+    let (heading_key, titled_values) = match change.op {
+        Operation::Add => ("edit-change-add", after.values),
+        Operation::Change => ("edit-change-change", after.values),
+        Operation::Withdraw => ("edit-change-withdraw", before.values),
     };
     let kind = capitalize(&labels::kind(ui.language, &change.kind));
-    let title = entry_title(ui, named);
-    let title = title.unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
-    let key = match change.op {
-        Operation::Add => "edit-change-add",
-        Operation::Change => "edit-change-change",
-        Operation::Withdraw => "edit-change-withdraw",
-    };
+    let title = entry_title(ui, titled_values)
+        .unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
 
     let differences = if change.op == Operation::Change {
         fields
@@ -433,7 +487,7 @@ fn change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
     // The content of a vouch is keys and signatures. The facts of the page state its meaning.
     let has_card = change.op != Operation::Withdraw && change.kind != Kind::Vouch.name();
     Change {
-        heading: ui.text(key, &args!["kind" => &kind, "title" => &title]),
+        heading: ui.text(heading_key, &args!["kind" => &kind, "title" => &title]),
         differences,
         files: files(ui, proposal, change),
         pictures: pictures(ui, proposal, change),

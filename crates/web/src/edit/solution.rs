@@ -1,8 +1,8 @@
 //! First step of reporting a use: choosing the solution.
 
 use askama::Template;
-use kreisnetz_api::Entry;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{Entry, SearchHit};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::line;
@@ -28,31 +28,11 @@ struct Page<'a> {
 pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let words = ui.parameter("q").unwrap_or_default();
-
-    let mut request = ui.search_request(HITS_MAX);
-    // A product is found through an adoption of it.
-    let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
-    request.kind = kinds.into_iter().map(str::to_owned).collect();
-    words.clone_into(&mut request.q);
-    request.sort = words.is_empty().then(|| "adopters".to_owned());
-    let hits = match ui.source.search(&request) {
-        Ok(response) => response.data.items,
-        // Treat an invalid query as having no hits.
-        Err(failure) if failure.http_status() < 500 => Vec::new(),
-        Err(failure) => return Err(failure),
-    };
-
-    let entries = hits.into_iter().map(|hit| hit.entry);
-    let solutions = entries
-        .filter(|entry| entry.is_adoptable() && (!is_own(ui, entry) || entry.product.is_some()))
-        .map(|entry| {
-            let href = ui.href("/edit/use", [("ref", entry.reference.as_str())]);
-            let source = match &entry.product {
-                Some(product) => product.vendor.as_ref().map(line).unwrap_or_default(),
-                None => line(&entry.publisher.name),
-            };
-            (Link::new(line(&entry.title), href).note(source), entry.lang)
-        });
+    let solutions = search(ui, words)?
+        .into_iter()
+        .map(|hit| hit.entry)
+        .filter(|entry| can_report_use(ui, entry))
+        .map(|entry| (use_link(ui, &entry), entry.lang));
 
     let page = Page {
         ui,
@@ -61,6 +41,38 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         product: ui.href("/edit/new/adoption", [("title", words)]),
     };
     Outcome::html(200, &page)
+}
+
+/// Searches for solutions. Without `words`, returns the most used ones.
+fn search(ui: &Ui<'_>, words: &str) -> Result<Vec<SearchHit>, Failure> {
+    let mut request = ui.search_request(HITS_MAX);
+    // A product is found through an adoption of it.
+    let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
+    request.kind = kinds.into_iter().map(str::to_owned).collect();
+    words.clone_into(&mut request.q);
+    request.sort = words.is_empty().then(|| "adopters".to_owned());
+
+    match ui.source.search(&request) {
+        Ok(response) => Ok(response.data.items),
+        // Treat an invalid query as having no hits.
+        Err(failure) if failure.http_status() < 500 => Ok(Vec::new()),
+        Err(failure) => Err(failure),
+    }
+}
+
+fn can_report_use(ui: &Ui<'_>, entry: &Entry) -> bool {
+    let is_made_by_us = is_own(ui, entry) && entry.product.is_none();
+    entry.is_adoptable() && !is_made_by_us
+}
+
+/// Returns a link to the form for reporting a use of `entry`.
+fn use_link(ui: &Ui<'_>, entry: &Entry) -> Link {
+    let href = ui.href("/edit/use", [("ref", entry.reference.as_str())]);
+    let source = match &entry.product {
+        Some(product) => product.vendor.as_ref().map(line).unwrap_or_default(),
+        None => line(&entry.publisher.name),
+    };
+    Link::new(line(&entry.title), href).note(source)
 }
 
 /// Returns the action that creates or updates our adoption of `reference`.

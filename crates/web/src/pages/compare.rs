@@ -56,68 +56,66 @@ struct Page<'a> {
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let data = &load_comparison(ui)?;
-    let language = ui.language;
-    let are_solutions = data.items.iter().all(Entry::is_adoptable);
+    let items = &data.items;
+    let are_solutions = items.iter().all(Entry::is_adoptable);
 
-    let mut sorted = comparison::rows(language, data);
-    sorted.retain(|row| !["title", "publisher"].contains(&row.key));
+    let mut rows = comparison::rows(ui.language, data);
+    rows.retain(|row| !["title", "publisher"].contains(&row.key));
     if are_solutions {
-        sorted.retain(|row| row.key != "updated");
-        sorted.sort_by_key(|row| position(row.key));
+        rows.retain(|row| row.key != "updated");
+        rows.sort_by_key(|row| position(row.key));
     }
+    // What all entries have in common is stated once, outside the table.
+    let common: Vec<String> = rows.iter().filter_map(|row| row.common.clone()).collect();
+    rows.retain(|row| row.common.is_none());
 
-    let mut rows = Vec::new();
-    let mut common = Vec::new();
-    let mut last_group = None;
-    for row in sorted {
-        if let Some(text) = row.common {
-            common.push(text);
-            continue;
-        }
-        let mut table_row = Row::new(cells(ui, data, &row), false);
+    let recalled = items.iter().filter(|item| item.recalled);
+    let published = items.iter().filter(|item| !item.is_outside());
+    Response::html(&Page {
+        ui,
+        names: join_nonempty(items.iter().map(|item| line(&item.title)), ", "),
+        basis: are_solutions.then(|| ui.say("cost-compared")),
+        age_notes: age_notes(ui.language, items),
+        recalled: recalled.map(|item| line(&item.title)).collect(),
+        table: table(ui, data, &rows, are_solutions),
+        common: common.join("; "),
+        removals: removals(ui, items),
+        add_href: (items.len() < COLUMNS_MAX).then(|| search_href(ui, data)),
+        sources: published.map(|item| source_note(ui, item)).collect(),
+    })
+}
+
+/// Builds the table. If `is_grouped`, the first row of each of the [`GROUPS`] gets its heading.
+fn table(ui: &Ui<'_>, data: &CompareData, rows: &[comparison::Row<'_>], is_grouped: bool) -> Table {
+    let mut table_rows = Vec::new();
+    let mut previous_group = None;
+    for row in rows {
+        let mut table_row = Row::new(cells(ui, data, row), false);
         let (group, _) = position(row.key);
-        if are_solutions && last_group.replace(group) != Some(group) {
-            table_row.group = ui.say(GROUPS[group].0);
+        if is_grouped && previous_group != Some(group) {
+            let (heading_key, _) = GROUPS[group];
+            table_row.group = ui.say(heading_key);
         }
-        rows.push(table_row);
+        previous_group = Some(group);
+        table_rows.push(table_row);
     }
 
     let mut headings = vec![ui.heading("web-compare-property")];
     headings.extend(data.items.iter().map(|item| column_heading(ui, item)));
-    let sources = data
-        .items
-        .iter()
-        .filter(|item| !item.is_outside())
-        .map(|item| {
-            let args = args![
-                "ref" => &item.title,
-                "name" => &item.publisher.name,
-                "day" => utc_day(language, item.updated),
-            ];
-            ui.text("web-compare-source", &args)
-        });
+    Table {
+        caption: ui.say("web-compare-caption"),
+        headings,
+        rows: table_rows,
+    }
+}
 
-    Response::html(&Page {
-        ui,
-        names: join_nonempty(data.items.iter().map(|item| line(&item.title)), ", "),
-        basis: are_solutions.then(|| ui.say("cost-compared")),
-        age_notes: age_notes(language, &data.items),
-        recalled: data
-            .items
-            .iter()
-            .filter(|item| item.recalled)
-            .map(|item| line(&item.title))
-            .collect(),
-        table: Table {
-            caption: ui.say("web-compare-caption"),
-            headings,
-            rows,
-        },
-        common: common.join("; "),
-        removals: removals(ui, &data.items),
-        add_href: (data.items.len() < COLUMNS_MAX).then(|| search_href(ui, data)),
-        sources: sources.collect(),
-    })
+fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
+    let args = args![
+        "ref" => &item.title,
+        "name" => &item.publisher.name,
+        "day" => utc_day(ui.language, item.updated),
+    ];
+    ui.text("web-compare-source", &args)
 }
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {

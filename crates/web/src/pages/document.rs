@@ -25,6 +25,8 @@ const OUTPUT_BYTES_MAX: usize = 4 * SHOWN_BYTES_MAX;
 const CELLS_MAX: usize = 60_000;
 /// Maximum nesting depth of elements. Deeper elements are shown as plain text.
 const DEPTH_MAX: usize = 12;
+/// Levels of nesting that a list or a table needs: for itself, a row and a cell.
+const CONTAINER_DEPTH: usize = 3;
 
 /// Ensures that only one document is rendered at a time, because a malicious one can use about 10
 /// MB of memory.
@@ -154,53 +156,78 @@ impl Writer {
     }
 
     fn start(&mut self, tag: &Tag<'_>, picture: &str) {
-        let (start, end) = match tag {
-            _ if self.open.len() >= DEPTH_MAX => ("", " "),
-            Tag::Paragraph => ("<p>", "</p>"),
+        let (start, end) = if let Some(substitute) = self.substitute_if_too_deep(tag) {
+            substitute
+        } else {
+            self.enter(tag, picture);
+            self.markup(tag)
+        };
+        self.push(Token::Markup(start));
+
+        let url = match tag {
+            Tag::Link { dest_url, .. } => Some(dest_url.to_string()),
+            _ => None,
+        };
+        let is_heading = end == "</th>" || end.starts_with("</h");
+        self.open.push(Open {
+            end,
+            url,
+            visible: is_heading.then_some(self.visible),
+        });
+    }
+
+    /// Returns the start and end that replace those of an element that is nested too deeply.
+    fn substitute_if_too_deep(&self, tag: &Tag<'_>) -> Option<(&'static str, &'static str)> {
+        let depth = self.open.len();
+        if depth >= DEPTH_MAX {
+            return Some(("", " "));
+        }
+
+        let needs_flattening = match tag {
+            // A list at the maximum depth would have no items.
+            Tag::List(_) | Tag::Table(_) => depth + CONTAINER_DEPTH > DEPTH_MAX,
+            Tag::Item | Tag::TableHead | Tag::TableRow | Tag::TableCell => self.is_flattened(),
+            _ => false,
+        };
+        needs_flattening.then_some(("<div>", "</div>"))
+    }
+
+    /// Tracks sections and table heads, and writes the starts that are not static markup.
+    fn enter(&mut self, tag: &Tag<'_>, picture: &str) {
+        match tag {
             Tag::Heading { level, .. } => {
-                // The page has its own `h1`, and screen readers expect no level to be skipped.
-                self.sections.retain(|outer| *outer < *level as usize);
-                self.sections.push(*level as usize);
-                HEADINGS[self.sections.len().min(HEADINGS.len()) - 1]
+                let level = *level as usize;
+                self.sections.retain(|outer| *outer < level);
+                self.sections.push(level);
             }
+            Tag::TableHead => self.is_in_table_head = true,
+            Tag::TableRow => self.is_in_table_head = false,
+            Tag::List(Some(first)) => self.push(Token::OrderedList(*first)),
+            Tag::Image { .. } => self.text(&format!("[{picture}: ")),
+            _ => {}
+        }
+    }
+
+    /// Returns the start and end of an element that has just been entered.
+    fn markup(&self, tag: &Tag<'_>) -> (&'static str, &'static str) {
+        match tag {
+            Tag::Paragraph => ("<p>", "</p>"),
+            // The page has its own `h1`, and screen readers expect no level to be skipped.
+            Tag::Heading { .. } => HEADINGS[self.sections.len().min(HEADINGS.len()) - 1],
             Tag::BlockQuote(_) => ("<blockquote>", "</blockquote>"),
             Tag::CodeBlock(_) | Tag::HtmlBlock => ("<pre>", "</pre>"),
-            // A list at the maximum depth would have no items.
-            Tag::List(_) | Tag::Table(_) if self.open.len() + 3 > DEPTH_MAX => ("<div>", "</div>"),
-            Tag::Item | Tag::TableHead | Tag::TableRow | Tag::TableCell if self.is_flattened() => {
-                ("<div>", "</div>")
-            }
-            Tag::List(Some(first)) => {
-                self.push(Token::OrderedList(*first));
-                ("", "</ol>")
-            }
+            Tag::List(Some(_)) => ("", "</ol>"),
             Tag::List(None) => ("<ul>", "</ul>"),
             Tag::Item => ("<li>", "</li>"),
             Tag::Table(_) => ("<table>", "</table>"),
-            Tag::TableHead | Tag::TableRow => {
-                self.is_in_table_head = matches!(tag, Tag::TableHead);
-                ("<tr>", "</tr>")
-            }
+            Tag::TableHead | Tag::TableRow => ("<tr>", "</tr>"),
             Tag::TableCell if self.is_in_table_head => ("<th>", "</th>"),
             Tag::TableCell => ("<td>", "</td>"),
             Tag::Emphasis => ("<em>", "</em>"),
             Tag::Strong => ("<b>", "</b>"),
-            Tag::Image { .. } => {
-                self.text(&format!("[{picture}: "));
-                ("", "]")
-            }
+            Tag::Image { .. } => ("", "]"),
             _ => ("", ""),
-        };
-
-        self.push(Token::Markup(start));
-        self.open.push(Open {
-            end,
-            url: match tag {
-                Tag::Link { dest_url, .. } => Some(dest_url.to_string()),
-                _ => None,
-            },
-            visible: (end == "</th>" || end.starts_with("</h")).then_some(self.visible),
-        });
+        }
     }
 
     fn is_flattened(&self) -> bool {

@@ -7,7 +7,9 @@ mod usage;
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, utc_day};
-use kreisnetz_api::{Admission, ApiResponse, Freshness, InboxKind, ShowData};
+use kreisnetz_api::{
+    Admission, Adopter, ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning,
+};
 use kreisnetz_present::wording::entry::age_warnings;
 use kreisnetz_present::wording::recalls;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
@@ -22,6 +24,10 @@ use crate::ui::{Ui, full_name};
 
 /// Maximum number of items in each list on the page, such as the list of files.
 const LISTED_MAX: usize = 50;
+/// Maximum number of the response's warnings that are considered for a notice.
+const WARNINGS_MAX: usize = 3;
+/// Maximum length of the text of a finding.
+const FINDING_CHARS_MAX: usize = 600;
 
 #[derive(Template)]
 #[template(path = "entry.html")]
@@ -60,6 +66,20 @@ struct Notice {
     level: &'static str,
     text: String,
     link: Option<Link>,
+}
+
+impl Notice {
+    fn new(level: &'static str, text: String) -> Self {
+        Self {
+            level,
+            text,
+            link: None,
+        }
+    }
+
+    fn link(self, link: Option<Link>) -> Self {
+        Self { link, ..self }
+    }
 }
 
 struct Finding {
@@ -110,25 +130,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         wording::entry::asset_type(language, data),
         Some(labels::tasks(language, entry)),
     ];
-
-    let mut meta = Vec::new();
-    if entry.is_outside() {
-        meta.push(wording::solution::vendor(language, entry));
-    }
-    if let Some(version) = &entry.version {
-        meta.push(ui.fill("web-version", version));
-    }
-    meta.extend(wording::entry::state(language, entry));
-    if !entry.is_product() {
-        meta.push(labels::updated(language, entry.updated.day()));
-    }
-    meta.retain(|fact| !fact.is_empty());
-
     let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
-    let is_grave = |link: &Link| {
-        let path = link.href.split('?').next().unwrap_or_default();
-        path.ends_with("/recall") || path.ends_with("/withdraw")
-    };
     let (grave_actions, writing_actions) =
         actions::writing(ui, data).into_iter().partition(is_grave);
 
@@ -141,7 +143,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             full_name(&entry.publisher),
             ui.publisher_href(&entry.publisher),
         ),
-        meta,
+        meta: meta(ui, entry),
         writing_actions,
         grave_actions,
         reading_actions: actions::reading(ui, data, files_summary.is_some()),
@@ -171,70 +173,103 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     })
 }
 
+/// Returns the short facts below the title, such as the version.
+fn meta(ui: &Ui<'_>, entry: &Entry) -> Vec<String> {
+    let language = ui.language;
+    let mut meta = Vec::new();
+    if entry.is_outside() {
+        meta.push(wording::solution::vendor(language, entry));
+    }
+    if let Some(version) = &entry.version {
+        meta.push(ui.fill("web-version", version));
+    }
+    meta.extend(wording::entry::state(language, entry));
+    if !entry.is_product() {
+        meta.push(labels::updated(language, entry.updated.day()));
+    }
+    meta.retain(|fact| !fact.is_empty());
+    meta
+}
+
+/// Whether `action` recalls or withdraws the entry.
+fn is_grave(action: &Link) -> bool {
+    let path = action.href.split('?').next().unwrap_or_default();
+    path.ends_with("/recall") || path.ends_with("/withdraw")
+}
+
 fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let data = &response.data;
     let entry = &data.entry;
-    let mut notices = Vec::new();
-    let mut add = |level, text, link| notices.push(Notice { level, text, link });
+    let mut notices = publication_notices(ui, entry);
 
+    if entry.freshness == Freshness::Withdrawn {
+        notices.push(Notice::new("bad", ui.say("web-recalled")));
+    }
+    for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
+        let level = if is_in_force { "bad" } else { "plain" };
+        notices.push(Notice::new(level, text));
+    }
+    for text in age_warnings(ui.language, entry) {
+        notices.push(Notice::new("warn", capitalize(&text)));
+    }
+    for warning in response.warnings.iter().take(WARNINGS_MAX) {
+        notices.extend(warning_notice(ui, warning));
+    }
+
+    notices.extend(new_version_notice(ui, entry));
+    notices.extend(runs_on_notice(ui, data));
+    notices
+}
+
+/// Confirms the publication of `entry` to the user who has just approved it.
+fn publication_notices(ui: &Ui<'_>, entry: &Entry) -> Vec<Notice> {
+    let mut notices = Vec::new();
     if ui.can_edit()
         && entry.publisher.admission == Admission::Own
         && let Some(done @ ("created" | "released" | "reported" | "published")) =
             ui.parameter("done")
     {
-        add("plain", ui.say(&format!("edit-done-{done}")), None);
+        notices.push(Notice::new("plain", ui.say(&format!("edit-done-{done}"))));
         if let Some(warning) = ui.no_peers_warning() {
-            add("warn", warning, None);
+            notices.push(Notice::new("warn", warning));
         }
-    }
-
-    if entry.freshness == Freshness::Withdrawn {
-        add("bad", ui.say("web-recalled"), None);
-    }
-    for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
-        add(if is_in_force { "bad" } else { "plain" }, text, None);
-    }
-    for text in age_warnings(ui.language, entry) {
-        add("warn", capitalize(&text), None);
-    }
-
-    for warning in response.warnings.iter().take(3) {
-        match (warning.slug.as_str(), &warning.place) {
-            ("recalled", _) => {}
-            ("mirror_superseded", Some(original)) => {
-                add("warn", ui.say("web-superseded"), ui.entry_link(original))
-            }
-            ("mirrored", _) => add("plain", warning.text(ui.language), None),
-            _ => add("warn", warning.text(ui.language), None),
-        }
-    }
-
-    let mut news = ui.overview.news.iter();
-    if let Some(item) =
-        news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)
-    {
-        let text = match (&item.version_before, &item.version_after) {
-            (Some(before), Some(after)) if before != after => ui.text(
-                "web-newer-version",
-                &args!["before" => before, "after" => after],
-            ),
-            _ => ui.say("web-newer"),
-        };
-        add(
-            "plain",
-            text,
-            Some(Link::new(ui.say("web-changes"), ui.to("/new"))),
-        );
-    }
-
-    if let Some(asset) = data
-        .body
-        .get("uses")
-        .and_then(|uses| ui.entry_link(uses[0]["ref"].as_str()?))
-    {
-        add("plain", ui.say("web-runs-on"), Some(asset));
     }
     notices
+}
+
+fn warning_notice(ui: &Ui<'_>, warning: &Warning) -> Option<Notice> {
+    match (warning.slug.as_str(), &warning.place) {
+        // Recalls have notices of their own.
+        ("recalled", _) => None,
+        ("mirror_superseded", Some(original)) => {
+            Some(Notice::new("warn", ui.say("web-superseded")).link(ui.entry_link(original)))
+        }
+        ("mirrored", _) => Some(Notice::new("plain", warning.text(ui.language))),
+        _ => Some(Notice::new("warn", warning.text(ui.language))),
+    }
+}
+
+/// Points to the news if they announce a new version of `entry`.
+fn new_version_notice(ui: &Ui<'_>, entry: &Entry) -> Option<Notice> {
+    let mut news = ui.overview.news.iter();
+    let item =
+        news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)?;
+    let text = match (&item.version_before, &item.version_after) {
+        (Some(before), Some(after)) if before != after => ui.text(
+            "web-newer-version",
+            &args!["before" => before, "after" => after],
+        ),
+        _ => ui.say("web-newer"),
+    };
+    let changes = Link::new(ui.say("web-changes"), ui.to("/new"));
+    Some(Notice::new("plain", text).link(Some(changes)))
+}
+
+/// Points to the first asset that the entry uses.
+fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
+    let uses = data.body.get("uses")?;
+    let asset = ui.entry_link(uses[0]["ref"].as_str()?)?;
+    Some(Notice::new("plain", ui.say("web-runs-on")).link(Some(asset)))
 }
 
 /// Returns the details on how to obtain the solution. URLs are not turned into links, because the
@@ -266,37 +301,39 @@ fn linked(ui: &Ui<'_>, facts: &[wording::Fact]) -> Vec<Detail> {
 }
 
 fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
-    const CHARS_MAX: usize = 600;
-    let report = |note: &kreisnetz_api::ReportInfo| Finding {
-        text: capitalize(&findings::finding(ui.language, note, CHARS_MAX)),
-        source: Link::new(line(&note.title), ui.entry_href(&note.reference)),
-        notes: findings::scope(ui.language, note, CHARS_MAX)
-            .into_iter()
-            .chain(findings::omitted(ui.language, note))
-            .collect(),
-    };
-    let lessons = data.all_adopters().filter_map(|adopter| {
-        Some(Finding {
-            text: quoted(ui.language, adopter.experience.as_ref()?, CHARS_MAX),
-            source: Link::new(
-                line(&adopter.publisher.name),
-                ui.entry_href(&adopter.adoption_ref),
-            ),
-            notes: vec![wording::adopters::stage(
-                ui.language,
-                adopter.stage,
-                adopter.since,
-            )],
-        })
-    });
-
     // Every county is quoted once before any county is quoted again.
     let (first, further) = data.findings();
-    let first = first.into_iter().map(report);
-    first
-        .chain(lessons)
-        .chain(further.into_iter().map(report))
-        .collect()
+    let mut list = Vec::new();
+    list.extend(first.into_iter().map(|report| report_finding(ui, report)));
+    list.extend(
+        data.all_adopters()
+            .filter_map(|adopter| experience_finding(ui, adopter)),
+    );
+    list.extend(further.into_iter().map(|report| report_finding(ui, report)));
+    list
+}
+
+fn report_finding(ui: &Ui<'_>, report: &ReportInfo) -> Finding {
+    let scope = findings::scope(ui.language, report, FINDING_CHARS_MAX);
+    let omitted = findings::omitted(ui.language, report);
+    Finding {
+        text: capitalize(&findings::finding(ui.language, report, FINDING_CHARS_MAX)),
+        source: Link::new(line(&report.title), ui.entry_href(&report.reference)),
+        notes: scope.into_iter().chain(omitted).collect(),
+    }
+}
+
+fn experience_finding(ui: &Ui<'_>, adopter: &Adopter) -> Option<Finding> {
+    let experience = adopter.experience.as_ref()?;
+    let stage = wording::adopters::stage(ui.language, adopter.stage, adopter.since);
+    Some(Finding {
+        text: quoted(ui.language, experience, FINDING_CHARS_MAX),
+        source: Link::new(
+            line(&adopter.publisher.name),
+            ui.entry_href(&adopter.adoption_ref),
+        ),
+        notes: vec![stage],
+    })
 }
 
 /// Returns the contact details of the adopter most similar to our county. Falls back to those of

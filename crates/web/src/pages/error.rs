@@ -31,21 +31,7 @@ pub(crate) fn status(failure: &Failure) -> u16 {
 
 /// Renders the error page for `failure`.
 pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
-    let context = |name| failure.context().get(name).map_or("", String::as_str);
-    let case = match status(failure) {
-        404 if ui.path.starts_with("/product/") && failure.code() == ErrorCode::Ambiguous => {
-            "products"
-        }
-        404 => "missing",
-        410 if failure.code() == ErrorCode::Blocked => "blocked",
-        410 => "withdrawn",
-        500.. => "failed",
-        _ if ui.path.starts_with("/compare") => "compare",
-        _ if ui.path.starts_with("/paper") => "paper",
-        _ if context("detail").starts_with("query_") => "query",
-        _ => "address",
-    };
-
+    let case = message_case(&ui.path, failure);
     let mut text = ui.say(&format!("web-error-text-{case}"));
     if status(failure) == 410 {
         text = format!("{}. {text}", failure.message(ui.language));
@@ -54,22 +40,46 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
     let suggestions = failure
         .suggestions()
         .iter()
-        .filter_map(|reference| {
-            let mut link = ui.entry_link(reference)?;
-            if case == "products" {
-                let entry = ui.show(reference).ok()?.data.entry;
-                let vendor = solution::vendor(ui.language, &entry);
-                link.text = join_nonempty([link.text, vendor], ", ");
-            }
-            Some(link)
-        })
-        .collect();
+        .filter_map(|reference| match case {
+            "products" => link_with_vendor(ui, reference),
+            _ => ui.entry_link(reference),
+        });
 
     Response::html(&Page {
         ui,
         title: ui.say(&format!("web-error-title-{case}")),
         text,
-        words: ui.parameter("q").unwrap_or(context("words")),
-        suggestions,
+        words: ui.parameter("q").unwrap_or(context(failure, "words")),
+        suggestions: suggestions.collect(),
     })
+}
+
+/// Returns the suffix of the message keys that explain `failure` on the page at `path`.
+fn message_case(path: &str, failure: &Failure) -> &'static str {
+    match status(failure) {
+        404 if path.starts_with("/product/") && failure.code() == ErrorCode::Ambiguous => {
+            "products"
+        }
+        404 => "missing",
+        410 if failure.code() == ErrorCode::Blocked => "blocked",
+        410 => "withdrawn",
+        500.. => "failed",
+        _ if path.starts_with("/compare") => "compare",
+        _ if path.starts_with("/paper") => "paper",
+        _ if context(failure, "detail").starts_with("query_") => "query",
+        _ => "address",
+    }
+}
+
+fn context<'a>(failure: &'a Failure, name: &str) -> &'a str {
+    failure.context().get(name).map_or("", String::as_str)
+}
+
+/// Links to a product, with the vendor that tells it from others of the same name.
+fn link_with_vendor(ui: &Ui<'_>, reference: &str) -> Option<Link> {
+    let mut link = ui.entry_link(reference)?;
+    let entry = ui.show(reference).ok()?.data.entry;
+    let vendor = solution::vendor(ui.language, &entry);
+    link.text = join_nonempty([link.text, vendor], ", ");
+    Some(link)
 }

@@ -83,19 +83,23 @@ impl<'a> FileList<'a> {
             return list;
         }
 
-        for ((link, _), file) in list.files.iter_mut().zip(listed) {
-            if let Some(label) = file_label(ui, data, file.path.as_untrusted()) {
-                link.note = format!("{}, {}", link.text, link.note);
-                link.text = label;
-            }
-        }
-
+        list.use_labels(data, listed);
         if listed.is_empty() || listed.len() < data.files.len() {
             let path = format!("/entries/{reference}/files");
             list.push("web-download-all", &path, String::new());
         }
         let counts = data.entry.files.unwrap_or_default();
         list.with_archive(reference, counts.count, counts.bytes)
+    }
+
+    /// Shows the labels of the `listed` files that have one, and moves their paths to the notes.
+    fn use_labels(&mut self, data: &ShowData, listed: &[File]) {
+        for ((link, _), file) in self.files.iter_mut().zip(listed) {
+            if let Some(label) = file_label(self.ui, data, file.path.as_untrusted()) {
+                link.note = format!("{}, {}", link.text, link.note);
+                link.text = label;
+            }
+        }
     }
 
     fn with_archive(mut self, reference: &str, count: u64, bytes: u64) -> Self {
@@ -130,31 +134,19 @@ fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
 }
 
 pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {
-    let reference = ui
-        .path
-        .split('/')
-        .skip(2)
-        .take(2)
-        .collect::<Vec<_>>()
-        .join("/");
-
     let (status, case) = match &list {
         Ok(list) if list.files.is_empty() => (404, "none"),
         Ok(_) => (200, "list"),
-        Err(failure) => match (failure.code(), error::status(failure)) {
-            (ErrorCode::NoHolder | ErrorCode::FilesIncomplete, _) => (503, "unreachable"),
-            (ErrorCode::NodeBusy, _) => (503, "slow"),
-            (ErrorCode::Quota | ErrorCode::DiskFull, _) => (507, "space"),
-            (ErrorCode::HashMismatch | ErrorCode::EncodingInvalid, _) => (422, "refused"),
-            (_, status) => {
-                return Ok(Response {
-                    status,
-                    ..error::page(ui, failure)?
-                });
-            }
+        Err(failure) => match failure.code() {
+            ErrorCode::NoHolder | ErrorCode::FilesIncomplete => (503, "unreachable"),
+            ErrorCode::NodeBusy => (503, "slow"),
+            ErrorCode::Quota | ErrorCode::DiskFull => (507, "space"),
+            ErrorCode::HashMismatch | ErrorCode::EncodingInvalid => (422, "refused"),
+            _ => return general_error_page(ui, failure),
         },
     };
 
+    let reference = reference_in(&ui.path);
     let entry = ui.entry_link(&reference);
     let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
     let page = Page {
@@ -170,6 +162,19 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     Ok(Response {
         status,
         ..Response::html(&page)?
+    })
+}
+
+/// Returns `county/slug` of a path below `/entries/{county}/{slug}`.
+fn reference_in(path: &str) -> String {
+    let segments: Vec<_> = path.split('/').skip(2).take(2).collect();
+    segments.join("/")
+}
+
+fn general_error_page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
+    Ok(Response {
+        status: error::status(failure),
+        ..error::page(ui, failure)?
     })
 }
 

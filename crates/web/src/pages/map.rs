@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Admission, Publisher, SearchRequest};
+use kreisnetz_api::{Admission, FacetValue, Publisher, SearchRequest};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::TOPIC;
 use kreisnetz_present::sheet::{self, Sheet};
@@ -57,6 +57,14 @@ struct MapItem {
     kilometres: Option<u64>,
 }
 
+/// A place that has an outline on the current map.
+struct Area<'a> {
+    /// The place's position in the table, starting at 1.
+    number: usize,
+    place: &'a MapItem,
+    shape: &'static Shape,
+}
+
 struct View {
     title: String,
     geometry: &'static Geometry,
@@ -83,56 +91,53 @@ impl Role {
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let view = &View::new(ui)?;
-    let drawn: Vec<_> = (1..)
-        .zip(&view.places)
-        .filter_map(|(number, place)| {
-            let shape = view.geometry.shape(place.publisher.ags.as_ref()?)?;
-            Some((number, place, shape))
-        })
-        .collect();
-    let marked: BTreeSet<_> = drawn.iter().map(|(.., shape)| shape.ags).collect();
-    let roles: BTreeSet<_> = drawn.iter().map(|(_, place, _)| place.role).collect();
-
-    let zoom = if view.geometry.land.is_empty() {
-        let laender: BTreeSet<_> = marked.iter().map(|ags| &ags[..2]).collect();
-        laender
-            .into_iter()
-            .map(|land| Link::new(labels::land(land), ui.with_parameter("land", land)))
-            .collect()
-    } else {
-        vec![Link::new(
-            ui.say("web-map-germany"),
-            ui.with_parameter("land", ""),
-        )]
-    };
+    let areas = view.areas();
+    let marked: BTreeSet<_> = areas.iter().map(|area| area.shape.ags).collect();
+    let unmarked = view
+        .geometry
+        .shapes
+        .iter()
+        .filter(|shape| !marked.contains(shape.ags));
+    let numbered = areas.iter().filter(|area| view.is_numbered(area.place));
+    // The most important roles come first, and must be drawn on top.
+    let in_drawing_order = areas.iter().rev();
 
     Response::html(&Page {
         ui,
         view,
-        ground: view
-            .geometry
-            .shapes
-            .iter()
-            .filter(|shape| !marked.contains(shape.ags))
-            .map(|shape| shape.path)
+        ground: unmarked.map(|shape| shape.path).collect(),
+        areas: in_drawing_order
+            .map(|area| (area.shape, area.place.role.name()))
             .collect(),
-        areas: drawn
-            .iter()
-            .rev()
-            .map(|(_, place, shape)| (*shape, place.role.name()))
-            .collect(),
-        numbers: drawn
-            .iter()
-            .filter(|(_, place, _)| view.is_numbered(place))
-            .map(|(number, _, shape)| (*number, *shape))
-            .collect(),
-        key: roles
-            .into_iter()
-            .map(|role| (role.name(), ui.say(&format!("web-map-{}", role.name()))))
-            .collect(),
+        numbers: numbered.map(|area| (area.number, area.shape)).collect(),
+        key: legend(ui, &areas),
         table: table(ui, view),
-        zoom,
+        zoom: zoom_links(ui, view.geometry, &areas),
     })
+}
+
+fn legend(ui: &Ui<'_>, areas: &[Area<'_>]) -> Vec<(&'static str, String)> {
+    let roles: BTreeSet<_> = areas.iter().map(|area| area.place.role).collect();
+    roles
+        .into_iter()
+        .map(|role| (role.name(), ui.say(&format!("web-map-{}", role.name()))))
+        .collect()
+}
+
+/// Links from a federal state to Germany, or from Germany to the states that have `areas`.
+fn zoom_links(ui: &Ui<'_>, geometry: &Geometry, areas: &[Area<'_>]) -> Vec<Link> {
+    if !geometry.land.is_empty() {
+        return vec![Link::new(
+            ui.say("web-map-germany"),
+            ui.with_parameter("land", ""),
+        )];
+    }
+
+    let laender: BTreeSet<_> = areas.iter().map(|area| &area.shape.ags[..2]).collect();
+    laender
+        .into_iter()
+        .map(|land| Link::new(labels::land(land), ui.with_parameter("land", land)))
+        .collect()
 }
 
 fn table(ui: &Ui<'_>, view: &View) -> Table {
@@ -186,16 +191,16 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
 
 impl View {
     fn new(ui: &Ui<'_>) -> Result<Self, Failure> {
-        let land = ui
-            .parameter("land")
-            .map_or(Ok(String::new()), |land| parse_facet_value("land", land))?;
-        let show = ui
-            .parameter("show")
-            .unwrap_or(if ui.parameter("ref").is_some() {
-                "adopters"
-            } else {
-                "publishers"
-            });
+        let land = match ui.parameter("land") {
+            Some(land) => parse_facet_value("land", land)?,
+            None => String::new(),
+        };
+        let subject = ui.parameter("ref");
+        let show = match ui.parameter("show") {
+            Some(show) => show,
+            None if subject.is_some() => "adopters",
+            None => "publishers",
+        };
 
         let tab = |key, value| {
             Link::new(
@@ -216,7 +221,7 @@ impl View {
             places: Vec::new(),
         };
 
-        match (show, ui.parameter("ref")) {
+        match (show, subject) {
             ("publishers", _) => view.add_members(ui, None)?,
             ("topic", topic) => view.add_topic(ui, topic)?,
             ("adopters", Some(reference)) => view.add_adopters(ui, reference)?,
@@ -238,14 +243,7 @@ impl View {
             topic: topic.into_iter().cloned().collect(),
             ..ui.search_request(0)
         };
-        let counts = ui
-            .source
-            .search(&request)?
-            .data
-            .facets
-            .remove("publisher")
-            .unwrap_or_default();
-        let counts: BTreeMap<_, _> = counts
+        let counts: BTreeMap<_, _> = facet_values(ui, &request, "publisher")?
             .into_iter()
             .map(|facet_value| (facet_value.value, facet_value.count))
             .collect();
@@ -269,13 +267,7 @@ impl View {
     }
 
     fn add_topic(&mut self, ui: &Ui<'_>, selected: Option<&str>) -> Result<(), Failure> {
-        let topics = ui
-            .source
-            .search(&ui.search_request(0))?
-            .data
-            .facets
-            .remove("topic")
-            .unwrap_or_default();
+        let topics = facet_values(ui, &ui.search_request(0), "topic")?;
         let Some(selected) = selected.or(topics.first().map(|topic| topic.value.as_str())) else {
             return Ok(());
         };
@@ -339,6 +331,18 @@ impl View {
         Ok(())
     }
 
+    fn areas(&self) -> Vec<Area<'_>> {
+        let areas = (1..).zip(&self.places).filter_map(|(number, place)| {
+            let shape = self.geometry.shape(place.publisher.ags.as_ref()?)?;
+            Some(Area {
+                number,
+                place,
+                shape,
+            })
+        });
+        areas.collect()
+    }
+
     fn is_numbered(&self, place: &MapItem) -> bool {
         self.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
     }
@@ -392,6 +396,16 @@ pub(super) fn distance_km(one: &Publisher, other: &Publisher) -> Option<u64> {
             .distance_km(county_of(other)?)?
             .next_multiple_of(10),
     )
+}
+
+/// Returns the values of `facet` among the hits of `request`, with their counts.
+fn facet_values(
+    ui: &Ui<'_>,
+    request: &SearchRequest,
+    facet: &str,
+) -> Result<Vec<FacetValue>, Failure> {
+    let mut results = ui.source.search(request)?.data;
+    Ok(results.facets.remove(facet).unwrap_or_default())
 }
 
 fn parse_facet_value(facet: &str, word: &str) -> Result<String, Failure> {

@@ -100,17 +100,17 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let mut other = Vec::new();
     for item in &items {
         let mut message = Message::new(ui, item);
-        if !item.what.needs_decision() {
+        if item.what.needs_decision() {
+            if urgent.len() < DETAILED_MAX {
+                message.details = details(ui, item).unwrap_or_default();
+            }
+            urgent.push(message);
+        } else {
             if let Some(note) = notices::held_back(ui.language, item) {
                 message.text = format!("{} {note}", message.text);
             }
             other.push(message);
-            continue;
         }
-        if urgent.len() < DETAILED_MAX {
-            message.details = details(ui, item).unwrap_or_default();
-        }
-        urgent.push(message);
     }
 
     Response::html(&Page {
@@ -176,28 +176,10 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             let contact = ui.show(&item.reference).ok()?.data.contact?;
             Some(vec![Detail::contact(ui.say("web-ask"), &contact)])
         }
-        InboxKind::NewVersion => {
-            let request = ShowRequest {
-                reference: item.reference.clone(),
-                diff: true,
-                lang: ui.lang(),
-            };
-            let entry_data = ui.source.show(&request).ok()?.data;
-
-            // The message already has the release notes and the date.
-            let changes = entry_data
-                .diff
-                .iter()
-                .flatten()
-                .filter(|change| !change.field.starts_with("release"))
-                .filter_map(|change| {
-                    difference::change_text(&entry_data.entry.kind, change, ui.language)
-                });
-            Some(vec![
-                Detail::new(ui.say("web-changes"), changes),
-                command("web-command-update"),
-            ])
-        }
+        InboxKind::NewVersion => Some(vec![
+            version_changes(ui, &item.reference)?,
+            command("web-command-update"),
+        ]),
         InboxKind::ConfirmDue | InboxKind::Continued | InboxKind::NewIdentity => {
             Some(vec![command("web-command-adopt")])
         }
@@ -207,4 +189,22 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
         )]),
         _ => None,
     }
+}
+
+/// Lists what has changed in the new version of the entry `reference`.
+fn version_changes(ui: &Ui<'_>, reference: &str) -> Option<Detail> {
+    let request = ShowRequest {
+        diff: true,
+        ..ui.show_request(reference)
+    };
+    let data = ui.source.show(&request).ok()?.data;
+
+    // The message already has the release notes and the date.
+    let changes = data
+        .diff
+        .iter()
+        .flatten()
+        .filter(|change| !change.field.starts_with("release"))
+        .filter_map(|change| difference::change_text(&data.entry.kind, change, ui.language));
+    Some(Detail::new(ui.say("web-changes"), changes))
 }

@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{day, utc_day};
-use kreisnetz_api::{Entry, Freshness, InboxItem, InboxKind, Moment, OwnEntries, Publisher};
+use kreisnetz_api::{
+    Entry, Freshness, InboxItem, InboxKind, Moment, OwnEntries, OwnUse, ProposalItem, Publisher,
+};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_present::report::{Report, provider};
@@ -26,6 +28,9 @@ const OVERVIEW_ROWS: usize = 6;
 const PAGE_ROWS: usize = 30;
 /// Maximum length of a quotation or a message.
 const TEXT_CHARS_MAX: usize = 200;
+/// Number of leading figures that are informative even if zero: the offers, and the counties that
+/// operate them.
+const FIGURES_ALWAYS_SHOWN: usize = 2;
 
 /// The content of a table: the message keys of its column headings, and its rows.
 type Rows = (Vec<&'static str>, Vec<Vec<Cell>>);
@@ -66,36 +71,50 @@ struct List {
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let entries = load(ui)?;
     let report = report(ui, &entries);
-    let chosen = (LISTS.into_iter()).find(|(name, _)| ui.parameter("list") == Some(*name));
-    let mut title = ui.say("ours-title");
-    let lists = match chosen {
+    let chosen = LISTS
+        .into_iter()
+        .find(|(name, _)| ui.parameter("list") == Some(*name));
+
+    let (title, lists) = match chosen {
         Some((name, build)) => {
             let (list, page) = List::page(ui, name, build(ui, &report));
             let number = (page > 1).then(|| ui.fill("web-page-number", page));
-            title = join_nonempty([Some(list.table.caption.clone()), number], ", ");
-            vec![list]
+            let title = join_nonempty([Some(list.table.caption.clone()), number], ", ");
+            (title, vec![list])
         }
-        None => (LISTS.into_iter())
-            .map(|(name, build)| List::beginning(ui, name, build(ui, &report)))
-            // An empty list of uses says how to begin.
-            .filter(|list| !list.table.rows.is_empty() || list.name == "uses")
-            .collect(),
+        None => (ui.say("ours-title"), overview_lists(ui, &report)),
     };
-    let figures = report.figures().into_iter().enumerate();
-    // The number of offers and of counties that operate them are informative even if zero.
-    let figures = figures.filter(|(index, (_, count))| *index < 2 || *count > 0);
-    let figures = figures.map(|(_, (label, count))| Figure {
-        value: ui.number(count),
-        label,
-        note: String::new(),
-    });
+
     Response::html(&Page {
         ui,
         title,
         is_overview: chosen.is_none(),
-        figures: figures.collect(),
+        figures: figures(ui, &report),
         lists,
     })
+}
+
+fn overview_lists(ui: &Ui<'_>, report: &Report<'_>) -> Vec<List> {
+    LISTS
+        .into_iter()
+        .map(|(name, build)| List::beginning(ui, name, build(ui, report)))
+        // An empty list of uses says how to begin.
+        .filter(|list| !list.table.rows.is_empty() || list.name == "uses")
+        .collect()
+}
+
+fn figures(ui: &Ui<'_>, report: &Report<'_>) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    for (index, (label, count)) in report.figures().into_iter().enumerate() {
+        if index < FIGURES_ALWAYS_SHOWN || count > 0 {
+            figures.push(Figure {
+                value: ui.number(count),
+                label,
+                note: String::new(),
+            });
+        }
+    }
+    figures
 }
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -174,110 +193,134 @@ impl List {
 
 /// Returns the rows for our open tasks, most urgent first.
 fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
-    let row = |title: Cell, label: String, text: &str| {
-        let text = truncate_words(text, TEXT_CHARS_MAX);
-        vec![title, Cell::new(label), Cell::new(text)]
-    };
-    let message = |item: &InboxItem| {
-        let message = Message::new(ui, item);
-        let title = Cell::new(message.title).link(message.href);
-        row(title, message.label, &message.text)
-    };
-    let (news, entries) = (&ui.overview.news, report.entries);
-    let decisions = news.iter().filter(|item| item.what.needs_decision());
-    // Due confirmations have a list of their own.
-    let decisions = decisions.filter(|item| item.what != InboxKind::ConfirmDue);
-    let mut rows: Vec<_> = decisions.map(message).collect();
-
-    rows.extend(entries.proposals.iter().map(|proposal| {
-        let label = ui.say("ours-proposal");
-        let mut title = Cell::new(match &proposal.kind {
-            Some(kind) => capitalize(&labels::kind(ui.language, kind)),
-            None => ui.say("edit-title-table"),
-        });
-        if ui.can_edit() {
-            let path = format!("/edit/proposals/{}", encode_segments(&proposal.id));
-            title = title.link(ui.to(&path));
+    let entries = report.entries;
+    let mut rows = Vec::new();
+    for item in &ui.overview.news {
+        // Due confirmations have a list of their own.
+        if item.what.needs_decision() && item.what != InboxKind::ConfirmDue {
+            rows.push(decision_row(ui, item));
         }
-        let text = ui.fill("ours-proposal-text", day(ui.language, proposal.proposed));
-        row(title, label, &text)
-    }));
-
-    let others = entries.others.iter().map(|own| &own.entry);
-    let open =
-        others.filter(|it| it.state == Some(State::Open) && it.freshness != Freshness::Expired);
-    rows.extend(open.map(|entry| {
-        row(
-            entry_cell(ui, report, entry),
-            ui.say("ours-request"),
-            &ui.say("ours-request-text"),
-        )
-    }));
+    }
+    for proposal in &entries.proposals {
+        rows.push(proposal_row(ui, proposal));
+    }
+    for own in &entries.others {
+        let entry = &own.entry;
+        if entry.state == Some(State::Open) && entry.freshness != Freshness::Expired {
+            rows.push(open_request_row(ui, report, entry));
+        }
+    }
     for own in &entries.uses {
-        let reference = &own.adoption.adoption_ref;
-        let title = |parameter| {
-            let slug = reference.split_once('/').map_or("", |(_, slug)| slug);
-            Cell::new(line(&own.title))
-                .link(ui.form_href(&format!("/edit/entries/{slug}"), parameter))
-        };
-        if let Some(known) = &own.suggestion {
-            let text = ui.fill("edit-same", solution::known(ui.language, known));
-            rows.push(row(
-                title(("same", known.reference.as_str())),
-                ui.say("ours-same"),
-                &text,
-            ));
-        }
-        if own.lacks_task {
-            rows.push(row(
-                title(("at", "tasks")),
-                ui.say("ours-task"),
-                &ui.say("ours-task-text"),
-            ));
-        }
+        rows.extend(incomplete_use_rows(ui, own));
     }
     (vec!["column-entry", "column-what", "column-detail"], rows)
 }
 
-fn old(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
-    let (entries, language) = (report.entries, ui.language);
-    let row = |title: Cell, reason: String, reference: &str, can_confirm: bool| {
-        let confirm = edit_cell(ui, "ours-confirm", reference, "/confirm");
-        let confirm = confirm.map(|cell| if can_confirm { cell } else { Cell::default() });
-        let change = edit_cell(ui, "ours-change", reference, "");
-        let cells = [title, Cell::new(reason)].into_iter();
-        cells.chain(confirm).chain(change).collect()
+fn decision_row(ui: &Ui<'_>, item: &InboxItem) -> Vec<Cell> {
+    let message = Message::new(ui, item);
+    let title = Cell::new(message.title).link(message.href);
+    waiting_row(title, message.label, &message.text)
+}
+
+fn proposal_row(ui: &Ui<'_>, proposal: &ProposalItem) -> Vec<Cell> {
+    let mut title = Cell::new(match &proposal.kind {
+        Some(kind) => capitalize(&labels::kind(ui.language, kind)),
+        None => ui.say("edit-title-table"),
+    });
+    if ui.can_edit() {
+        let path = format!("/edit/proposals/{}", encode_segments(&proposal.id));
+        title = title.link(ui.to(&path));
+    }
+    let text = ui.fill("ours-proposal-text", day(ui.language, proposal.proposed));
+    waiting_row(title, ui.say("ours-proposal"), &text)
+}
+
+fn open_request_row(ui: &Ui<'_>, report: &Report<'_>, entry: &Entry) -> Vec<Cell> {
+    let title = entry_cell(ui, report, entry);
+    waiting_row(title, ui.say("ours-request"), &ui.say("ours-request-text"))
+}
+
+/// Returns a row if `own` may be a known solution, and one if it names no task.
+fn incomplete_use_rows(ui: &Ui<'_>, own: &OwnUse) -> Vec<Vec<Cell>> {
+    let reference = &own.adoption.adoption_ref;
+    let slug = reference.split_once('/').map_or("", |(_, slug)| slug);
+    let form_link = |parameter: (&str, &str)| {
+        let href = ui.form_href(&format!("/edit/entries/{slug}"), parameter);
+        Cell::new(line(&own.title)).link(href)
     };
+
+    let mut rows = Vec::new();
+    if let Some(known) = &own.suggestion {
+        let title = form_link(("same", known.reference.as_str()));
+        let text = ui.fill("edit-same", solution::known(ui.language, known));
+        rows.push(waiting_row(title, ui.say("ours-same"), &text));
+    }
+    if own.lacks_task {
+        let title = form_link(("at", "tasks"));
+        let text = ui.say("ours-task-text");
+        rows.push(waiting_row(title, ui.say("ours-task"), &text));
+    }
+    rows
+}
+
+fn waiting_row(title: Cell, label: String, text: &str) -> Vec<Cell> {
+    let text = truncate_words(text, TEXT_CHARS_MAX);
+    vec![title, Cell::new(label), Cell::new(text)]
+}
+
+/// Returns the rows for the entries that we should confirm or change.
+fn old(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
+    let entries = report.entries;
     let mut rows = Vec::new();
     for own in entries.offers.iter().chain(&entries.others) {
-        let entry = &own.entry;
         if own.is_stale {
-            // A confirmation does not extend a deadline.
-            let is_expired = entry.freshness == Freshness::Expired;
-            let reason = match is_expired {
-                true => ui.say("ours-old-expired"),
-                false => ui.fill("ours-old-unchanged", utc_day(language, entry.updated)),
-            };
-            let title = entry_cell(ui, report, entry);
-            rows.push(row(title, reason, &entry.reference, !is_expired));
+            rows.push(stale_entry_row(ui, report, &own.entry));
         }
     }
     for own in entries.uses.iter().filter(|own| own.is_due) {
-        let (reference, due) = (&own.adoption.adoption_ref, own.adoption.confirm_by);
-        let due = due.unwrap_or(report.day);
-        let key = match due < report.day {
-            true => "ours-old-use-overdue",
-            false => "ours-old-use",
-        };
-        let title = Cell::new(line(&own.title)).link(ui.entry_href(reference));
-        let reason = ui.fill(key, day(language, due));
-        rows.push(row(title, reason, reference, true));
+        rows.push(due_use_row(ui, report, own));
     }
+
     let mut headings = vec!["column-entry", "column-reason"];
     if ui.can_edit() {
         headings.extend(["ours-still-right", "ours-not-right"]);
     }
     (headings, rows)
+}
+
+fn stale_entry_row(ui: &Ui<'_>, report: &Report<'_>, entry: &Entry) -> Vec<Cell> {
+    let is_expired = entry.freshness == Freshness::Expired;
+    let reason = if is_expired {
+        ui.say("ours-old-expired")
+    } else {
+        ui.fill("ours-old-unchanged", utc_day(ui.language, entry.updated))
+    };
+
+    let mut cells = vec![entry_cell(ui, report, entry), Cell::new(reason)];
+    if let Some(confirm) = edit_cell(ui, "ours-confirm", &entry.reference, "/confirm") {
+        // A confirmation does not extend a deadline.
+        cells.push(if is_expired { Cell::default() } else { confirm });
+    }
+    cells.extend(edit_cell(ui, "ours-change", &entry.reference, ""));
+    cells
+}
+
+fn due_use_row(ui: &Ui<'_>, report: &Report<'_>, own: &OwnUse) -> Vec<Cell> {
+    let reference = &own.adoption.adoption_ref;
+    let due = own.adoption.confirm_by.unwrap_or(report.day);
+    let key = if due < report.day {
+        "ours-old-use-overdue"
+    } else {
+        "ours-old-use"
+    };
+
+    let mut cells = vec![
+        Cell::new(line(&own.title)).link(ui.entry_href(reference)),
+        Cell::new(ui.fill(key, day(ui.language, due))),
+    ];
+    cells.extend(edit_cell(ui, "ours-confirm", reference, "/confirm"));
+    cells.extend(edit_cell(ui, "ours-change", reference, ""));
+    cells
 }
 
 fn offers(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
@@ -338,18 +381,18 @@ fn uses(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
             notices::provider_state(language, item),
             (item.newer && item.stage != Stage::Ended).then(|| ui.say("inbox-what-new_version")),
         ];
-        let cost = item.costs.year_cents.map(|it| labels::euros(language, it));
+        let cost = item
+            .costs
+            .year_cents
+            .map(|cents| labels::euros(language, cents));
+        let contract_end = own.contract_until.map(|until| day(language, until));
         let cells = vec![
             Cell::new(line(&own.title))
                 .link(ui.entry_href(&item.adoption_ref))
                 .note(provider(own)),
             Cell::new(capitalize(&stage)).note(join_nonempty(notes, ", ")),
             Cell::new(cost.unwrap_or_default()),
-            Cell::new(
-                own.contract_until
-                    .map(|it| day(language, it))
-                    .unwrap_or_default(),
-            ),
+            Cell::new(contract_end.unwrap_or_default()),
         ];
         (cells, &item.adoption_ref)
     });

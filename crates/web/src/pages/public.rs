@@ -86,34 +86,18 @@ pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, F
 
 /// Renders the index from A to Z, which an exported site has in place of the search.
 pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let mut request = SearchRequest {
-        limit: Some(INDEX_PAGE_HITS),
-        ..search::request(ui)
-    };
-    let mut links = Vec::new();
-    let omitted = loop {
-        let results = ui.source.search(&request)?.data;
-        links.extend(results.items.iter().map(|hit| index_link(ui, &hit.entry)));
-        request.offset += INDEX_PAGE_HITS;
-        let remaining = results.total.saturating_sub(request.offset);
-        if remaining == 0 || request.offset >= INDEX_HITS_MAX {
-            break remaining;
-        }
-    };
-
+    let (mut links, omitted) = entry_links(ui)?;
     for item in &ui.source.tasks(&TasksRequest::default())?.data.items {
         links.push(task::link(ui, item).note(ui.say("heading-task")));
     }
     links.sort_by_cached_key(|link| slugify(&link.text));
 
-    let mut letters = BTreeMap::<_, Vec<_>>::new();
+    let mut letters: BTreeMap<char, Vec<Link>> = BTreeMap::new();
     for link in links {
-        let first = slugify(&link.text)
-            .chars()
-            .next()
-            .filter(char::is_ascii_alphabetic);
-        let letter = first.unwrap_or('0').to_ascii_uppercase();
-        letters.entry(letter).or_default().push(link);
+        letters
+            .entry(index_letter(&link.text))
+            .or_default()
+            .push(link);
     }
 
     Response::html(&Index {
@@ -121,6 +105,33 @@ pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
         letters,
         omitted,
     })
+}
+
+/// Returns links to as many entries as the search yields, and the number of further entries.
+fn entry_links(ui: &Ui<'_>) -> Result<(Vec<Link>, u64), Failure> {
+    let mut request = SearchRequest {
+        limit: Some(INDEX_PAGE_HITS),
+        ..search::request(ui)
+    };
+    let mut links = Vec::new();
+    loop {
+        let results = ui.source.search(&request)?.data;
+        links.extend(results.items.iter().map(|hit| index_link(ui, &hit.entry)));
+        request.offset += INDEX_PAGE_HITS;
+        let remaining = results.total.saturating_sub(request.offset);
+        if remaining == 0 || request.offset >= INDEX_HITS_MAX {
+            return Ok((links, remaining));
+        }
+    }
+}
+
+/// Returns the capital letter under which `title` is listed, or `0` if it starts with none.
+fn index_letter(title: &str) -> char {
+    let first = slugify(title).chars().next();
+    match first {
+        Some(letter) if letter.is_ascii_alphabetic() => letter.to_ascii_uppercase(),
+        _ => '0',
+    }
 }
 
 fn index_link(ui: &Ui<'_>, entry: &Entry) -> Link {

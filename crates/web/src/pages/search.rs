@@ -6,7 +6,7 @@ use askama::Template;
 use kreisnetz_api::TaskData;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{SearchData, SearchRequest, quoted_words};
+use kreisnetz_api::{ApiResponse, SearchData, SearchHit, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::labels;
@@ -71,27 +71,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let data = &response.data;
     let words = request.q.as_str();
 
-    let mut notes: Vec<_> = response
-        .warnings
-        .iter()
-        .map(|warning| warning.text(ui.language))
-        .collect();
-    if !data.corrections.is_empty() {
-        let corrections = data.corrections.iter().map(|word| word.as_untrusted());
-        notes.push(ui.fill(
-            "web-search-corrected",
-            quoted_words(ui.language, corrections),
-        ));
-    }
-
-    let mut related = data.related.clone();
-    if let Some(task) = &data.task {
-        // These are already shown with the task.
-        for solution in task.used.iter().take(TASK_SOLUTIONS_MAX) {
-            related.retain(|hit| hit.entry.reference != solution.entry.reference);
-        }
-    }
-
     let count = ui.fill("web-hits", data.total);
     let chosen = facets::active_filters(ui);
     let mut title = vec![count.clone(), words.to_owned()];
@@ -117,7 +96,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         words,
         title: join_nonempty(title, " – "),
         count,
-        notes,
+        notes: notes(ui, &response),
         places: place_shortcuts(ui, words),
         tabs: tabs(ui, &request, data)?,
         orders: orders(ui),
@@ -127,9 +106,33 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         table: Link::new(table_label, ui.same_at("/entries.xlsx")),
         facets: facets::groups(ui, data),
         task: data.task.as_ref(),
-        related: Teaser::list(ui, &related),
+        related: Teaser::list(ui, &related_hits(data)),
         request_href,
     })
+}
+
+/// Returns the warnings about a search, and which words were corrected.
+fn notes(ui: &Ui<'_>, response: &ApiResponse<SearchData>) -> Vec<String> {
+    let warnings = response.warnings.iter();
+    let mut notes: Vec<_> = warnings.map(|warning| warning.text(ui.language)).collect();
+
+    let corrections = &response.data.corrections;
+    if !corrections.is_empty() {
+        let words = corrections.iter().map(|word| word.as_untrusted());
+        notes.push(ui.fill("web-search-corrected", quoted_words(ui.language, words)));
+    }
+    notes
+}
+
+/// Returns the related hits, except those that are already shown with the task.
+fn related_hits(data: &SearchData) -> Vec<SearchHit> {
+    let mut related = data.related.clone();
+    if let Some(task) = &data.task {
+        for solution in task.used.iter().take(TASK_SOLUTIONS_MAX) {
+            related.retain(|hit| hit.entry.reference != solution.entry.reference);
+        }
+    }
+    related
 }
 
 fn orders(ui: &Ui<'_>) -> Vec<Link> {
@@ -150,7 +153,7 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::xlsx(&name, &[sheet], ui.language)
 }
 
-fn table_rows(ui: &Ui<'_>) -> Result<Vec<kreisnetz_api::SearchHit>, Failure> {
+fn table_rows(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
     let request = SearchRequest {
         limit: Some(TABLE_ROWS_MAX),
         offset: 0,
@@ -196,13 +199,7 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
     } else if request.kind == solution_kinds {
         data.total
     } else {
-        let request = SearchRequest {
-            kind: solution_kinds,
-            limit: Some(0),
-            offset: 0,
-            ..request.clone()
-        };
-        ui.source.search(&request)?.data.total
+        count_hits(ui, request, solution_kinds)?
     };
 
     let tab = |label: String, kind: &str, count: u64| {
@@ -214,14 +211,28 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
     if solutions > 0 {
         tabs.push(tab(ui.say("web-solutions"), SOLUTIONS, solutions));
     }
-    tabs.extend(others.into_iter().map(|kind| {
-        let label = schema::by_name(&kind.value).map_or_else(
-            || ui.say("web-kinds-other"),
-            |schema| schema.label(ui.language.tag()).plural.to_owned(),
-        );
-        tab(label, &kind.value, kind.count)
-    }));
+    for kind in others {
+        tabs.push(tab(plural_label(ui, &kind.value), &kind.value, kind.count));
+    }
     Ok(tabs)
+}
+
+/// Returns the number of hits that `request` would have among the entries of `kinds`.
+fn count_hits(ui: &Ui<'_>, request: &SearchRequest, kinds: Vec<String>) -> Result<u64, Failure> {
+    let request = SearchRequest {
+        kind: kinds,
+        limit: Some(0),
+        offset: 0,
+        ..request.clone()
+    };
+    Ok(ui.source.search(&request)?.data.total)
+}
+
+fn plural_label(ui: &Ui<'_>, kind: &str) -> String {
+    match schema::by_name(kind) {
+        Some(schema) => schema.label(ui.language.tag()).plural.to_owned(),
+        None => ui.say("web-kinds-other"),
+    }
 }
 
 fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {

@@ -5,7 +5,7 @@ use kreisnetz_api::Entry;
 use kreisnetz_api::TasksRequest;
 use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{SearchHit, SearchRequest};
+use kreisnetz_api::{SearchHit, SearchRequest, TasksData};
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_present::wording::{notices, text};
@@ -75,66 +75,76 @@ fn supported_hits(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchH
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let tasks = ui.source.tasks(&TasksRequest::default())?.data;
-    let mut common = Vec::from_iter(tasks.items.iter().filter(|it| it.counties > 0));
-    common.sort_by_key(|it| {
-        (
-            task::by_id(&it.id).is_some_and(Task::is_general),
-            Reverse(it.counties),
-        )
-    });
-    let list = |key, request: SearchRequest| {
-        Ok::<_, Failure>((ui.say(key), Teaser::list(ui, &supported_hits(ui, request)?)))
-    };
-    let kinds = schema::names(|schema| schema.listing == Listing::Start);
-    let solutions = SearchRequest {
-        kind: kinds.into_iter().map(str::to_owned).collect(),
-        without_facets: true,
-        ..ui.search_request(ROWS as u64)
-    };
-    let (title, order) = if ui.has_county() {
-        ("web-start", "similar")
+    let needs = ui.source.open_requests(NEEDS_MAX, ui.language)?;
+    let used = supported_hits(ui, used_request(ui))?;
+    let fresh = supported_hits(ui, solutions_request(ui, "fresh"))?;
+
+    let title_key = if ui.has_county() {
+        "web-start"
     } else {
-        ("web-public-start", "adopters")
-    };
-    let used = SearchRequest {
-        sort: Some(order.to_owned()),
-        min_adopters: Some(1),
-        kind: [&solutions.kind[..], &[PRODUCTS.to_owned()]].concat(),
-        ..solutions.clone()
-    };
-    let fresh = SearchRequest {
-        sort: Some("fresh".to_owned()),
-        ..solutions
+        "web-public-start"
     };
     let germany = &MAPS[0];
+    let members = ui
+        .overview
+        .members
+        .iter()
+        .filter_map(|member| germany.shape(member.ags.as_ref()?));
+    let news = ui.overview.news.iter().take(ROWS);
+
     Response::html(&Page {
         ui,
-        title: ui.say(title),
-
+        title: ui.say(title_key),
         germany,
-        members: ui
-            .overview
-            .members
-            .iter()
-            .filter_map(|member| germany.shape(member.ags.as_ref()?))
-            .collect(),
-        news: ui
-            .overview
-            .news
-            .iter()
-            .take(ROWS)
-            .map(|item| Message::new(ui, item))
-            .collect(),
-        needs: ui.source.open_requests(NEEDS_MAX, ui.language)?,
-        tasks: common
-            .into_iter()
-            .take(TASKS_MAX)
-            .map(|it| super::task::link(ui, it))
-            .collect(),
+        members: members.collect(),
+        news: news.map(|item| Message::new(ui, item)).collect(),
+        needs,
+        tasks: common_tasks(ui, &tasks),
         others: tasks.of_others().len(),
         lists: [
-            list("web-start-used", used)?,
-            list("web-start-fresh", fresh)?,
+            (ui.say("web-start-used"), Teaser::list(ui, &used)),
+            (ui.say("web-start-fresh"), Teaser::list(ui, &fresh)),
         ],
     })
+}
+
+fn solutions_request(ui: &Ui<'_>, order: &str) -> SearchRequest {
+    let kinds = schema::names(|schema| schema.listing == Listing::Start);
+    SearchRequest {
+        kind: kinds.into_iter().map(str::to_owned).collect(),
+        sort: Some(order.to_owned()),
+        without_facets: true,
+        ..ui.search_request(ROWS as u64)
+    }
+}
+
+/// Returns a search for the solutions and products that some county uses.
+fn used_request(ui: &Ui<'_>) -> SearchRequest {
+    let order = if ui.has_county() {
+        "similar"
+    } else {
+        "adopters"
+    };
+    let mut request = solutions_request(ui, order);
+    request.kind.push(PRODUCTS.to_owned());
+    request.min_adopters = Some(1);
+    request
+}
+
+/// Returns links to the tasks for which the most counties list something, general tasks last.
+fn common_tasks(ui: &Ui<'_>, tasks: &TasksData) -> Vec<Link> {
+    let mut common: Vec<_> = tasks
+        .items
+        .iter()
+        .filter(|item| item.counties > 0)
+        .collect();
+    common.sort_by_key(|item| {
+        let is_general = task::by_id(&item.id).is_some_and(Task::is_general);
+        (is_general, Reverse(item.counties))
+    });
+    common
+        .into_iter()
+        .take(TASKS_MAX)
+        .map(|item| super::task::link(ui, item))
+        .collect()
 }

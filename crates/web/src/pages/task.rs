@@ -3,7 +3,8 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Admission, TaskCount, TaskData, TaskRequest, TaskSolution, TasksRequest, args,
+    Admission, Adopter, ContactInfo, TaskCount, TaskData, TaskRequest, TaskSolution, TasksData,
+    TasksRequest, args,
 };
 use kreisnetz_entries::task::by_heading;
 use kreisnetz_present::wording::text::{format_list, join_nonempty, line};
@@ -17,6 +18,8 @@ use crate::ui::Ui;
 
 /// Maximum number of counties named for one task.
 const NAMES_MAX: usize = 4;
+/// Maximum number of solutions in the link to their comparison.
+const COMPARED_MAX: usize = 4;
 
 #[derive(Template)]
 #[template(path = "task.html")]
@@ -48,93 +51,52 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         lang: ui.lang(),
     };
     let data = &ui.source.task(&request)?.data;
-    let this = ("task", data.id.as_str());
-    let first = data
-        .used
-        .iter()
-        .take(4)
-        .map(|it| ("ref", it.entry.reference.as_str()));
-    let actions = [
-        (
-            "task-ask",
-            ui.form_href("/edit/new/request", this),
-            ui.has_county(),
-        ),
-        (
-            "task-record-use",
-            ui.form_href("/edit/new/adoption", this),
-            ui.has_county(),
-        ),
-        (
-            "web-action-compare",
-            ui.href("/compare", first),
-            data.used.len() > 1 && !ui.is_static(),
-        ),
-        (
-            "web-paper",
-            ui.href("/paper", [("ref", this.1)]),
-            !data.used.is_empty() && !ui.is_public(),
-        ),
-    ];
+
+    let lists = data.groups.iter().map(|group| {
+        let heading = task::group_heading(ui.language, group.what);
+        (heading, Teaser::list(ui, &group.items))
+    });
     let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
+    let everything = has_more.then(|| {
+        let href = ui.href("/entries", [("task", data.id.as_str())]);
+        Link::new(ui.say("task-everything"), href)
+    });
+
     Response::html(&Page {
         ui,
         data,
         title: labels::task(ui.language, &data.id),
-        actions: actions
-            .into_iter()
-            .filter(|it| it.2)
-            .map(|(key, href, _)| Link::new(ui.say(key), href))
-            .collect(),
-        lists: data
-            .groups
-            .iter()
-            .map(|group| {
-                (
-                    task::group_heading(ui.language, group.what),
-                    Teaser::list(ui, &group.items),
-                )
-            })
-            .collect(),
-        everything: has_more
-            .then(|| Link::new(ui.say("task-everything"), ui.href("/entries", [this]))),
+        actions: actions(ui, data),
+        lists: lists.collect(),
+        everything,
     })
+}
+
+fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<Link> {
+    let id = data.id.as_str();
+    let mut links = Vec::new();
+    if ui.has_county() {
+        let form = |key: &str, path: &str| Link::new(ui.say(key), ui.form_href(path, ("task", id)));
+        links.push(form("task-ask", "/edit/new/request"));
+        links.push(form("task-record-use", "/edit/new/adoption"));
+    }
+    if data.used.len() > 1 && !ui.is_static() {
+        let compared = data.used.iter().take(COMPARED_MAX);
+        let references = compared.map(|solution| ("ref", solution.entry.reference.as_str()));
+        let href = ui.href("/compare", references);
+        links.push(Link::new(ui.say("web-action-compare"), href));
+    }
+    if !data.used.is_empty() && !ui.is_public() {
+        let href = ui.href("/paper", [("ref", id)]);
+        links.push(Link::new(ui.say("web-paper"), href));
+    }
+    links
 }
 
 impl Page<'_> {
     fn users(&self, solution: &TaskSolution) -> Table {
-        let (ui, language) = (self.ui, self.ui.language);
-        let rows = solution.users.iter().map(|user| {
-            let euros = |cents: Option<u64>| {
-                Cell::new(
-                    cents
-                        .map(|it| labels::euros(language, it))
-                        .unwrap_or_default(),
-                )
-            };
-            let contact = user.contact.as_ref().map(|it| {
-                let details = [it.phone.as_ref().map(line), Some(line(&it.email))];
-                Cell::new(line(&it.role))
-                    .link(mailto(it.email.as_untrusted()))
-                    .note(join_nonempty(details, ", "))
-            });
-            let cells = vec![
-                ui.publisher_cell(&user.publisher)
-                    .note(task::user_note(language, user)),
-                euros(user.costs.year_cents),
-                euros(user.costs.once_cents),
-                Cell::new(costs::note(language, &user.costs)),
-                Cell::new(
-                    user.contract
-                        .provider
-                        .as_ref()
-                        .map(line)
-                        .unwrap_or_default(),
-                ),
-                contact.unwrap_or_default(),
-            ];
-            Row::new(cells, user.publisher.admission == Admission::Own)
-        });
+        let ui = self.ui;
+        let rows = solution.users.iter().map(|user| user_row(ui, user));
         Table {
             caption: ui.fill("task-users-caption", &solution.entry.title),
             headings: vec![
@@ -163,6 +125,33 @@ impl Page<'_> {
     }
 }
 
+fn user_row(ui: &Ui<'_>, user: &Adopter) -> Row {
+    let language = ui.language;
+    let euros = |cents: Option<u64>| match cents {
+        Some(cents) => Cell::new(labels::euros(language, cents)),
+        None => Cell::default(),
+    };
+    let provider = user.contract.provider.as_ref().map(line);
+
+    let cells = vec![
+        ui.publisher_cell(&user.publisher)
+            .note(task::user_note(language, user)),
+        euros(user.costs.year_cents),
+        euros(user.costs.once_cents),
+        Cell::new(costs::note(language, &user.costs)),
+        Cell::new(provider.unwrap_or_default()),
+        user.contact.as_ref().map(contact_cell).unwrap_or_default(),
+    ];
+    Row::new(cells, user.publisher.admission == Admission::Own)
+}
+
+fn contact_cell(contact: &ContactInfo) -> Cell {
+    let details = [contact.phone.as_ref().map(line), Some(line(&contact.email))];
+    Cell::new(line(&contact.role))
+        .link(mailto(contact.email.as_untrusted()))
+        .note(join_nonempty(details, ", "))
+}
+
 /// Returns a link to a task, with the number of counties that list something for it.
 pub(crate) fn link(ui: &Ui<'_>, item: &TaskCount) -> Link {
     let href = ui.href(
@@ -174,77 +163,70 @@ pub(crate) fn link(ui: &Ui<'_>, item: &TaskCount) -> Link {
 }
 
 pub(crate) fn list(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let like = ui.parameter("like").map(str::to_owned);
-    // The county is typed by hand, so a wrong name must not end in an error page.
-    let (data, unknown) = match ui.source.tasks(&TasksRequest { like: like.clone() }) {
-        Err(failure) if like.is_some() => (
-            ui.source.tasks(&TasksRequest::default())?.data,
-            Some(failure.message(ui.language)),
-        ),
-        result => (result?.data, None),
+    let request = TasksRequest {
+        like: ui.parameter("like").map(str::to_owned),
     };
-    let others = if unknown.is_some() {
-        Vec::new()
-    } else {
-        data.of_others()
+    let data = match ui.source.tasks(&request) {
+        Ok(response) => response.data,
+        // The county is typed by hand, so a wrong name must not end in an error page.
+        Err(failure) if request.like.is_some() => return list_without_comparison(ui, &failure),
+        Err(failure) => return Err(failure),
     };
-    let lead = data
-        .county
-        .as_ref()
-        .filter(|_| !data.peers.is_empty())
-        .map(|county| {
-            ui.text(
-                if others.is_empty() {
-                    "others-none"
-                } else {
-                    "others-lead"
-                },
-                &args!["county" => county],
-            )
-        });
-    let rows = others.into_iter().map(|item| {
-        let link = link(ui, item);
-        Row::new(
-            vec![
-                Cell::new(link.text).link(link.href),
-                Cell::new(format_list(
-                    ui.language,
-                    item.peers.iter().map(line),
-                    NAMES_MAX,
-                )),
-            ],
-            false,
-        )
-    });
-    let mut items = data.items.iter();
-    let headings = by_heading(ui.language.tag()).into_iter();
+
+    let others = data.of_others();
+    let mut comparison = Vec::new();
+    comparison.extend(task::comparison(ui.language, &data));
+    if let Some(county) = &data.county
+        && !data.peers.is_empty()
+    {
+        let key = if others.is_empty() {
+            "others-none"
+        } else {
+            "others-lead"
+        };
+        comparison.push(ui.text(key, &args!["county" => county]));
+    }
+
     Response::html(&List {
         ui,
-        comparison: unknown.map_or_else(
-            || {
-                task::comparison(ui.language, &data)
-                    .into_iter()
-                    .chain(lead)
-                    .collect()
-            },
-            |text| vec![text],
-        ),
-        others: Table {
-            caption: ui.say("others-title"),
-            headings: vec![ui.heading("heading-task"), ui.heading("others-column")],
-            rows: rows.collect(),
-        },
-        headings: headings
-            .map(|(heading, tasks)| {
-                (
-                    heading,
-                    items
-                        .by_ref()
-                        .take(tasks.len())
-                        .map(|it| link(ui, it))
-                        .collect(),
-                )
-            })
-            .collect(),
+        comparison,
+        others: others_table(ui, &others),
+        headings: links_by_heading(ui, &data),
     })
+}
+
+/// Renders the list of tasks, with the reason why the requested county cannot be compared.
+fn list_without_comparison(ui: &Ui<'_>, reason: &Failure) -> Result<Response, Failure> {
+    let data = ui.source.tasks(&TasksRequest::default())?.data;
+    Response::html(&List {
+        ui,
+        comparison: vec![reason.message(ui.language)],
+        others: others_table(ui, &[]),
+        headings: links_by_heading(ui, &data),
+    })
+}
+
+/// Builds the table of the tasks for which only similar counties list something.
+fn others_table(ui: &Ui<'_>, others: &[&TaskCount]) -> Table {
+    let rows = others.iter().map(|item| {
+        let Link { text, href, .. } = link(ui, item);
+        let peers = format_list(ui.language, item.peers.iter().map(line), NAMES_MAX);
+        Row::new(vec![Cell::new(text).link(href), Cell::new(peers)], false)
+    });
+    Table {
+        caption: ui.say("others-title"),
+        headings: vec![ui.heading("heading-task"), ui.heading("others-column")],
+        rows: rows.collect(),
+    }
+}
+
+/// Groups the links to all tasks. Relies on `data` listing them in the order of [`by_heading`].
+fn links_by_heading(ui: &Ui<'_>, data: &TasksData) -> Vec<(&'static str, Vec<Link>)> {
+    let mut items = data.items.iter();
+    let mut groups = Vec::new();
+    for (heading, tasks) in by_heading(ui.language.tag()) {
+        let links = items.by_ref().take(tasks.len()).map(|item| link(ui, item));
+        groups.push((heading, links.collect()));
+    }
+    groups
 }

@@ -67,23 +67,28 @@ fn foreign(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
 
 fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let entry = &data.entry;
-    let schema = schema::by_name(&entry.kind).filter(|schema| schema.listing != Listing::Hidden);
-    let (Some(schema), Some((_, slug))) = (schema, entry.reference.split_once('/')) else {
+    let Some(schema) = schema::by_name(&entry.kind) else {
         return Vec::new();
     };
-    if !ui.can_edit() || entry.freshness == Freshness::Withdrawn {
+    let Some((_, slug)) = entry.reference.split_once('/') else {
+        return Vec::new();
+    };
+    if !ui.can_edit()
+        || schema.listing == Listing::Hidden
+        || entry.freshness == Freshness::Withdrawn
+    {
         return Vec::new();
     }
 
     let is_use = entry.kind == "adoption";
-    let is_recalled = data
+    let has_open_recall = data
         .recalls
         .iter()
         .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
-    let is_ours = entry.mirror.is_none();
-    let can_confirm = is_ours && !is_use || entry.stage == Some(Stage::Operation);
+    let is_original = entry.mirror.is_none();
+    let can_confirm = (is_original && !is_use) || entry.stage == Some(Stage::Operation);
     // A recall of earlier versions must not prevent one of the current version.
-    let can_recall = schema.adoptable && is_ours && !entry.recalled;
+    let can_recall = schema.adoptable && is_original && !entry.recalled;
 
     let base = format!("/edit/entries/{}", encode_segments(slug));
     let mut links = Vec::new();
@@ -95,7 +100,7 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     } else {
         add("web-action-change", "");
     }
-    if entry.kind == "asset" && is_ours {
+    if entry.kind == "asset" && is_original {
         add("web-action-release", "/release");
     }
     if can_confirm {
@@ -104,7 +109,7 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     if can_recall {
         add("web-action-recall", "/recall");
     }
-    if schema.adoptable && is_recalled {
+    if schema.adoptable && has_open_recall {
         add("web-action-all-clear", "/all-clear");
     }
     if !schema.singleton {

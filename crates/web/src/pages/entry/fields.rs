@@ -1,9 +1,7 @@
 //! Kind-specific fields of an entry, with references rendered as links.
 
-use std::ops::Range;
-
-use kreisnetz_api::ShowData;
-use kreisnetz_present::wording::{Fact, fields};
+use kreisnetz_api::{Entry, ShowData};
+use kreisnetz_present::wording::{Fact, fields, solution};
 use serde_json::Value;
 
 use crate::links::external_host;
@@ -29,37 +27,28 @@ impl Fields {
         let entry = &data.entry;
         let language = ui.language;
         let mut body = fields::body(data);
-        let [features, requirements] = ["features", "requirements"].map(|name| {
-            if entry.kind == "asset" {
-                body.remove(name).unwrap_or_default()
-            } else {
-                Value::Null
-            }
-        });
+        let mut features = Value::Null;
+        let mut requirements = Value::Null;
+        if entry.kind == "asset" {
+            features = body.remove("features").unwrap_or_default();
+            requirements = body.remove("requirements").unwrap_or_default();
+        }
 
-        let own = fields::all(language, &entry.kind, &body);
-        let (sidebar_facts, mut main_facts) = if entry.is_adoptable() {
-            (own, Vec::new())
+        let body_facts = fields::all(language, &entry.kind, &body);
+        let (aside_facts, mut main_facts) = if entry.is_adoptable() {
+            (body_facts, Vec::new())
         } else {
-            (Vec::new(), own)
+            (Vec::new(), body_facts)
         };
-        main_facts.extend(kreisnetz_present::wording::solution::statements(
-            language,
-            data,
-            super::LISTED_MAX,
-        ));
+        main_facts.extend(solution::statements(language, data, super::LISTED_MAX));
 
-        let mut lookups = 0..LOOKUPS_MAX;
-        let mut aside = details(ui, &sidebar_facts, &mut lookups);
-        let licence = fields::field_fact(language, &entry.kind, "licence", &Value::Null)
-            .and_then(|field| aside.iter_mut().find(|detail| detail.name == field.name));
-        if let (Some(detail), Some(meaning)) = (licence, ui.licence_meaning(entry)) {
-            detail.lines.push(vec![Span::plain(&meaning)]);
-        }
-        if entry.kind == "asset" && entry.licence.is_none() {
-            let unstated = ui.say("web-licence-unstated");
-            aside.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
-        }
+        let mut linker = Linker {
+            ui,
+            lookups_left: LOOKUPS_MAX,
+        };
+        let mut aside = linker.details(&aside_facts);
+        let main = linker.details(&main_facts);
+        explain_licence(ui, entry, &mut aside);
         if let Some(contact) = &data.contact {
             aside.push(Detail::contact(ui.say("heading-contact"), contact));
         }
@@ -75,60 +64,86 @@ impl Fields {
                 .collect(),
             requirements: fields::best_translation(language, &requirements)
                 .map(|(lang, text)| (lang.to_owned(), rich_text::blocks(text))),
-            main: details(ui, &main_facts, &mut lookups),
+            main,
             aside,
         }
     }
 }
 
-/// Renders `facts`, turning entry references into links.
-///
-/// `lookups` is the remaining budget for resolving references. Once it is used up, references stay
-/// plain text.
-fn details(ui: &Ui<'_>, facts: &[Fact], lookups: &mut Range<usize>) -> Vec<Detail> {
-    let mut link_to = |word: &str| {
-        if external_host(word).is_some() {
-            return Some(Span::link(word, word.to_owned()));
-        }
-        if !word.contains('/') {
-            return None;
-        }
-        lookups.next()?;
-        let link = ui.entry_link(word)?;
-        Some(Span::link(&link.text, link.href))
-    };
+/// Adds what the licence permits to `details`, or that an asset states no licence.
+fn explain_licence(ui: &Ui<'_>, entry: &Entry, details: &mut Vec<Detail>) {
+    if let Some(meaning) = ui.licence_meaning(entry)
+        && let Some(field) = fields::field_fact(ui.language, &entry.kind, "licence", &Value::Null)
+        && let Some(detail) = details.iter_mut().find(|detail| detail.name == field.name)
+    {
+        detail.lines.push(vec![Span::plain(&meaning)]);
+    }
+    if entry.kind == "asset" && entry.licence.is_none() {
+        let unstated = ui.say("web-licence-unstated");
+        details.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
+    }
+}
 
-    let mut linked = |fact: &Fact| {
-        let see = fact.see.as_ref().filter(|see| !fact.text.contains(*see));
-        let target = see.map(|see| link_to(see).unwrap_or_else(|| Span::plain(see)));
-        // If the text already has the title, link it there instead of repeating it.
-        let around = target
-            .as_ref()
-            .and_then(|link| fact.text.split_once(&link.text));
-        let (before, after) = around.unwrap_or((&fact.text, ""));
+/// Renders facts, turning URLs and entry references into links.
+struct Linker<'a> {
+    ui: &'a Ui<'a>,
+    /// Once this budget is used up, references stay plain text.
+    lookups_left: usize,
+}
 
-        let mut words = |text: &str| -> Vec<Span> {
-            let tokens = text.split_inclusive([' ', '(']).flat_map(|token| {
-                let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
-                let span = link_to(word).unwrap_or_else(|| Span::plain(word));
-                [span, Span::plain(&token[word.len()..])]
+impl Linker<'_> {
+    fn details(&mut self, facts: &[Fact]) -> Vec<Detail> {
+        let mut details = Vec::new();
+        for group in facts.chunk_by(|a, b| a.name == b.name) {
+            details.push(Detail {
+                name: group[0].name.clone(),
+                lines: group.iter().map(|fact| self.fact(fact)).collect(),
             });
-            tokens.collect()
-        };
-        let mut spans = words(before);
-        if target.is_some() && around.is_none() {
-            spans.push(Span::plain(" → "));
         }
-        spans.extend(target);
-        spans.extend(words(after));
-        spans
-    };
+        details
+    }
 
-    let groups = facts.chunk_by(|a, b| a.name == b.name);
-    groups
-        .map(|group| Detail {
-            name: group[0].name.clone(),
-            lines: group.iter().map(&mut linked).collect(),
-        })
-        .collect()
+    fn fact(&mut self, fact: &Fact) -> Vec<Span> {
+        let target = match &fact.see {
+            Some(see) if !fact.text.contains(see.as_str()) => self.word(see),
+            _ => return self.words(&fact.text),
+        };
+
+        // If the text already has the title, link it there instead of repeating it.
+        if let Some((before, after)) = fact.text.split_once(target.text.as_str()) {
+            let mut spans = self.words(before);
+            spans.push(target);
+            spans.extend(self.words(after));
+            return spans;
+        }
+
+        let mut spans = self.words(&fact.text);
+        spans.extend([Span::plain(" → "), target]);
+        spans
+    }
+
+    fn words(&mut self, text: &str) -> Vec<Span> {
+        let mut spans = Vec::new();
+        for token in text.split_inclusive([' ', '(']) {
+            let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
+            spans.push(self.word(word));
+            spans.push(Span::plain(&token[word.len()..]));
+        }
+        spans
+    }
+
+    fn word(&mut self, word: &str) -> Span {
+        if external_host(word).is_some() {
+            return Span::link(word, word.to_owned());
+        }
+        if !word.contains('/') || self.lookups_left == 0 {
+            return Span::plain(word);
+        }
+
+        self.lookups_left -= 1;
+        match self.ui.entry_link(word) {
+            Some(link) => Span::link(&link.text, link.href),
+            None => Span::plain(word),
+        }
+    }
 }

@@ -1,7 +1,7 @@
 //! Key figures, adopter table and cost table of an entry.
 
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Admission, AdoptionCounts, ShowData};
+use kreisnetz_api::{Admission, Adopter, AdoptionCounts, ContactInfo, ShowData};
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs, sourcing};
 
@@ -56,31 +56,7 @@ fn report_figure(ui: &Ui<'_>, data: &ShowData) -> Option<Figure> {
 }
 
 pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
-    let rows = data.all_adopters().map(|adopter| {
-        let distance = (ui.overview.own.as_ref())
-            .and_then(|own| distance_km(own, &adopter.publisher))
-            .map(|km| ui.fill("web-away", km));
-        let contact = adopter.contact.as_ref().map(|contact| {
-            let details = [Some(line(&contact.email)), contact.phone.as_ref().map(line)];
-            Cell::new(line(&contact.role))
-                .link(mailto(contact.email.as_untrusted()))
-                .note(join_nonempty(details, ", "))
-        });
-        let effort = adopter
-            .effort_days
-            .map(|days| ui.text("cost-days", &args!["count" => days]));
-        let cells = vec![
-            ui.publisher_cell(&adopter.publisher)
-                .note(distance.unwrap_or_default()),
-            Cell::new(adopters::stage(ui.language, adopter.stage, adopter.since))
-                .link(ui.entry_href(&adopter.adoption_ref))
-                .note(effort.unwrap_or_default()),
-            Cell::new(adopters::operating_model(ui.language, adopter).unwrap_or_default())
-                .note(sourcing::contract(ui.language, &adopter.contract)),
-            contact.unwrap_or_default(),
-        ];
-        Row::new(cells, adopter.publisher.admission == Admission::Own)
-    });
+    let rows = data.all_adopters().map(|adopter| adopter_row(ui, adopter));
     Table {
         caption: ui.say("web-adopters-caption"),
         headings: ["web-county", "web-stage", "web-operation", "web-ask"]
@@ -89,6 +65,41 @@ pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
         rows: rows.collect(),
     }
     .without_empty_columns()
+}
+
+fn adopter_row(ui: &Ui<'_>, adopter: &Adopter) -> Row {
+    let language = ui.language;
+    let own = ui.overview.own.as_ref();
+    let distance = own
+        .and_then(|own| distance_km(own, &adopter.publisher))
+        .map(|km| ui.fill("web-away", km));
+    let effort = adopter
+        .effort_days
+        .map(|days| ui.text("cost-days", &args!["count" => days]));
+
+    let county = ui
+        .publisher_cell(&adopter.publisher)
+        .note(distance.unwrap_or_default());
+    let stage = Cell::new(adopters::stage(language, adopter.stage, adopter.since))
+        .link(ui.entry_href(&adopter.adoption_ref))
+        .note(effort.unwrap_or_default());
+    let operation = Cell::new(adopters::operating_model(language, adopter).unwrap_or_default())
+        .note(sourcing::contract(language, &adopter.contract));
+    let contact = adopter
+        .contact
+        .as_ref()
+        .map(contact_cell)
+        .unwrap_or_default();
+
+    let is_ours = adopter.publisher.admission == Admission::Own;
+    Row::new(vec![county, stage, operation, contact], is_ours)
+}
+
+fn contact_cell(contact: &ContactInfo) -> Cell {
+    let details = [Some(line(&contact.email)), contact.phone.as_ref().map(line)];
+    Cell::new(line(&contact.role))
+        .link(mailto(contact.email.as_untrusted()))
+        .note(join_nonempty(details, ", "))
 }
 
 pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
