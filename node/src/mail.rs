@@ -15,7 +15,7 @@ mod schedule;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,7 +24,7 @@ use futures::FutureExt;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Admission, Check, Level, SearchRequest, StatusRequest};
+use kreisnetz_api::{Admission, Check, InboxItem, Level, SearchRequest, StatusRequest};
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace, searches};
 use kreisnetz_identity::Timestamp;
@@ -35,7 +35,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::service::Node;
 use compose::Composer;
-use outbox::{Audience, Origin};
+use outbox::{Audience, Message, Origin, Outbox};
 use relay::Relay;
 use schedule::{Hits, Schedule};
 
@@ -88,14 +88,17 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);
         mailer.save().await;
 
-        let relay = Relay::new(&home, config);
-        if let Ok(relay) = &relay {
-            mailer.deliver(relay, config, &stop).await;
-        }
-        let unplanned = planned
+        let settings_error = match Relay::new(&home, config) {
+            Ok(relay) => {
+                mailer.deliver(&relay, config, &stop).await;
+                None
+            }
+            Err(error) => Some(error),
+        };
+        let planning_error = planned
             .err()
             .map(|failure| MailError::new("storage", failure));
-        let problem = mailer.problem(relay.err().or(unplanned));
+        let problem = mailer.problem(settings_error.or(planning_error));
         node.mail_problem.send_replace(problem);
 
         let next_pass = mailer.next_pass(began);
@@ -127,18 +130,7 @@ pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language
     mailboxes.extend(Audience::Admins.mailboxes(config));
     let message = Composer::new(config, now).test();
 
-    let sending = async {
-        let relay = Relay::new(&Home::new(loaded.home()), config)?;
-        let mut refusal = None;
-        for mailbox in &mailboxes {
-            match relay.send(&message, mailbox, TEST_TIMEOUT).await {
-                Err(error) if relay::is_refusal(&error) => refusal = Some(error),
-                result => result?,
-            }
-        }
-        refusal.map_or(Ok(()), Err)
-    };
-    if let Err(error) = sending.await {
+    if let Err(error) = send_to_all(loaded, &message, &mailboxes).await {
         let mut checks = Checks::new(language);
         checks.report(CheckId::Mail, &MailProblem { waiting: 0, error }.args());
         return checks.finish(false).pop();
@@ -152,6 +144,23 @@ pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language
         message: language.text("mail-test-sent", &args!["mailboxes" => mailboxes]),
         hint: is_sendmail.then(|| language.say("mail-test-sendmail")),
     })
+}
+
+/// Sends `message` to each mailbox. A refusal does not stop the others, but the last one is returned.
+async fn send_to_all(
+    loaded: &LoadedConfig,
+    message: &Message,
+    mailboxes: &BTreeSet<String>,
+) -> Result<(), MailError> {
+    let relay = Relay::new(&Home::new(loaded.home()), &loaded.config)?;
+    let mut refusal = None;
+    for mailbox in mailboxes {
+        match relay.send(message, mailbox, TEST_TIMEOUT).await {
+            Err(error) if relay::is_refusal(&error) => refusal = Some(error),
+            result => result?,
+        }
+    }
+    refusal.map_or(Ok(()), Err)
 }
 
 /// A failed attempt, and the time of the next one.
@@ -231,20 +240,9 @@ impl Mailer {
         is_synced: bool,
     ) -> Result<(), Failure> {
         let composer = Composer::new(config, node.now());
-        let home = home.clone();
-        let lang = Some(composer.language.tag().to_owned());
-        let mut status = node.query(StatusRequest { lang }).await?.data;
-        if self.outage.is_some() || self.refusals.is_empty() {
-            // A message about the outage would only arrive when it is over.
-            status
-                .checks
-                .retain(|check| check.id != CheckId::Mail.as_str());
-        }
-        let alarm = status.keys.foreign_heads.listed.first();
-        let alarm = alarm.map(|head| head.digest.as_str());
-        self.schedule
-            .report_health(&composer, &status.checks, alarm);
+        self.report_health(node, &composer).await?;
 
+        let home = home.clone();
         let mut schedule = self.schedule.clone();
         let is_weekly = config.mail.digest == "weekly";
         let planning = node.read(move |view| {
@@ -260,35 +258,40 @@ impl Mailer {
             let mut hits = BTreeMap::new();
             if let Ok(saved) = &saved {
                 schedule.retain_searches(saved);
-                for words in saved {
-                    if (is_due || !schedule.has_search(words))
-                        && let Some(found) = search(view, words, &composer)
-                    {
-                        hits.insert(words.clone(), found);
-                    }
-                }
+                let wanted = saved
+                    .iter()
+                    .filter(|words| is_due || !schedule.has_search(words));
+                hits = search_all(view, wanted, &composer);
             }
             schedule.start_searches(&hits);
             if is_due {
                 schedule.digest(&composer, &items, &hits, proposals.waiting.len() as u64);
             }
 
-            schedule
-                .outbox
-                .redact(&composer.outdated(), |origin, details| match origin {
-                    // An item can outlive its text, as the recall of an erased entry does.
-                    Origin::Inbox(id) => items
-                        .iter()
-                        .find(|item| item.id == *id)
-                        .map(|item| composer.item(item).details),
-                    Origin::Entry(reference) => view.find(reference).ok().map(|_| details.to_vec()),
-                });
+            redact_outdated(&mut schedule.outbox, &items, view, &composer);
             Ok((schedule, saved.map(drop)))
         });
 
         let (schedule, result) = planning.await?;
         self.schedule = schedule;
         result
+    }
+
+    /// Queues the messages about failing health checks.
+    async fn report_health(&mut self, node: &Node, composer: &Composer) -> Result<(), Failure> {
+        let lang = Some(composer.language.tag().to_owned());
+        let mut status = node.query(StatusRequest { lang }).await?.data;
+        if self.outage.is_some() || self.refusals.is_empty() {
+            // A message about the outage would only arrive when it is over.
+            status
+                .checks
+                .retain(|check| check.id != CheckId::Mail.as_str());
+        }
+
+        let alarm = status.keys.foreign_heads.listed.first();
+        let alarm = alarm.map(|head| head.digest.as_str());
+        self.schedule.report_health(composer, &status.checks, alarm);
+        Ok(())
     }
 
     /// Writes the mail state to disk if it has changed. Errors are not fatal.
@@ -330,8 +333,7 @@ impl Mailer {
             }
 
             let (id, mailbox) = &key;
-            let refusal = self.refusals.get(&key);
-            if refusal.is_some_and(Backoff::is_waiting) {
+            if self.refusals.get(&key).is_some_and(Backoff::is_waiting) {
                 continue;
             }
             let Some(message) = self.schedule.outbox.get(id) else {
@@ -342,23 +344,30 @@ impl Mailer {
                 result = relay.send(message, mailbox, DELIVERY_TIMEOUT) => result,
                 () = stop.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => break,
             };
-            let outage = self.outage.take();
-            match result {
-                Ok(()) => {
-                    self.schedule.outbox.mark_delivered(id, mailbox);
-                    self.refusals.remove(&key);
-                    self.save().await;
-                }
-                Err(error) if relay::is_refusal(&error) => {
-                    let backoff = Backoff::after(error, refusal);
-                    self.refusals.insert(key, backoff);
-                }
-                Err(error) => self.outage = Some(Backoff::after(error, outage.as_ref())),
-            }
+            self.record_attempt(key, result).await;
         }
 
         self.schedule.outbox.remove_delivered(config);
         self.save().await;
+    }
+
+    /// Records the result of one delivery. `key` is the message id and the mailbox.
+    async fn record_attempt(&mut self, key: (String, String), result: Result<(), MailError>) {
+        // Even a refusal shows that the relay is up again.
+        let outage = self.outage.take();
+        match result {
+            Ok(()) => {
+                let (id, mailbox) = &key;
+                self.schedule.outbox.mark_delivered(id, mailbox);
+                self.refusals.remove(&key);
+                self.save().await;
+            }
+            Err(error) if relay::is_refusal(&error) => {
+                let backoff = Backoff::after(error, self.refusals.get(&key));
+                self.refusals.insert(key, backoff);
+            }
+            Err(error) => self.outage = Some(Backoff::after(error, outage.as_ref())),
+        }
     }
 
     fn problem(&self, error: Option<MailError>) -> Option<MailProblem> {
@@ -391,6 +400,34 @@ fn load(path: &Path) -> std::io::Result<Schedule> {
         Err(error) if is_absent(path, &error) => Ok(Schedule::default()),
         Err(error) => Err(error),
     }
+}
+
+/// Removes the text of vanished inbox items and entries from the messages that are still queued.
+fn redact_outdated(
+    outbox: &mut Outbox,
+    items: &[InboxItem],
+    view: &QueryView,
+    composer: &Composer,
+) {
+    outbox.redact(&composer.outdated(), |origin, details| match origin {
+        // An item can outlive its text, as the recall of an erased entry does.
+        Origin::Inbox(id) => items
+            .iter()
+            .find(|item| item.id == *id)
+            .map(|item| composer.item(item).details),
+        Origin::Entry(reference) => view.find(reference).ok().map(|_| details.to_vec()),
+    });
+}
+
+/// Returns the hits of each search that succeeds, by its words.
+fn search_all<'a>(
+    view: &QueryView,
+    searches: impl Iterator<Item = &'a String>,
+    composer: &Composer,
+) -> BTreeMap<String, Hits> {
+    searches
+        .filter_map(|words| Some((words.clone(), search(view, words, composer)?)))
+        .collect()
 }
 
 /// Returns the newest entries of other publishers that match all `words`. Returns `None` if the

@@ -68,7 +68,8 @@ impl Supervisor {
                 let result = match timeout(STEADY_AFTER, &mut task).await {
                     Ok(result) => result,
                     Err(_) => {
-                        if std::mem::take(&mut has_failed) {
+                        // The task has run long enough to count as healthy.
+                        if has_failed {
                             supervisor.set_health(part, true);
                         }
                         backoff = RESTART_MIN;
@@ -79,16 +80,7 @@ impl Supervisor {
                     return;
                 }
 
-                let why = exit_reason(result);
-                let part_name = part.as_str();
-                tracing::error!(
-                    event = "part_failed",
-                    part = part_name,
-                    why,
-                    restart_ms = backoff.as_millis(),
-                    "a part of the node failed"
-                );
-                supervisor.set_health(part, false);
+                supervisor.report_failure(part, result, backoff);
                 has_failed = true;
 
                 tokio::select! {
@@ -98,6 +90,20 @@ impl Supervisor {
                 backoff = (backoff * 2).min(RESTART_MAX);
             }
         });
+    }
+
+    /// Logs the exit of a task that will restart after `backoff`, and marks its part as failed.
+    fn report_failure(&self, part: Component, result: Result<(), JoinError>, backoff: Duration) {
+        let why = exit_reason(result);
+        let part_name = part.as_str();
+        tracing::error!(
+            event = "part_failed",
+            part = part_name,
+            why,
+            restart_ms = backoff.as_millis(),
+            "a part of the node failed"
+        );
+        self.set_health(part, false);
     }
 
     /// Runs a task that cannot be restarted. If it exits, the node shuts down.

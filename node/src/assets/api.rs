@@ -13,7 +13,7 @@ use tokio::sync::watch;
 
 use super::Assets;
 use super::fetch::{FetchOutcome, FileSelection, distinct_bytes};
-use kreisnetz_replica::files::{NamedAsset, checksum_mismatch, write_failure};
+use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
     /// Downloads the selected files of an asset, or only plans the download in a dry run.
@@ -56,14 +56,7 @@ impl Assets {
             resumed,
             holders,
         } = if dry_run {
-            let plan = self.plan(&files, &selection).await?;
-            let total = distinct_bytes(&plan.manifest, &selection);
-            FetchOutcome {
-                manifest: plan.manifest,
-                fetched: total - plan.stored_bytes,
-                resumed: plan.stored_bytes,
-                holders: plan.holders,
-            }
+            self.predict_fetch(&files, &selection).await?
         } else {
             self.fetch(&files, &selection, Purpose::REQUESTED, progress)
                 .await?
@@ -91,6 +84,22 @@ impl Assets {
             resumed_bytes: resumed,
             holders: self.describe_holders(&holders),
             to: None,
+        })
+    }
+
+    /// Returns the outcome that a fetch would have. Downloads only the manifest.
+    async fn predict_fetch(
+        &self,
+        files: &AssetFiles,
+        selection: &FileSelection,
+    ) -> Result<FetchOutcome, Failure> {
+        let plan = self.plan(files, selection).await?;
+        let total = distinct_bytes(&plan.manifest, selection);
+        Ok(FetchOutcome {
+            manifest: plan.manifest,
+            fetched: total - plan.stored_bytes,
+            resumed: plan.stored_bytes,
+            holders: plan.holders,
         })
     }
 

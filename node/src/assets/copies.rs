@@ -64,6 +64,19 @@ struct Round {
     due: Vec<DueAudit>,
 }
 
+/// The published assets. If several entries of a publisher have the same files, they share one
+/// audit.
+type LiveAssets<'a> = BTreeMap<AssetKey, &'a AssetFiles>;
+
+/// An asset that this node does not watch, and whose last audit is too old.
+struct OverdueAsset<'a> {
+    files: &'a AssetFiles,
+    last_audit: Option<&'a Audit>,
+    /// Age of the last audit in seconds. The maximum if there is none.
+    age: u64,
+    adopters: usize,
+}
+
 /// The task that checks whether other nodes still have their copies of assets.
 #[derive(Debug, Default)]
 struct Auditor {
@@ -104,12 +117,9 @@ pub(super) async fn run(assets: Assets) {
         auditor.save(&assets.storage).await;
 
         if round.due.is_empty() && !auditor.has_substitutes {
-            let latest = Instant::now() + ROUND_PAUSE_MAX;
-            let timers = [auditor.schedule.retry_at(), auditor.unwatched_timer.due()];
-            let next = timers.into_iter().flatten().fold(latest, Instant::min);
             tokio::select! {
                 changed = changes.changed() => if changed.is_err() { return },
-                () = tokio::time::sleep_until(next) => {}
+                () = tokio::time::sleep_until(auditor.next_round()) => {}
             }
         }
         sleep(pause).await;
@@ -121,69 +131,36 @@ impl Auditor {
     fn plan(&mut self, assets: &Assets) -> Round {
         assets.refresh_cache(&mut self.known);
         self.forget_removed(assets);
-        let own = assets.store_view.membership().own;
-        let now = assets.clock.now();
-        let derived = assets.store_view.derived();
-        let kept = assets.store.kept();
-        assets.update_candidates();
-
-        // If several entries of a publisher have the same files, they share one audit.
-        let live = self.known.values().flat_map(|(_, assets)| assets);
-        let live: BTreeMap<AssetKey, &AssetFiles> =
-            live.map(|asset| (asset.key(), asset)).collect();
-
-        let mut watched = Vec::new();
-        let mut unwatched = Vec::new();
-        let is_ranking_incomplete = assets.is_ranking_incomplete();
-        for ((publisher, digest), asset) in &live {
-            let audit = self.audits.get(publisher).and_then(|all| all.get(digest));
-            let age = audit.map_or(u64::MAX, |audit| audit.age(now));
-            let kept = kept.get(&asset.id());
-            let is_stored_or_own = *publisher == own || kept.is_some();
-            if is_ranking_incomplete && !is_stored_or_own {
-                continue;
-            }
-
-            if is_stored_or_own || assets.stewardship().is_shortlisted(asset, own) {
-                let is_held = kept.is_some_and(|kept| {
-                    kept.valid == Some(true) || kept.retention.purpose == Purpose::Own
-                });
-                watched.push(assets.watched_asset(asset, audit, is_held));
-            } else if age > unwatched_renew_seconds(audit) {
-                let adopters = derived.adoptions.for_subject(&asset.subject).len();
-                unwatched.push((Reverse((age, adopters)), asset, audit));
-            }
-        }
+        let files = self.known.values().flat_map(|(_, files)| files);
+        let live: LiveAssets<'_> = files.map(|asset| (asset.key(), asset)).collect();
+        let (watched, overdue) = assets.classify(&live, &self.audits);
 
         let mut due = self.schedule.plan(&watched, Instant::now());
-        self.has_substitutes = false;
-        for WatchedAsset { key, .. } in &watched {
-            let mut excluded = self.schedule.excluded(key);
-            excluded.remove(&own);
-            self.has_substitutes |= assets.stewardship().set_excluded(live[key], excluded);
-        }
+        self.has_substitutes = assets.replace_stewards(&self.schedule, &watched, &live);
         if self.has_substitutes {
             assets.substituted.notify_one();
         }
 
-        let members = assets.store_view.membership().admission.members().count();
-        let random = RandomState::new().hash_one(own);
-        if unwatched.is_empty() {
+        let membership = assets.store_view.membership();
+        let members = membership.admission.members().count();
+        let random = RandomState::new().hash_one(membership.own);
+        if overdue.is_empty() {
             self.unwatched_timer.cancel();
         } else if self.unwatched_timer.poll(Instant::now(), members, random) {
-            unwatched.sort_by_key(|(order, ..)| *order);
-            let chosen = unwatched.into_iter().take(ROUND_ASSETS_MAX);
-            due.extend(chosen.map(|(_, asset, audit)| DueAudit {
-                key: asset.key(),
-                members: assets.watched_asset(asset, audit, false).targets,
-                is_full: true,
-            }));
+            due.extend(assets.most_overdue(overdue));
         }
 
         Round {
             assets: due.iter().map(|due| live[&due.key].clone()).collect(),
             due,
         }
+    }
+
+    /// Returns when the next round is due if nothing changes.
+    fn next_round(&self) -> Instant {
+        let latest = Instant::now() + ROUND_PAUSE_MAX;
+        let timers = [self.schedule.retry_at(), self.unwatched_timer.due()];
+        timers.into_iter().flatten().fold(latest, Instant::min)
     }
 
     /// Drops the saved audit results of assets that are no longer published.
@@ -258,6 +235,83 @@ impl Assets {
         nodes.into_keys().collect()
     }
 
+    /// Returns the assets that this node watches, and those of the others that need an audit.
+    fn classify<'a>(
+        &self,
+        live: &LiveAssets<'a>,
+        audits: &'a BTreeMap<PublisherId, Audits>,
+    ) -> (Vec<WatchedAsset>, Vec<OverdueAsset<'a>>) {
+        let own = self.store_view.membership().own;
+        let now = self.clock.now();
+        let derived = self.store_view.derived();
+        let kept_sets = self.store.kept();
+        self.update_candidates();
+        let is_ranking_incomplete = self.is_ranking_incomplete();
+
+        let mut watched = Vec::new();
+        let mut overdue = Vec::new();
+        for ((publisher, digest), &asset) in live {
+            let kept = kept_sets.get(&asset.id());
+            let is_stored_or_own = *publisher == own || kept.is_some();
+            if is_ranking_incomplete && !is_stored_or_own {
+                continue;
+            }
+
+            let last_audit = audits.get(publisher).and_then(|all| all.get(digest));
+            let age = last_audit.map_or(u64::MAX, |audit| audit.age(now));
+            if is_stored_or_own || self.stewardship().is_shortlisted(asset, own) {
+                let is_held = kept.is_some_and(|kept| {
+                    kept.valid == Some(true) || kept.retention.purpose == Purpose::Own
+                });
+                watched.push(self.watched_asset(asset, last_audit, is_held));
+            } else if age > unwatched_renew_seconds(last_audit) {
+                overdue.push(OverdueAsset {
+                    files: asset,
+                    last_audit,
+                    age,
+                    adopters: derived.adoptions.for_subject(&asset.subject).len(),
+                });
+            }
+        }
+        (watched, overdue)
+    }
+
+    /// Excludes the members that keep failing from the stewards. Returns whether that changed
+    /// anything.
+    fn replace_stewards(
+        &self,
+        schedule: &Schedule,
+        watched: &[WatchedAsset],
+        live: &LiveAssets<'_>,
+    ) -> bool {
+        let own = self.store_view.membership().own;
+        let mut has_changed = false;
+        for WatchedAsset { key, .. } in watched {
+            let mut excluded = schedule.excluded(key);
+            excluded.remove(&own);
+            has_changed |= self.stewardship().set_excluded(live[key], excluded);
+        }
+        has_changed
+    }
+
+    /// Returns one round of full audits, for the assets that have waited longest.
+    fn most_overdue(&self, mut overdue: Vec<OverdueAsset<'_>>) -> Vec<DueAudit> {
+        overdue.sort_by_key(|asset| Reverse((asset.age, asset.adopters)));
+        overdue
+            .into_iter()
+            .take(ROUND_ASSETS_MAX)
+            .map(|asset| DueAudit {
+                key: asset.files.key(),
+                members: self
+                    .watched_asset(asset.files, asset.last_audit, false)
+                    .targets,
+                is_full: true,
+            })
+            .collect()
+    }
+
+    /// Determines who should have a copy of `asset`. This node is among them only if it `is_held`
+    /// here.
     fn watched_asset(
         &self,
         asset: &AssetFiles,
@@ -282,11 +336,12 @@ impl Assets {
             .chain([asset.subject.0])
             .chain(stewardship.excluded(asset))
             .filter(is_live)
-            .chain(stewards.iter().copied())
-            .filter(|id| *id != membership.own)
             .collect();
+        targets.extend(&stewards);
         if is_held {
             targets.insert(membership.own);
+        } else {
+            targets.remove(&membership.own);
         }
 
         let stewards = stewards.into_iter().filter(|id| *id != membership.own);
@@ -332,6 +387,7 @@ impl Assets {
             }
         }
 
+        // A member passes if any of its nodes does.
         let mut probes = stream::iter(probes).buffer_unordered(CONCURRENT_MAX);
         while let Some((id, results)) = probes.next().await {
             for (index, has_passed) in results {

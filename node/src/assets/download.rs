@@ -49,6 +49,48 @@ impl Missing {
     }
 }
 
+/// The requests of one holder's turn, each as the index of a file and a range of its groups.
+struct Pipeline {
+    queued: VecDeque<(usize, Range<u64>)>,
+    /// The requests that were sent. The responses arrive in the same order.
+    in_flight: VecDeque<(usize, Range<u64>)>,
+}
+
+impl Pipeline {
+    fn new(files: &[Missing]) -> Self {
+        let mut queued = VecDeque::new();
+        for (index, file) in files.iter().enumerate() {
+            queued.extend(file.requests().map(|groups| (index, groups)));
+        }
+        Self {
+            queued,
+            in_flight: VecDeque::new(),
+        }
+    }
+
+    /// Sends queued requests until [`IN_FLIGHT_MAX`] are unanswered.
+    async fn fill(
+        &mut self,
+        stream: &mut (impl AsyncWrite + Unpin),
+        set: Digest,
+        files: &[Missing],
+    ) -> Result<(), PeerError> {
+        while self.in_flight.len() < IN_FLIGHT_MAX
+            && let Some((index, groups)) = self.queued.pop_front()
+        {
+            session::request_slice(stream, set, &files[index].blob, &groups).await?;
+            self.in_flight.push_back((index, groups));
+        }
+        Ok(())
+    }
+
+    /// Drops the queued requests for the file at `index`, which is the one being received.
+    fn skip_file(&mut self, index: usize) {
+        let count = self.queued.partition_point(|(next, _)| *next == index);
+        self.queued.drain(..count);
+    }
+}
+
 pub(super) struct Download<'a> {
     store: Arc<BlobStore>,
     set: Digest,
@@ -94,41 +136,28 @@ impl<'a> Download<'a> {
         &mut self,
         stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
     ) -> Result<Result<(), PeerError>, Failure> {
-        let mut requests = VecDeque::new();
-        for (index, file) in self.files.iter().enumerate() {
-            requests.extend(file.requests().map(|groups| (index, groups)));
-        }
-
-        let mut in_flight = VecDeque::new();
+        let mut pipeline = Pipeline::new(&self.files);
         let started = Instant::now();
         let mut last_progress = Instant::now();
         while started.elapsed() < TURN_MAX && last_progress.elapsed() < session::IDLE_TIMEOUT {
-            while in_flight.len() < IN_FLIGHT_MAX
-                && let Some((index, groups)) = requests.pop_front()
-            {
-                let blob = self.files[index].blob;
-                if let Err(error) = session::request_slice(stream, self.set, &blob, &groups).await {
-                    return Ok(Err(error));
-                }
-                in_flight.push_back((index, groups));
+            if let Err(error) = pipeline.fill(stream, self.set, &self.files).await {
+                return Ok(Err(error));
             }
-
-            let Some((index, groups)) = in_flight.pop_front() else {
+            let Some((index, groups)) = pipeline.in_flight.pop_front() else {
                 break;
             };
+
             let Missing { blob, stored } = self.files[index];
             match session::read_slice(stream, &blob, &groups, self.idle_timeout).await {
                 Ok(Some(slice)) if groups.start == stored => {
-                    if !self.store_slice(index, groups, slice).await? {
+                    let is_valid = self.store_slice(index, groups, slice).await?;
+                    if !is_valid {
                         return Ok(Err(PeerError::Corrupt));
                     }
                     last_progress = Instant::now();
                 }
                 // The holder lacks this file, or lacked it when we asked for an earlier part.
-                Ok(_) => {
-                    let count = requests.partition_point(|(next, _)| *next == index);
-                    requests.drain(..count);
-                }
+                Ok(_) => pipeline.skip_file(index),
                 Err(error) => return Ok(Err(error)),
             }
         }

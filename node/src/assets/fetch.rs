@@ -11,6 +11,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::peer_address::Contact;
+use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
@@ -71,6 +72,31 @@ pub(crate) struct FetchPlan {
     pub(crate) holders: BTreeSet<PublisherId>,
 }
 
+/// What the holders have sent during one download.
+#[derive(Debug, Default)]
+struct Senders {
+    /// The members whose nodes sent valid data.
+    valid: BTreeSet<PublisherId>,
+    /// The nodes that sent corrupt data. They are not asked again.
+    corrupt: BTreeSet<PeerId>,
+}
+
+impl Senders {
+    /// Returns the failure of a download that gives up with `held` of `total` bytes.
+    fn stall_failure(&self, held: u64, total: u64) -> Failure {
+        let code = if !self.corrupt.is_empty() {
+            ErrorCode::HashMismatch
+        } else if held == 0 {
+            ErrorCode::NoHolder
+        } else {
+            ErrorCode::FilesIncomplete
+        };
+        Failure::new(code)
+            .with("held_bytes", held)
+            .with("total_bytes", total)
+    }
+}
+
 impl Assets {
     /// Determines what a download would transfer, and from whom. Downloads only the manifest.
     pub(crate) async fn plan(
@@ -108,45 +134,53 @@ impl Assets {
         let id = asset.id();
         let publisher = asset.subject.0;
         if purpose.is_copy() && self.store.get(&id).is_none() {
-            let assets = self.clone();
             let asset = asset.clone();
-            spawn_blocking(move || assets.admit_copy(&asset, purpose))
-                .await
-                .map_err(Failure::internal)??;
+            self.run_blocking(move |assets| assets.admit_copy(&asset, purpose))
+                .await?;
         }
         let (manifest, _) = self.find_manifest(asset).await?;
 
-        let assets = self.clone();
         let set = asset.set();
         let files = manifest.clone();
         let wanted = selection.clone();
-        let prepared = spawn_blocking(move || assets.prepare(id, &set, &files, &wanted, purpose));
-        let (missing, bytes) = prepared.await.map_err(Failure::internal)??;
+        let (missing, missing_bytes) = self
+            .run_blocking(move |assets| assets.prepare(id, &set, &files, &wanted, purpose))
+            .await?;
 
-        let resumed = distinct_bytes(&manifest, selection) - bytes;
+        let total = distinct_bytes(&manifest, selection);
+        let resumed = total - missing_bytes;
         progress.send_replace(FetchProgress {
             done: resumed,
-            total: resumed + bytes,
+            total,
         });
         let mut download = Download::new(self.store.clone(), id, missing, progress);
         let holders = tokio::select! {
-            holders = self.download(asset, &mut download, resumed + bytes) => holders?,
-            () = self.wait_blocked(&publisher), if bytes > 0 => return Err(ErrorCode::Blocked.into()),
+            holders = self.download(asset, &mut download, total) => holders?,
+            () = self.wait_blocked(&publisher), if missing_bytes > 0 => return Err(ErrorCode::Blocked.into()),
         };
 
-        let assets = self.clone();
         let files = manifest.clone();
         let wanted = selection.clone();
-        spawn_blocking(move || assets.verify_checksums(&id, &files, &wanted))
-            .await
-            .map_err(Failure::internal)??;
+        self.run_blocking(move |assets| assets.verify_checksums(&id, &files, &wanted))
+            .await?;
 
         Ok(FetchOutcome {
-            fetched: bytes,
+            fetched: missing_bytes,
             resumed,
             holders,
             manifest,
         })
+    }
+
+    /// Runs `work` on a blocking thread.
+    async fn run_blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let assets = self.clone();
+        spawn_blocking(move || work(&assets))
+            .await
+            .map_err(Failure::internal)?
     }
 
     /// Records the file set and checks that there is room for it. Returns the missing files and
@@ -218,63 +252,68 @@ impl Assets {
         download: &mut Download<'_>,
         total: u64,
     ) -> Result<BTreeSet<PublisherId>, Failure> {
+        let mut senders = Senders::default();
+        let mut missing = download.missing_bytes();
+        let mut last_progress = Instant::now();
+        let mut stalled_rounds = 0;
+
+        while missing > 0 {
+            let before = missing;
+            self.download_round(asset, download, &mut senders).await?;
+            missing = download.missing_bytes();
+            if missing < before {
+                last_progress = Instant::now();
+                stalled_rounds = 0;
+                continue;
+            }
+
+            stalled_rounds += 1;
+            if stalled_rounds >= STALLED_ROUNDS_MIN
+                && last_progress.elapsed() >= self.timing.fetch_timeout
+            {
+                return Err(senders.stall_failure(total - missing, total));
+            }
+            sleep(RETRY_INTERVAL).await;
+        }
+        Ok(senders.valid)
+    }
+
+    /// Gives each holder at most one turn, and syncs what has arrived.
+    async fn download_round(
+        &self,
+        asset: &AssetFiles,
+        download: &mut Download<'_>,
+        senders: &mut Senders,
+    ) -> Result<(), Failure> {
         let ask = |contact: Contact| async move {
             let mut stream = session::open(self, &contact).await?;
             let have = session::have(&mut stream, asset.id()).await?;
             (have.files > 0).then_some(stream)
         };
 
-        let mut senders = BTreeSet::new();
-        let mut corrupt = BTreeSet::new();
+        let mut holders = self.all_holders(asset).await;
+        holders.retain(|holder| !senders.corrupt.contains(&holder.contact.peer()));
+
         let mut missing = download.missing_bytes();
-        let mut last_progress = Instant::now();
-        let mut stalled_rounds = 0;
-        while missing > 0 {
-            let before = missing;
-            let mut holders = self.all_holders(asset).await;
-            holders.retain(|holder| !corrupt.contains(&holder.contact.peer()));
-            while missing > 0
-                && let Some((holder, mut stream)) = first_answer(&mut holders, ask).await
-            {
-                let peer = holder.contact.peer();
-                let error = download.receive_from(&mut stream).await?.err();
-                if error == Some(PeerError::Corrupt) {
-                    tracing::warn!(%peer, "holder sent a corrupt chunk group");
-                    corrupt.insert(peer);
-                }
-                if let Some(offence) = error.and_then(PeerError::offence) {
-                    let _ = self.net.offended(peer, offence).await;
-                }
-
-                if download.missing_bytes() < missing {
-                    missing = download.missing_bytes();
-                    senders.insert(holder.publisher);
-                }
+        while missing > 0
+            && let Some((holder, mut stream)) = first_answer(&mut holders, ask).await
+        {
+            let peer = holder.contact.peer();
+            let error = download.receive_from(&mut stream).await?.err();
+            if error == Some(PeerError::Corrupt) {
+                tracing::warn!(%peer, "holder sent a corrupt chunk group");
+                senders.corrupt.insert(peer);
             }
-            download.finish().await?;
+            if let Some(offence) = error.and_then(PeerError::offence) {
+                let _ = self.net.offended(peer, offence).await;
+            }
 
-            stalled_rounds += 1;
-            if missing < before {
-                last_progress = Instant::now();
-                stalled_rounds = 0;
-            } else if stalled_rounds < STALLED_ROUNDS_MIN
-                || last_progress.elapsed() < self.timing.fetch_timeout
-            {
-                sleep(RETRY_INTERVAL).await;
-            } else {
-                let code = if !corrupt.is_empty() {
-                    ErrorCode::HashMismatch
-                } else if missing == total {
-                    ErrorCode::NoHolder
-                } else {
-                    ErrorCode::FilesIncomplete
-                };
-                return Err(Failure::new(code)
-                    .with("held_bytes", total - missing)
-                    .with("total_bytes", total));
+            if download.missing_bytes() < missing {
+                missing = download.missing_bytes();
+                senders.valid.insert(holder.publisher);
             }
         }
-        Ok(senders)
+        download.finish().await
     }
 
     async fn wait_blocked(&self, publisher: &PublisherId) {

@@ -52,40 +52,57 @@ struct Probe {
     is_confirmed: bool,
 }
 
+impl Uploads {
+    /// Applies the members' reports. Returns whether an asset has a new holder.
+    fn record(&mut self, probes: impl IntoIterator<Item = Probe>) -> bool {
+        let mut has_new_holder = false;
+        for probe in probes {
+            let upload = &mut self.assets[probe.index];
+            upload.sent_bytes = upload.sent_bytes.max(probe.bytes);
+            if probe.is_confirmed {
+                has_new_holder |= upload.holders.insert(probe.member);
+            }
+        }
+        has_new_holder
+    }
+}
+
 impl Assets {
     /// Returns our own assets that have no recently confirmed replica.
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
-        let list = move || {
-            let own = this.store_view.membership().own;
-            let now = this.clock.now();
-            let audits = copies::read(&this.store_view.reader, &own);
-            let is_confirmed = |audit: &Audit| {
-                audit.age(now) <= CONFIRMED_SECONDS_MAX && audit.holders.iter().any(|id| *id != own)
-            };
-
-            let upload = |asset: AssetFiles| {
-                let digest = asset.summary.digest;
-                if audits.get(&digest).is_some_and(is_confirmed) || !this.is_stored(&asset.id()) {
-                    return None;
-                }
-                Some(Upload {
-                    manifest: this.store.manifest(&asset.id()).ok()??,
-                    asset,
-                    sent_bytes: 0,
-                    holders: BTreeSet::new(),
-                })
-            };
-
-            let assets = this.assets_of(&own)?;
-            Some(assets.into_iter().filter_map(upload).collect())
-        };
-
-        let assets = tokio::task::spawn_blocking(list).await;
+        let assets = tokio::task::spawn_blocking(move || this.read_uploads()).await;
         let assets = assets
             .map_err(Failure::internal)?
             .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
         Ok(Uploads { assets, next: 0 })
+    }
+
+    /// Lists the stored own assets that need a replica, or `None` if they are unreadable. Blocking.
+    fn read_uploads(&self) -> Option<Vec<Upload>> {
+        let own = self.store_view.membership().own;
+        let now = self.clock.now();
+        let audits = copies::read(&self.store_view.reader, &own);
+        let is_confirmed = |audit: &Audit| {
+            audit.age(now) <= CONFIRMED_SECONDS_MAX && audit.holders.iter().any(|id| *id != own)
+        };
+
+        let mut uploads = Vec::new();
+        for asset in self.assets_of(&own)? {
+            let has_replica = audits.get(&asset.summary.digest).is_some_and(is_confirmed);
+            if has_replica || !self.is_stored(&asset.id()) {
+                continue;
+            }
+            if let Ok(Some(manifest)) = self.store.manifest(&asset.id()) {
+                uploads.push(Upload {
+                    asset,
+                    manifest,
+                    sent_bytes: 0,
+                    holders: BTreeSet::new(),
+                });
+            }
+        }
+        Some(uploads)
     }
 
     /// Prompts the stewards to download our files. Returns the progress of each asset.
@@ -96,27 +113,7 @@ impl Assets {
         self.update_candidates();
         let nodes = self.nodes();
         let connected = self.connected_members().await;
-        let lacking = |upload: &Upload| {
-            let mut stewards = self.stewardship().stewards(&upload.asset);
-            stewards.retain(|id| !upload.holders.contains(id));
-            stewards
-        };
-
-        let mut due: BTreeMap<PublisherId, Vec<usize>> = BTreeMap::new();
-        let start = uploads.next;
-        let count = uploads.assets.len();
-        let open: Vec<_> = (start..count)
-            .chain(0..start)
-            .map(|index| (index, lacking(&uploads.assets[index])))
-            .filter(|(_, stewards)| !stewards.is_empty())
-            .take(ROUND_ASSETS_MAX)
-            .collect();
-        for (index, stewards) in open {
-            uploads.next = index + 1;
-            for steward in stewards {
-                due.entry(steward).or_default().push(index);
-            }
-        }
+        let due = self.next_uploads(uploads);
 
         let mut probes = Vec::new();
         for (member, indices) in &due {
@@ -130,20 +127,13 @@ impl Assets {
         }
         let probes = join_all(probes).await;
 
-        let mut has_new_holder = false;
-        for probe in probes.into_iter().flatten() {
-            let upload = &mut uploads.assets[probe.index];
-            upload.sent_bytes = upload.sent_bytes.max(probe.bytes);
-            if probe.is_confirmed {
-                has_new_holder |= upload.holders.insert(probe.member);
-            }
-        }
+        let has_new_holder = uploads.record(probes.into_iter().flatten());
         if has_new_holder {
             self.record_holders(&uploads.assets).await?;
         }
 
         let report = |upload: &Upload| {
-            let mut waiting = lacking(upload);
+            let mut waiting = self.lacking_stewards(upload);
             waiting.retain(|id| connected.contains(id));
             HandoverAsset {
                 slug: upload.asset.subject.1.to_string(),
@@ -154,6 +144,34 @@ impl Assets {
             }
         };
         Ok(uploads.assets.iter().map(report).collect())
+    }
+
+    /// Chooses the assets of the next round, round-robin. Returns their indices for each steward
+    /// that lacks them.
+    fn next_uploads(&self, uploads: &mut Uploads) -> BTreeMap<PublisherId, Vec<usize>> {
+        let start = uploads.next;
+        let open: Vec<_> = (start..uploads.assets.len())
+            .chain(0..start)
+            .map(|index| (index, self.lacking_stewards(&uploads.assets[index])))
+            .filter(|(_, stewards)| !stewards.is_empty())
+            .take(ROUND_ASSETS_MAX)
+            .collect();
+
+        let mut due: BTreeMap<PublisherId, Vec<usize>> = BTreeMap::new();
+        for (index, stewards) in open {
+            uploads.next = index + 1;
+            for steward in stewards {
+                due.entry(steward).or_default().push(index);
+            }
+        }
+        due
+    }
+
+    /// Returns the stewards of an asset that have not confirmed a copy yet.
+    fn lacking_stewards(&self, upload: &Upload) -> Vec<PublisherId> {
+        let mut stewards = self.stewardship().stewards(&upload.asset);
+        stewards.retain(|id| !upload.holders.contains(id));
+        stewards
     }
 
     /// Asks a node how much of each asset it has stored, and spot-checks complete copies.

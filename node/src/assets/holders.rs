@@ -203,20 +203,21 @@ impl Assets {
             let known = derived.publisher(&publisher);
             let profile = membership.register.identity(&publisher)?;
             let nodes = nodes.get(&publisher).map(Vec::as_slice).unwrap_or_default();
+            let county = if profile.class() == Class::County {
+                profile.ags()
+            } else {
+                None
+            };
             let pledges = nodes.iter().filter_map(|node| node.storage_gib);
+            let pledged_gib = pledges.reduce(u64::saturating_add);
             let addresses = || nodes.iter().flat_map(|node| node.contact.addresses());
             let lacks_catalog = is_warming_up && derived.head(&publisher).is_none();
+
             Some(Candidate {
                 publisher,
-                county: if profile.class() == Class::County {
-                    profile.ags()
-                } else {
-                    None
-                },
+                county,
                 is_silent: known.is_some_and(|known| known.is_silent(now)),
-                gib: pledges
-                    .reduce(u64::saturating_add)
-                    .unwrap_or(DEFAULT_PLEDGE_GIB),
+                gib: pledged_gib.unwrap_or(DEFAULT_PLEDGE_GIB),
                 has_address: addresses().next().is_some() || lacks_catalog,
                 serves_https: addresses().flatten().any(|part| part == Protocol::Https),
             })

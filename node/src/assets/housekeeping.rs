@@ -112,15 +112,9 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             sleep(pause).await;
         };
 
-        // Blocking a publisher takes effect immediately, even during a fetch. A new member
-        // waits for the next round, unless its catalog was already stored when this round began.
-        let has_changed = |now: &Arc<MembershipView>| {
-            let mut stored = before
-                .publishers
-                .keys()
-                .filter(|id| before.head(id).is_some());
-            !now.only_adds_members(&membership)
-                || stored.any(|id| now.is_member_or_own(id) != membership.is_member_or_own(id))
+        let membership_change = async {
+            let is_urgent = |now: &Arc<MembershipView>| is_urgent_change(&membership, now, &before);
+            memberships.wait_for(is_urgent).await.is_ok()
         };
 
         // A recovery also interrupts the round, but only after a delay. Otherwise a member could
@@ -130,12 +124,16 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             let changed = catalogs.wait_for(|now| has_new_epoch(&before, now));
             changed.await.is_ok()
         };
+        let erasure = async {
+            sleep(pause).await;
+            assets.erased.notified().await;
+        };
 
         tokio::select! {
             () = stop.cancelled() => return,
             true = recovery => {}
-            () = async { sleep(pause).await; assets.erased.notified().await } => {}
-            is_closed = async { memberships.wait_for(has_changed).await.is_err() } => if is_closed { return },
+            () = erasure => {}
+            is_open = membership_change => if !is_open { return },
             () = round => {}
         }
     }
@@ -179,6 +177,17 @@ impl Turns {
         );
         earlier
     }
+}
+
+/// Whether a change of membership interrupts the round that began with `catalogs`.
+///
+/// Blocking a publisher takes effect immediately, even during a fetch. A new member waits for the
+/// next round, unless its catalog was already stored when this round began.
+fn is_urgent_change(before: &MembershipView, now: &MembershipView, catalogs: &Derived) -> bool {
+    let publishers = catalogs.publishers.keys();
+    let mut stored = publishers.filter(|id| catalogs.head(id).is_some());
+    !now.only_adds_members(before)
+        || stored.any(|id| now.is_member_or_own(id) != before.is_member_or_own(id))
 }
 
 fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
@@ -225,17 +234,7 @@ impl Assets {
         turns: &mut Turns,
         callers: &Callers,
     ) -> bool {
-        let derived = self.store_view.derived();
-        let mut groups: BTreeMap<Voice, Vec<&(AssetFiles, Purpose)>> = BTreeMap::new();
-        for item in missing {
-            let (asset, _) = item;
-            if let Some(publisher) = derived.publisher(&asset.subject.0) {
-                groups.entry(publisher.voice()).or_default().push(item);
-            }
-        }
-        drop(derived);
-
-        let mut groups: Vec<_> = groups.into_iter().collect();
+        let mut groups: Vec<_> = self.by_voice(missing).into_iter().collect();
         groups.sort_by_cached_key(|(voice, assets)| {
             let is_caller = assets
                 .iter()
@@ -246,25 +245,41 @@ impl Assets {
         let mut is_done = true;
         let started = Instant::now();
         for (voice, assets) in groups {
-            if started.elapsed() > self.timing.round_pause {
-                let now = self.callers().await;
-                if now.iter().any(|(id, rank)| callers.get(id) != Some(rank)) {
-                    return false;
-                }
+            if started.elapsed() > self.timing.round_pause && self.has_new_caller(callers).await {
+                return false;
             }
 
             // Rotate the order, so that a slow asset does not starve the rest.
             let turn = turns.begin(voice, Instant::now());
             let (back, front) = assets.split_at(turn % assets.len());
             let rotated = front.iter().chain(back).copied();
-            if timeout(VOICE_TIMEOUT, self.fetch_each(rotated))
+            is_done &= timeout(VOICE_TIMEOUT, self.fetch_each(rotated))
                 .await
-                .is_err()
-            {
-                is_done = false;
-            }
+                .is_ok();
         }
         is_done
+    }
+
+    /// Groups assets by the voice of their publisher, and omits those of unknown publishers.
+    fn by_voice<'a>(
+        &self,
+        missing: &'a [(AssetFiles, Purpose)],
+    ) -> BTreeMap<Voice, Vec<&'a (AssetFiles, Purpose)>> {
+        let derived = self.store_view.derived();
+        let mut groups: BTreeMap<Voice, Vec<_>> = BTreeMap::new();
+        for item in missing {
+            let (asset, _) = item;
+            if let Some(publisher) = derived.publisher(&asset.subject.0) {
+                groups.entry(publisher.voice()).or_default().push(item);
+            }
+        }
+        groups
+    }
+
+    /// Whether a current caller is not among the `known` ones, or has a different head.
+    async fn has_new_caller(&self, known: &Callers) -> bool {
+        let callers = self.callers().await;
+        callers.iter().any(|(id, rank)| known.get(id) != Some(rank))
     }
 
     async fn fetch_each(&self, assets: impl Iterator<Item = &(AssetFiles, Purpose)>) {

@@ -69,20 +69,7 @@ impl Assets {
             return Ok((manifest, None));
         }
 
-        let ask = |contact: Contact| async move {
-            let document = timeout(REQUEST_TIMEOUT, self.request_manifest(&contact, asset));
-            match accept_manifest(&document.await.ok()??, &asset.summary) {
-                // A digest mismatch is the sender's offence. Any other error is in signed data, so
-                // the publisher caused it.
-                Err(InvalidManifest::Digest) => {
-                    let offence = Offence::of(Reason::WrongGroup);
-                    let _ = self.net.offended(contact.peer(), offence).await;
-                    None
-                }
-                accepted => Some(accepted),
-            }
-        };
-
+        let ask = |contact: Contact| self.ask_for_manifest(contact, asset);
         match first_answer(&mut holders, ask).await {
             Some((sender, Ok(manifest))) => Ok((manifest, Some(sender))),
             Some((_, Err(refused))) => Err(Failure::new(ErrorCode::EncodingInvalid)
@@ -90,6 +77,27 @@ impl Assets {
                 .with("reason", refused.code())
                 .with("why", refused)),
             None => Err(Failure::new(ErrorCode::NoHolder)),
+        }
+    }
+
+    /// Returns a node's verified manifest, or why it is invalid. Returns `None` if the node does not
+    /// send the document that the entry names.
+    async fn ask_for_manifest(
+        &self,
+        contact: Contact,
+        asset: &AssetFiles,
+    ) -> Option<Result<Manifest, InvalidManifest>> {
+        let request = timeout(REQUEST_TIMEOUT, self.request_manifest(&contact, asset));
+        let document = request.await.ok()??;
+        match accept_manifest(&document, &asset.summary) {
+            // A digest mismatch is the sender's offence. Any other error is in signed data, so the
+            // publisher caused it.
+            Err(InvalidManifest::Digest) => {
+                let offence = Offence::of(Reason::WrongGroup);
+                let _ = self.net.offended(contact.peer(), offence).await;
+                None
+            }
+            accepted => Some(accepted),
         }
     }
 

@@ -11,9 +11,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_authoring::files::pictures::Encoded;
 use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
+use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Offence, Reason};
@@ -38,6 +40,8 @@ const TOTAL_BYTES_MAX: u64 = 1 << 30;
 /// Minimum number of bytes charged against the quotas for one entry's pictures. With this minimum,
 /// the quotas also limit the number of entries and download attempts.
 const CHARGE_BYTES_MIN: u64 = 64 << 10;
+/// Maximum number of entries with pictures that fit into the quota of a remote publisher.
+const PUBLISHER_ENTRIES_MAX: usize = (PUBLISHER_BYTES_MAX / CHARGE_BYTES_MIN) as usize;
 /// Maximum average download rate for one publisher's pictures.
 ///
 /// It applies after an initial burst of [`PUBLISHER_BYTES_MAX`]. Without it, a member could keep
@@ -107,9 +111,36 @@ struct Queue {
 }
 
 /// A [`Gallery`] with the content of its files, by name.
+#[derive(Default)]
 struct Converted {
     gallery: Gallery,
     files: Vec<(String, Vec<u8>)>,
+}
+
+impl Converted {
+    /// Adds a picture, whose original is at or below `declared_path`.
+    fn add(&mut self, role: Role, declared_path: &SafePath, encoded: Encoded) {
+        let digest = Digest::of(&encoded.bytes).to_string();
+        let picture = Picture {
+            name: format!("{digest:.16}.{}", encoded.extension),
+            declared_path: declared_path.to_string(),
+            width: encoded.width,
+            height: encoded.height,
+        };
+
+        self.files.push((picture.name.clone(), encoded.bytes));
+        match role {
+            Role::Logo => self.gallery.logo = Some(picture),
+            Role::Screenshot => self.gallery.screenshots.push(picture),
+        }
+    }
+
+    /// Lists `file` as unusable.
+    fn skip(&mut self, file: &ManifestFile) {
+        if self.gallery.skipped.len() < SKIPPED_MAX {
+            self.gallery.skipped.push(file.path().to_string());
+        }
+    }
 }
 
 impl Keeper {
@@ -160,34 +191,36 @@ impl Keeper {
         loop {
             let own = self.assets.store_view.membership().own;
             let next = self.state.lock().await.take_next(own, is_own);
-            let source = match next {
-                Ok(source) => source,
+            match next {
+                Ok(source) => self.keep(source, is_own).await,
                 Err(due) => {
                     let _ = timeout_at(due, scanned.changed()).await;
-                    continue;
                 }
-            };
-
-            let (publisher, slug) = source.files.subject.clone();
-            let mut received = source.files.summary.files * MANIFEST_RECORD_BYTES;
-            let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
-            let result = match timeout(ENTRY_TIMEOUT, converting).await {
-                Ok(Ok(converted)) => self.store(source, converted).await,
-                Ok(Err(failure)) => Err(failure),
-                Err(_) => Err(ErrorCode::FilesIncomplete.into()),
-            };
-            if let Err(failure) = &result {
-                tracing::info!(event = "pictures_not_kept", %publisher, %slug, %failure, "failed to fetch pictures; will retry");
             }
+        }
+    }
 
-            if let Some(queue) = self.state.lock().await.queues.get_mut(&publisher) {
-                let charge = if is_own {
-                    0
-                } else {
-                    received.max(CHARGE_BYTES_MIN)
-                };
-                queue.reschedule(result.is_ok(), charge, Instant::now());
-            }
+    /// Fetches, converts and stores the pictures of an entry, and schedules its publisher's next turn.
+    async fn keep(&self, source: PictureSource, is_own: bool) {
+        let (publisher, slug) = source.files.subject.clone();
+        let mut received = source.files.summary.files * MANIFEST_RECORD_BYTES;
+        let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
+        let result = match timeout(ENTRY_TIMEOUT, converting).await {
+            Ok(Ok(converted)) => self.store(source, converted).await,
+            Ok(Err(failure)) => Err(failure),
+            Err(_) => Err(ErrorCode::FilesIncomplete.into()),
+        };
+        if let Err(failure) = &result {
+            tracing::info!(event = "pictures_not_kept", %publisher, %slug, %failure, "failed to fetch pictures; will retry");
+        }
+
+        let charge = if is_own {
+            0
+        } else {
+            received.max(CHARGE_BYTES_MIN)
+        };
+        if let Some(queue) = self.state.lock().await.queues.get_mut(&publisher) {
+            queue.reschedule(result.is_ok(), charge, Instant::now());
         }
     }
 
@@ -222,6 +255,26 @@ impl Queue {
     fn rate_delay(&self, now: Instant) -> Duration {
         let burst = Duration::from_secs(PUBLISHER_BYTES_MAX / BYTES_PER_SECOND);
         self.paid_until.duration_since(now).saturating_sub(burst)
+    }
+
+    /// Replaces the sources after a change of the catalog, and ends the back-off.
+    fn restart(
+        &mut self,
+        sources: Vec<PictureSource>,
+        stored: &BTreeMap<Digest, u64>,
+        now: Instant,
+    ) {
+        if sources
+            .iter()
+            .all(|source| stored.contains_key(&source.key))
+        {
+            self.write_error = None;
+        }
+        self.sources = sources;
+        self.failures = 0;
+        if self.due.is_some() {
+            self.due = Some(now + self.rate_delay(now));
+        }
     }
 
     fn reschedule(&mut self, has_succeeded: bool, bytes: u64, now: Instant) {
@@ -275,42 +328,37 @@ impl State {
             }
 
             match view.picture_sources(*id) {
-                Ok(sources) => {
-                    queue.sources = sources;
+                Ok(mut sources) => {
+                    if *id != membership.own {
+                        sources.truncate(PUBLISHER_ENTRIES_MAX);
+                    }
                     queue.read_at = read_at;
+                    queue.restart(sources, stored, now);
                 }
                 Err(failure) => {
                     tracing::warn!(publisher = %id, %failure, "failed to list pictures");
                     self.scan_error = Some(failure);
-                    continue;
                 }
-            }
-            if *id != membership.own {
-                let entries_max = PUBLISHER_BYTES_MAX / CHARGE_BYTES_MIN;
-                queue.sources.truncate(entries_max as usize);
-            }
-
-            queue.failures = 0;
-            if queue
-                .sources
-                .iter()
-                .all(|source| stored.contains_key(&source.key))
-            {
-                queue.write_error = None;
-            }
-            if queue.due.is_some() {
-                queue.due = Some(now + queue.rate_delay(now));
             }
         }
 
+        self.remove_unneeded(&folder);
+    }
+
+    /// Deletes the picture folders in `parent` that no entry needs.
+    fn remove_unneeded(&mut self, parent: &Path) {
+        let Some(stored) = &mut self.stored else {
+            return;
+        };
         let sources = self.queues.values().flat_map(|queue| &queue.sources);
         let needed: BTreeSet<Digest> = sources.map(|source| source.key).collect();
+
         // A folder that cannot be deleted stays listed, so the next scan tries again.
         stored.retain(|key, _| {
             if needed.contains(key) {
                 return true;
             }
-            match remove(&folder.join(key.to_string())) {
+            match remove(&parent.join(key.to_string())) {
                 Ok(()) => false,
                 Err(failure) => {
                     self.scan_error = Some(failure);
@@ -436,8 +484,7 @@ impl Assets {
     ) -> Result<Converted, Failure> {
         let (manifest, mut holders) = self.locate(&source.files).await?;
 
-        let mut gallery = Gallery::default();
-        let mut files = Vec::new();
+        let mut converted = Converted::default();
         let mut logos_left = 1;
         let mut screenshots_left = SCREENSHOTS_MAX;
         for (role, path) in &source.paths {
@@ -449,40 +496,23 @@ impl Assets {
                 if *left == 0 || !file.path().is_within(path) {
                     continue;
                 }
-
-                let mut encoded = None;
-                if may_be_picture(file) {
-                    *left -= 1;
-                    *received += file.size();
-                    let bytes = self
-                        .small_file(source.files.id(), file, &mut holders)
-                        .await?;
-                    if Digest::of(&bytes).as_bytes() == file.sha256() {
-                        encoded = convert(Cursor::new(bytes), *role).await;
-                    }
-                }
-                let Some(encoded) = encoded else {
-                    if gallery.skipped.len() < SKIPPED_MAX {
-                        gallery.skipped.push(file.path().to_string());
-                    }
+                if !may_be_picture(file) {
+                    converted.skip(file);
                     continue;
-                };
+                }
 
-                let digest = Digest::of(&encoded.bytes).to_string();
-                let picture = Picture {
-                    name: format!("{digest:.16}.{}", encoded.extension),
-                    declared_path: path.to_string(),
-                    width: encoded.width,
-                    height: encoded.height,
-                };
-                files.push((picture.name.clone(), encoded.bytes));
-                match role {
-                    Role::Logo => gallery.logo = Some(picture),
-                    Role::Screenshot => gallery.screenshots.push(picture),
+                *left -= 1;
+                *received += file.size();
+                let bytes = self
+                    .small_file(source.files.id(), file, &mut holders)
+                    .await?;
+                match convert_verified(file, bytes, *role).await {
+                    Some(encoded) => converted.add(*role, path, encoded),
+                    None => converted.skip(file),
                 }
             }
         }
-        Ok(Converted { gallery, files })
+        Ok(converted)
     }
 
     /// Reads a file from the local store, or downloads it from one of `holders`. Moves the node
@@ -530,6 +560,14 @@ impl Assets {
         }
         content
     }
+}
+
+/// Converts the content of `file`. Returns `None` if its SHA-256 is wrong or it is no valid picture.
+async fn convert_verified(file: &ManifestFile, bytes: Vec<u8>, role: Role) -> Option<Encoded> {
+    if Digest::of(&bytes).as_bytes() != file.sha256() {
+        return None;
+    }
+    convert(Cursor::new(bytes), role).await
 }
 
 /// Whether the file's extension and size are acceptable for a picture.

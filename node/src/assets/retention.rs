@@ -23,9 +23,9 @@ use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
-use kreisnetz_replica::derived::Subject;
+use kreisnetz_replica::derived::{Derived, Subject};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
 use tokio::time::{Instant, sleep};
@@ -40,6 +40,8 @@ const REQUESTED_SECONDS: u64 = 7 * DAY;
 const UNSIGNED_SECONDS: u64 = 60 * 60;
 /// Minimum time between two checks for erased entries.
 const PAUSE_MIN: Duration = Duration::from_millis(50);
+/// The purpose of a copy that this node keeps without being a steward. It ranks behind all stewards.
+const EXTRA_COPY: Purpose = Purpose::Stewarded { position: u8::MAX };
 
 /// Each member's assets, with the head that they were read from.
 pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
@@ -48,11 +50,69 @@ pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
 struct Facts {
     /// The sets of live entries, each with the purpose for which this node should fetch it.
     live: BTreeMap<Digest, Option<Purpose>>,
+    adoptions: OwnAdoptions,
+    is_alarmed: bool,
+}
+
+/// The files of the entries that this county has adopted.
+#[derive(Default)]
+struct OwnAdoptions {
     /// The adopted versions, each with whether it is public that we use it.
-    adopted: BTreeMap<Digest, bool>,
+    sets: BTreeMap<Digest, bool>,
     /// The adopted entries whose version is unknown or no longer stored.
     unreadable: BTreeSet<Subject>,
-    is_alarmed: bool,
+    /// The entries of which we keep a version that is not publicly adopted.
+    private: BTreeSet<Subject>,
+}
+
+/// The standing of one kept file set in the current round.
+struct Standing {
+    now: Timestamp,
+    is_live: bool,
+    /// The purpose for which this node should fetch the set.
+    wanted: Option<Purpose>,
+    /// When a user requested the files, if that is why they are kept.
+    requested_since: Option<u64>,
+    is_own: bool,
+    is_member: bool,
+    /// Whether the set is in the stored catalog of a former member.
+    is_former: bool,
+    is_erased: bool,
+    is_publisher_blocked: bool,
+    /// Whether these are own files that wait for their entry to be signed.
+    is_unsigned: bool,
+    is_publicly_adopted: bool,
+}
+
+impl Standing {
+    fn audience(&self) -> Audience {
+        if self.is_erased || self.is_publisher_blocked {
+            Audience::Nobody
+        } else if self.is_live || self.is_unsigned || self.is_publicly_adopted {
+            Audience::Everybody
+        } else if self.is_former {
+            // A successor takes the files over with `publish --from`.
+            Audience::Members
+        } else {
+            Audience::Nobody
+        }
+    }
+
+    /// Returns the purpose of a set that no live entry names, or `None` once its time is up.
+    fn retired_purpose(&self, before: Purpose) -> Option<Purpose> {
+        let Purpose::Retired { since } = before else {
+            return Some(Purpose::Retired {
+                since: self.now.as_seconds(),
+            });
+        };
+        let is_kept = self.is_former || (self.is_member && age(since, self.now) < RETIRED_SECONDS);
+        is_kept.then_some(before)
+    }
+}
+
+/// Returns the number of seconds from `since` to `now`.
+fn age(since: u64, now: Timestamp) -> u64 {
+    now.as_seconds().saturating_sub(since)
 }
 
 /// Stops serving files as soon as their entry is erased or blocked, or their publisher is blocked.
@@ -156,13 +216,19 @@ impl Assets {
             self.collect_garbage();
         }
         // Gives up old and spare copies if the disk's reserve is used up.
-        if let Err(error) = self
-            .store
-            .make_room(Purpose::Stewarded { position: u8::MAX }, 0)
-        {
+        if let Err(error) = self.store.make_room(EXTRA_COPY, 0) {
             tracing::debug!(%error, "failed to make room");
         }
 
+        let missing = self.missing_assets(known, &facts);
+        let ids: BTreeSet<Digest> = missing.iter().map(|(asset, _)| asset.id()).collect();
+        self.refused
+            .send_modify(|refused| refused.retain(|id| ids.contains(id)));
+        Ok(missing)
+    }
+
+    /// Returns the live assets that this node should keep but does not have in full.
+    fn missing_assets(&self, known: &AssetCache, facts: &Facts) -> Vec<(AssetFiles, Purpose)> {
         let is_missing = |id: &Digest, purpose| match self.store.is_valid(id) {
             Some(false) => false,
             None if purpose != Purpose::Own => true,
@@ -177,11 +243,7 @@ impl Assets {
                 missing.push((asset.clone(), purpose));
             }
         }
-
-        let ids: BTreeSet<Digest> = missing.iter().map(|(asset, _)| asset.id()).collect();
-        self.refused
-            .send_modify(|refused| refused.retain(|id| ids.contains(id)));
-        Ok(missing)
+        missing
     }
 
     fn facts(
@@ -190,40 +252,11 @@ impl Assets {
         kept: &BTreeMap<Digest, Kept>,
         is_steward: bool,
     ) -> Result<Facts, Failure> {
-        let reader = &self.store_view.reader;
         let derived = self.store_view.derived();
         let own = self.store_view.membership().own;
-
         // A foreign head is stored together with its alarm, so the alarm is read after the catalogs.
-        let trusted = reader
-            .trusted_leaves()
-            .map_err(read_failure)?
-            .map(|leaves| {
-                let assets = leaves
-                    .iter()
-                    .filter_map(|leaf| self.files_of(own, &leaf.entry()?.0));
-                assets.map(|asset| asset.id()).collect::<BTreeSet<_>>()
-            });
-
-        let mut adopted = BTreeMap::new();
-        let mut unreadable = BTreeSet::new();
-        let mut private = BTreeSet::new();
-        let adoptions = derived
-            .adoptions
-            .by_adopter(own)
-            .map(|(_, adoption)| adoption);
-        for adoption in adoptions.filter(|adoption| adoption.stage != Stage::Ended) {
-            let version = derived.versions.digest(adoption);
-            let asset = version.and_then(|entry| self.files_of(adoption.target.0, &entry));
-            let Some(asset) = asset else {
-                unreadable.insert(adoption.target.clone());
-                continue;
-            };
-            adopted.insert(asset.id(), adoption.pin().is_some());
-            if adoption.pin().is_none() && kept.contains_key(&asset.id()) {
-                private.insert(asset.subject);
-            }
-        }
+        let trusted = self.trusted_sets(own)?;
+        let adoptions = self.own_adoptions(&derived, own, kept);
 
         self.update_candidates();
         let accepts_new_duties = !self.is_ranking_incomplete();
@@ -246,98 +279,156 @@ impl Assets {
 
             // A node that runs a private version also keeps the current one. Otherwise peers could
             // tell from its answers that it has not updated.
-            let hides_version =
-                may_be_steward && private.contains(&asset.subject) && !adopted.contains_key(&id);
+            let hides_version = may_be_steward
+                && adoptions.private.contains(&asset.subject)
+                && !adoptions.sets.contains_key(&id);
             let is_extra = hides_version || (self.offers_files && asset.is_free);
-            is_extra.then_some(Purpose::Stewarded { position: u8::MAX })
+            is_extra.then_some(EXTRA_COPY)
         };
 
         let assets = known.values().flat_map(|(_, assets)| assets);
+        let live = assets.map(|asset| (asset.id(), purpose(asset))).collect();
         Ok(Facts {
-            live: assets.map(|asset| (asset.id(), purpose(asset))).collect(),
+            live,
+            adoptions,
             is_alarmed: trusted.is_some(),
-            adopted,
-            unreadable,
         })
+    }
+
+    /// During an alarm, returns the own sets that are still trusted. Otherwise returns `None`.
+    fn trusted_sets(&self, own: PublisherId) -> Result<Option<BTreeSet<Digest>>, Failure> {
+        let reader = &self.store_view.reader;
+        let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let assets = leaves
+            .iter()
+            .filter_map(|leaf| self.files_of(own, &leaf.entry()?.0));
+        Ok(Some(assets.map(|asset| asset.id()).collect()))
+    }
+
+    fn own_adoptions(
+        &self,
+        derived: &Derived,
+        own: PublisherId,
+        kept: &BTreeMap<Digest, Kept>,
+    ) -> OwnAdoptions {
+        let mut found = OwnAdoptions::default();
+        for (_, adoption) in derived.adoptions.by_adopter(own) {
+            if adoption.stage == Stage::Ended {
+                continue;
+            }
+            let version = derived.versions.digest(adoption);
+            let asset = version.and_then(|entry| self.files_of(adoption.target.0, &entry));
+            let Some(asset) = asset else {
+                found.unreadable.insert(adoption.target.clone());
+                continue;
+            };
+
+            let is_public = adoption.pin().is_some();
+            found.sets.insert(asset.id(), is_public);
+            if !is_public && kept.contains_key(&asset.id()) {
+                found.private.insert(asset.subject);
+            }
+        }
+        found
     }
 
     /// Returns the next retention of a file set, or `None` to delete it.
     fn decide(&self, id: &Digest, kept: &Kept, facts: &Facts) -> Option<Retention> {
+        let standing = self.standing(id, kept, facts);
+        let purpose = self
+            .lasting_purpose(id, kept, facts, &standing)
+            .or_else(|| self.temporary_purpose(kept, &standing))?;
+        Some(Retention {
+            purpose,
+            is_erased: standing.is_erased,
+            audience: standing.audience(),
+        })
+    }
+
+    fn standing(&self, id: &Digest, kept: &Kept, facts: &Facts) -> Standing {
         let Kept { set, retention, .. } = kept;
         let membership = self.store_view.membership();
-        let before = retention.purpose;
         let live = facts.live.get(id);
         let now = self.clock.now();
-        let age = |since: u64| now.as_seconds().saturating_sub(since);
 
         let is_own = set.publisher == membership.own;
         let is_member = membership.is_member_or_own(&set.publisher);
-        let is_erased = live.is_none() && (retention.is_erased || self.is_erased(set));
-        let is_former = !is_member && self.is_current(set);
-        let requested = match before {
+        let requested_since = match retention.purpose {
             Purpose::Requested { since } => Some(since.unwrap_or(now.as_seconds())),
             _ => None,
         };
-        let is_unsigned = is_own && requested.is_some_and(|since| age(since) < UNSIGNED_SECONDS);
-        let wanted = live.copied().flatten();
-        let is_adopted = || {
-            facts.adopted.contains_key(id)
-                || (before == Purpose::Adopted
-                    && facts
-                        .unreadable
-                        .contains(&(set.publisher, set.slug.clone())))
-        };
+        let is_fresh = requested_since.is_some_and(|since| age(since, now) < UNSIGNED_SECONDS);
 
-        let purpose = if wanted == Some(Purpose::Own) {
-            Purpose::Own
-        } else if is_own && facts.is_alarmed && !before.is_copy() {
-            before
-        } else if is_own && before == Purpose::Own && self.is_blocked_but_live(set) {
-            Purpose::Own
-        } else if is_adopted() {
-            Purpose::Adopted
-        } else if is_erased && !is_unsigned {
+        Standing {
+            now,
+            is_live: live.is_some(),
+            wanted: live.copied().flatten(),
+            requested_since,
+            is_own,
+            is_member,
+            is_erased: live.is_none() && (retention.is_erased || self.is_erased(set)),
+            is_former: !is_member && self.is_current(set),
+            is_publisher_blocked: membership.blocks_catalog(&set.publisher),
+            is_unsigned: is_own && is_fresh,
+            is_publicly_adopted: is_member && facts.adoptions.sets.get(id) == Some(&true),
+        }
+    }
+
+    /// Returns the purpose of own or adopted files that must be kept even if their entry is erased.
+    fn lasting_purpose(
+        &self,
+        id: &Digest,
+        kept: &Kept,
+        facts: &Facts,
+        standing: &Standing,
+    ) -> Option<Purpose> {
+        let set = &kept.set;
+        let before = kept.retention.purpose;
+        if standing.wanted == Some(Purpose::Own) {
+            return Some(Purpose::Own);
+        }
+        // `recover` needs the own files until the alarm is acknowledged.
+        if standing.is_own && facts.is_alarmed && !before.is_copy() {
+            return Some(before);
+        }
+        if standing.is_own && before == Purpose::Own && self.is_blocked_but_live(set) {
+            return Some(Purpose::Own);
+        }
+
+        let OwnAdoptions {
+            sets, unreadable, ..
+        } = &facts.adoptions;
+        let is_adopted = sets.contains_key(id)
+            || (before == Purpose::Adopted
+                && unreadable.contains(&(set.publisher, set.slug.clone())));
+        is_adopted.then_some(Purpose::Adopted)
+    }
+
+    /// Returns the purpose of any other files, or `None` to delete them.
+    fn temporary_purpose(&self, kept: &Kept, standing: &Standing) -> Option<Purpose> {
+        if standing.is_erased && !standing.is_unsigned {
             return None;
-        } else if requested.is_some_and(|since| age(since) < REQUESTED_SECONDS) {
-            Purpose::Requested { since: requested }
-        } else if let Some(purpose) = wanted {
-            purpose
-        } else if requested.is_some() {
-            return None;
-        } else if live.is_some() {
-            let derived = self.store_view.derived();
-            let known = derived.publisher(&set.publisher);
-            Purpose::Spare {
-                is_publisher_silent: known.is_some_and(|known| known.is_silent(now)),
-            }
-        } else if let Purpose::Retired { since } = before {
-            let is_kept = is_former || (is_member && age(since) < RETIRED_SECONDS);
-            if !is_kept {
-                return None;
-            }
-            before
-        } else {
-            Purpose::Retired {
-                since: now.as_seconds(),
-            }
-        };
+        }
+        if let Some(since) = standing.requested_since {
+            return if age(since, standing.now) < REQUESTED_SECONDS {
+                Some(Purpose::Requested { since: Some(since) })
+            } else {
+                standing.wanted
+            };
+        }
+        if standing.wanted.is_some() {
+            return standing.wanted;
+        }
+        if !standing.is_live {
+            return standing.retired_purpose(kept.retention.purpose);
+        }
 
-        let is_publicly_adopted = is_member && facts.adopted.get(id) == Some(&true);
-        let audience = if is_erased || membership.blocks_catalog(&set.publisher) {
-            Audience::Nobody
-        } else if live.is_some() || is_unsigned || is_publicly_adopted {
-            Audience::Everybody
-        } else if is_former {
-            // A successor takes the files over with `publish --from`.
-            Audience::Members
-        } else {
-            Audience::Nobody
-        };
-
-        Some(Retention {
-            purpose,
-            is_erased,
-            audience,
+        let derived = self.store_view.derived();
+        let known = derived.publisher(&kept.set.publisher);
+        Some(Purpose::Spare {
+            is_publisher_silent: known.is_some_and(|known| known.is_silent(standing.now)),
         })
     }
 

@@ -2,6 +2,7 @@
 //! applies backpressure.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -101,6 +102,15 @@ struct Response {
     body: Vec<u8>,
 }
 
+impl Response {
+    fn without_body(header: TransferResponse) -> Self {
+        Self {
+            header,
+            body: Vec::new(),
+        }
+    }
+}
+
 /// A response that is ready to be sent, with its concurrency permit.
 struct PreparedResponse {
     response: Response,
@@ -164,39 +174,20 @@ impl FileServer {
         reader: &mut (impl futures::AsyncRead + Unpin),
         limiter: &mut RequestLimiter,
     ) -> Result<Option<PreparedResponse>, StreamError> {
-        let Some(request) = frames::read(reader, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?
+        let Some(frame) = frames::read(reader, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?
         else {
             return Ok(None);
         };
-        let request = TransferRequest::decode(&request).map_err(|error| match error {
+        let request = TransferRequest::decode(&frame).map_err(|error| match error {
             MessageError::UnknownType(_) => StreamError::Closed,
             MessageError::Malformed(_) => StreamError::Offence(Offence::of(Reason::Malformed)),
         })?;
 
-        let busy = || PreparedResponse {
-            response: Response {
-                header: TransferResponse::Busy,
-                body: Vec::new(),
-            },
-            _slot: None,
-        };
-        if !matches!(request, TransferRequest::Groups { .. }) {
-            let is_allowed = match guest {
-                Some(guest) => self.allows_guest_request(guest),
-                None => limiter.try_acquire(),
-            };
-            if !is_allowed {
-                return Ok(Some(busy()));
-            }
-        }
-
-        let mut is_serving = self.is_serving.subscribe();
-        let started = timeout_at(idle_deadline(), is_serving.wait_for(|serving| *serving));
-        if !started.await.is_ok_and(|waited| waited.is_ok()) {
-            return Ok(Some(busy()));
-        }
-        let Some(slot) = self.slots.try_acquire(guest.is_none()) else {
-            return Ok(Some(busy()));
+        let Some(slot) = self.admit(&request, guest, limiter).await else {
+            return Ok(Some(PreparedResponse {
+                response: Response::without_body(TransferResponse::Busy),
+                _slot: None,
+            }));
         };
 
         let store = Arc::clone(&self.store);
@@ -208,6 +199,30 @@ impl FileServer {
             response,
             _slot: Some(slot),
         }))
+    }
+
+    /// Returns a slot for the response to `request`, or `None` if the peer must try again later.
+    async fn admit(
+        &self,
+        request: &TransferRequest,
+        guest: Option<PeerId>,
+        limiter: &mut RequestLimiter,
+    ) -> Option<Slot> {
+        let is_allowed = match (request, guest) {
+            (TransferRequest::Groups { .. }, _) => true,
+            (_, Some(guest)) => self.allows_guest_request(guest),
+            (_, None) => limiter.try_acquire(),
+        };
+        if !is_allowed {
+            return None;
+        }
+
+        let mut is_serving = self.is_serving.subscribe();
+        let started = timeout_at(idle_deadline(), is_serving.wait_for(|serving| *serving));
+        if !started.await.is_ok_and(|waited| waited.is_ok()) {
+            return None;
+        }
+        self.slots.try_acquire(guest.is_none())
     }
 
     async fn send(
@@ -263,11 +278,6 @@ impl From<FrameError> for StreamError {
 }
 
 fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest) -> Response {
-    let header = |header| Response {
-        header,
-        body: Vec::new(),
-    };
-
     let (TransferRequest::Manifest { set }
     | TransferRequest::Have { set }
     | TransferRequest::Groups { set, .. }) = request;
@@ -277,33 +287,16 @@ fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest)
         Audience::Nobody => false,
     });
 
-    let body = match (request, kept) {
-        (TransferRequest::Have { .. }, kept) => {
-            let have = kept.and_then(|kept| have(store, set, kept.received));
-            return header(TransferResponse::Have(have.unwrap_or_default()));
+    let body = match request {
+        TransferRequest::Have { .. } => {
+            let held = kept.and_then(|kept| have(store, set, kept.received));
+            return Response::without_body(TransferResponse::Have(held.unwrap_or_default()));
         }
-        (_, None) => Ok(None),
-        (TransferRequest::Manifest { .. }, _) => match store.manifest(set) {
-            Ok(manifest) => Ok(manifest.map(|manifest| manifest.encode())),
-            Err(error) => Err(error.to_string()),
-        },
-        (
-            TransferRequest::Groups {
-                root, size, groups, ..
-            },
-            _,
-        ) => {
-            let blob = Blob::new(*root, *size);
-            if store.holds(set, &blob) {
-                match store.slice(&blob, groups) {
-                    Ok(slice) => Ok(Some(slice)),
-                    Err(SliceError::NotStored) => Ok(None),
-                    Err(error) => Err(error.to_string()),
-                }
-            } else {
-                Ok(None)
-            }
-        }
+        _ if kept.is_none() => Ok(None),
+        TransferRequest::Manifest { .. } => read_manifest(store, set),
+        TransferRequest::Groups {
+            root, size, groups, ..
+        } => read_groups(store, set, &Blob::new(*root, *size), groups),
     };
 
     match body {
@@ -311,11 +304,34 @@ fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest)
             header: TransferResponse::Follows(body.len() as u64),
             body,
         },
-        Ok(None) => header(TransferResponse::Absent),
+        Ok(None) => Response::without_body(TransferResponse::Absent),
         Err(error) => {
             tracing::error!(event = "integrity_failed", %error, "a file could not be read for a peer");
-            header(TransferResponse::Absent)
+            Response::without_body(TransferResponse::Absent)
         }
+    }
+}
+
+/// Returns the encoded manifest of a set, or `None` if it is not stored.
+fn read_manifest(store: &BlobStore, set: &Digest) -> Result<Option<Vec<u8>>, String> {
+    let manifest = store.manifest(set).map_err(|error| error.to_string())?;
+    Ok(manifest.map(|manifest| manifest.encode()))
+}
+
+/// Returns the encoded groups of a file, or `None` if they are not held for `set`.
+fn read_groups(
+    store: &BlobStore,
+    set: &Digest,
+    blob: &Blob,
+    groups: &Range<u64>,
+) -> Result<Option<Vec<u8>>, String> {
+    if !store.holds(set, blob) {
+        return Ok(None);
+    }
+    match store.slice(blob, groups) {
+        Ok(slice) => Ok(Some(slice)),
+        Err(SliceError::NotStored) => Ok(None),
+        Err(error) => Err(error.to_string()),
     }
 }
 

@@ -51,6 +51,29 @@ impl OwnAddresses {
         self.known.subscribe()
     }
 
+    /// Derives the addresses from those that the node listens on. Returns whether they changed.
+    fn update(&self, listening: &[Multiaddr]) -> bool {
+        let now = self.reach.this_node(listening);
+        self.known.send_if_modified(|known| {
+            let has_changed = *known != now;
+            *known = now;
+            has_changed
+        })
+    }
+
+    fn log_published(&self, seq: u64) {
+        let LocalNode {
+            peer_id, addresses, ..
+        } = self.known.borrow().clone();
+        tracing::info!(
+            event = "node_entry_signed",
+            seq,
+            peer_id,
+            ?addresses,
+            "published current addresses in the entry `node`"
+        );
+    }
+
     /// Takes over the addresses that we last published, so that an embedded node, which listens
     /// nowhere, does not erase them.
     pub(super) fn keep_published(&self, store_view: &StoreView) {
@@ -193,7 +216,8 @@ pub(super) async fn run(node: Node, addresses: OwnAddresses, stop: CancellationT
     let is_configured = !addresses.reach.external.is_empty();
     tokio::select! {
         _ = watch_reachability(&node), if is_configured => {}
-        () = publish(&node, addresses, stop) => {}
+        _ = publish(&node, &addresses) => {}
+        () = stop.cancelled() => {}
     }
 }
 
@@ -224,62 +248,39 @@ async fn watch_reachability(node: &Node) -> Result<(), NetworkStopped> {
 }
 
 /// Publishes this node's peer id and addresses when they change, once it has caught up.
-async fn publish(node: &Node, addresses: OwnAddresses, stop: CancellationToken) {
-    let OwnAddresses { reach, known } = addresses;
-    let net = &node.net;
+async fn publish(node: &Node, addresses: &OwnAddresses) -> Result<(), NetworkStopped> {
     let mut schedule = Schedule::default();
     let mut logged: Option<ErrorCode> = None;
 
     loop {
-        let check = async {
-            tokio::time::sleep(node.timing.poll_interval).await;
-            let now = reach.this_node(&net.status().await.ok()?.listening);
-            let is_new = known.send_if_modified(|known| {
-                let is_new = *known != now;
-                *known = now;
-                is_new
-            });
-            if is_new {
-                schedule.checked = None;
-            }
+        tokio::time::sleep(node.timing.poll_interval).await;
+        let listening = node.net.status().await?.listening;
+        let has_changed = addresses.update(&listening);
+        if has_changed {
+            schedule.checked = None;
+        }
 
-            if !node.is_caught_up() || !schedule.is_due(Instant::now(), node.has_alarm().await) {
-                return Some(Ok(None));
-            }
-            let corrected = node.update_node_entry().await;
-            if corrected.is_ok() {
-                schedule.checked = Some(Instant::now());
-            }
-            Some(corrected)
-        };
-        let result = tokio::select! {
-            () = stop.cancelled() => return,
-            result = check => result,
-        };
+        let is_due = node.is_caught_up() && schedule.is_due(Instant::now(), node.has_alarm().await);
+        if !is_due {
+            logged = None;
+            continue;
+        }
 
-        match result {
-            None => return,
-            Some(Ok(None)) => logged = None,
-            Some(Ok(Some(seq))) => {
-                let LocalNode {
-                    peer_id, addresses, ..
-                } = known.borrow().clone();
-                tracing::info!(
-                    event = "node_entry_signed",
-                    seq,
-                    peer_id,
-                    ?addresses,
-                    "published current addresses in the entry `node`"
-                );
-                schedule.signed = Some(Instant::now());
+        match node.update_node_entry().await {
+            Ok(signed_seq) => {
                 logged = None;
+                schedule.checked = Some(Instant::now());
+                if let Some(seq) = signed_seq {
+                    addresses.log_published(seq);
+                    schedule.signed = Some(Instant::now());
+                }
             }
             // Already logged by the storage thread.
-            Some(Err(failure)) if failure.code() == ErrorCode::Moved => {}
-            Some(Err(failure)) => {
-                if logged.replace(failure.code()) != Some(failure.code()) {
-                    tracing::warn!(event = "node_entry_waits", %failure, "the entry `node` is out of date, and cannot be signed yet");
-                }
+            Err(failure) if failure.code() == ErrorCode::Moved => {}
+            Err(failure) if logged == Some(failure.code()) => {}
+            Err(failure) => {
+                logged = Some(failure.code());
+                tracing::warn!(event = "node_entry_waits", %failure, "the entry `node` is out of date, and cannot be signed yet");
             }
         }
     }

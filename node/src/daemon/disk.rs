@@ -30,20 +30,9 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
         }
 
         if before != Some(space) {
-            match space {
-                SpaceLevel::Plenty if before.is_none() => {}
-                SpaceLevel::Plenty => tracing::info!(
-                    event = "disk_has_room",
-                    "accepting other publishers' catalogs again"
-                ),
-                SpaceLevel::Low => tracing::warn!(
-                    event = "disk_scarce",
-                    "the disk is nearly full; rejecting other publishers' catalogs"
-                ),
-                SpaceLevel::Full => tracing::error!(
-                    event = "disk_full",
-                    "the disk is full; nothing can be published or withdrawn"
-                ),
+            let is_normal_start = before.is_none() && space == SpaceLevel::Plenty;
+            if !is_normal_start {
+                log_space_change(space);
             }
             if net.set_intake(space == SpaceLevel::Plenty).await.is_err() {
                 return;
@@ -55,6 +44,23 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
             () = stop.cancelled() => return,
             () = sleep(node.timing.poll_interval) => {}
         }
+    }
+}
+
+fn log_space_change(space: SpaceLevel) {
+    match space {
+        SpaceLevel::Plenty => tracing::info!(
+            event = "disk_has_room",
+            "accepting other publishers' catalogs again"
+        ),
+        SpaceLevel::Low => tracing::warn!(
+            event = "disk_scarce",
+            "the disk is nearly full; rejecting other publishers' catalogs"
+        ),
+        SpaceLevel::Full => tracing::error!(
+            event = "disk_full",
+            "the disk is full; nothing can be published or withdrawn"
+        ),
     }
 }
 

@@ -8,7 +8,7 @@ use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, read_key};
-use kreisnetz_identity::{Delegation, KeyRole, Signed};
+use kreisnetz_identity::{Delegation, KeyRole, NetworkId, SecretKey, Signed};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::DriverSettings;
 use kreisnetz_net::gossip;
@@ -21,7 +21,7 @@ use kreisnetz_net::storing::StoreJob;
 use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};
 use kreisnetz_protocol::{Config as EngineConfig, Knowledge};
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::derived::MembershipView;
+use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_system::clock::Clock;
 use kreisnetz_system::entropy::Entropy;
 use rand_core::Rng;
@@ -46,21 +46,7 @@ pub(super) fn driver_settings(
     let derived = store_view.derived();
     let membership = store_view.membership();
     let network = membership.charter.network();
-
-    let identities = derived
-        .publishers
-        .values()
-        .map(|known| known.identity.clone());
-    let heads = derived
-        .publishers
-        .values()
-        .filter_map(|known| known.head.clone())
-        .map(Arc::new);
-    let conflicts = derived
-        .publishers
-        .values()
-        .filter_map(|known| known.conflict.as_deref().cloned());
-    let knowledge = Knowledge::new(network, identities, heads, conflicts);
+    let knowledge = stored_knowledge(network, &derived);
 
     let key = match delegation {
         Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
@@ -69,23 +55,7 @@ pub(super) fn driver_settings(
     let engine = EngineConfig::new(network, delegation, entropy.next_u64());
 
     Ok(DriverSettings {
-        network: NetworkSettings {
-            transport_key: key,
-            listen: parse_all("network.listen", &config.network.listen)?,
-            external: parse_all("network.external", &config.network.external)?,
-            proxy: Proxy::none(),
-            https: https_settings(config)?,
-            private_ranges: parse_all::<IpNet>(
-                "network.private_ranges",
-                &config.network.private_ranges,
-            )?,
-            // A reader publishes no address or peer id, so it cannot be dialled.
-            inbound: config.network.inbound && !home.is_reader(),
-            connections_in: CONNECTIONS_IN_MAX,
-            connections_out: CONNECTIONS_OUT_MAX,
-            memory_bytes_max: MEMORY_BYTES_MAX,
-            topic: gossip::topic(&network),
-        },
+        network: network_settings(config, home, network, key)?,
         engine,
         admission: Arc::new(membership.admission.clone()),
         charter: Arc::clone(&membership.charter),
@@ -100,6 +70,42 @@ pub(super) fn driver_settings(
         store,
         source: Arc::new(storing::CatalogServer::new(store_view.clone())),
         files: Arc::new(files),
+    })
+}
+
+/// Returns the stored identities, heads and conflicts, with which the engine starts.
+fn stored_knowledge(network: NetworkId, derived: &Derived) -> Knowledge {
+    let publishers = || derived.publishers.values();
+    let identities = publishers().map(|known| known.identity.clone());
+    let heads = publishers()
+        .filter_map(|known| known.head.clone())
+        .map(Arc::new);
+    let conflicts = publishers().filter_map(|known| known.conflict.as_deref().cloned());
+    Knowledge::new(network, identities, heads, conflicts)
+}
+
+fn network_settings(
+    config: &Config,
+    home: &Home,
+    network: NetworkId,
+    transport_key: SecretKey,
+) -> Result<NetworkSettings, Failure> {
+    Ok(NetworkSettings {
+        transport_key,
+        listen: parse_all("network.listen", &config.network.listen)?,
+        external: parse_all("network.external", &config.network.external)?,
+        proxy: Proxy::none(),
+        https: https_settings(config)?,
+        private_ranges: parse_all::<IpNet>(
+            "network.private_ranges",
+            &config.network.private_ranges,
+        )?,
+        // A reader publishes no address or peer id, so it cannot be dialled.
+        inbound: config.network.inbound && !home.is_reader(),
+        connections_in: CONNECTIONS_IN_MAX,
+        connections_out: CONNECTIONS_OUT_MAX,
+        memory_bytes_max: MEMORY_BYTES_MAX,
+        topic: gossip::topic(&network),
     })
 }
 

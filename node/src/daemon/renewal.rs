@@ -49,23 +49,29 @@ pub(super) async fn run(node: Node, stop: CancellationToken) {
             if let Some(head) = node.own_head()
                 && age.observe(head.rank(), head.issued, node.now()) >= RENEW_AFTER.as_secs()
             {
-                match node.renew(head.rank()).await {
-                    Ok(seq) => {
-                        logged = None;
-                        tracing::info!(event = "head_renewed", seq, "the head was renewed");
-                    }
-                    // Already logged by the storage thread.
-                    Err(failure) if failure.code() == ErrorCode::Moved => {}
-                    Err(failure) if logged.replace(failure.code()) == Some(failure.code()) => {}
-                    Err(failure) => {
-                        tracing::warn!(event = "head_not_renewed", %failure, "the head could not be renewed");
-                    }
-                }
+                renew(&node, head.rank(), &mut logged).await;
             }
             tokio::time::sleep(CHECK_INTERVAL).await;
         }
     };
     stop.run_until_cancelled(renewing).await;
+}
+
+/// Re-signs the head of `rank`. `logged` is the last reported failure, which is not repeated.
+async fn renew(node: &Node, rank: Rank, logged: &mut Option<ErrorCode>) {
+    match node.renew(rank).await {
+        Ok(seq) => {
+            *logged = None;
+            tracing::info!(event = "head_renewed", seq, "the head was renewed");
+        }
+        // Already logged by the storage thread.
+        Err(failure) if failure.code() == ErrorCode::Moved => {}
+        Err(failure) if *logged == Some(failure.code()) => {}
+        Err(failure) => {
+            *logged = Some(failure.code());
+            tracing::warn!(event = "head_not_renewed", %failure, "the head could not be renewed");
+        }
+    }
 }
 
 #[cfg(test)]

@@ -42,36 +42,44 @@ pub(super) async fn reload_on_request(reloader: Reloader, stop: CancellationToke
         }
 
         notifier.reloading();
-        let before = Arc::clone(&settings.borrow());
-        let running = Arc::clone(&before);
+        let running = Arc::clone(&settings.borrow());
         let Ok(read) = tokio::task::spawn_blocking(move || running.loaded.reload()).await else {
             return;
         };
 
-        match read.and_then(|read| log.set(&read.loaded.config.log).map(|()| read)) {
-            Ok(ReloadOutcome {
-                loaded,
-                changed,
-                needs_restart,
-            }) => {
-                let changed = changed.join(" ");
-                let need_restart = needs_restart.join(" ");
-                tracing::info!(
-                    event = "settings_read",
-                    changed,
-                    need_restart,
-                    "reloaded settings"
-                );
-                settings.send_replace(Arc::new(Settings { loaded }));
-            }
-            Err(failure) => {
-                log_errors(&failure);
-                // Wake the status line, which reports the failed reload.
-                settings.send_modify(|_| {});
-            }
+        let applied = read.and_then(|outcome| apply(outcome, &log, settings));
+        if let Err(failure) = applied {
+            log_errors(&failure);
+            // Wake the status line, which reports the failed reload.
+            settings.send_modify(|_| {});
         }
         notifier.ready();
     }
+}
+
+/// Puts reloaded settings into effect. Changes nothing if the log level is invalid.
+fn apply(
+    outcome: ReloadOutcome,
+    log: &LogControl,
+    settings: &SharedSettings,
+) -> Result<(), Failure> {
+    let ReloadOutcome {
+        loaded,
+        changed,
+        needs_restart,
+    } = outcome;
+    log.set(&loaded.config.log)?;
+
+    let changed = changed.join(" ");
+    let need_restart = needs_restart.join(" ");
+    tracing::info!(
+        event = "settings_read",
+        changed,
+        need_restart,
+        "reloaded settings"
+    );
+    settings.send_replace(Arc::new(Settings { loaded }));
+    Ok(())
 }
 
 /// Logs each configuration error with its file and line.

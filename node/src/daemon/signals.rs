@@ -62,32 +62,8 @@ impl Signals {
     /// Handles signals until the process exits.
     async fn run(mut self, stop: CancellationToken, reload: Arc<Notify>) {
         let mut first: Option<Instant> = None;
-        let [user_1, user_2, alarm] = &mut self.ignored;
         loop {
-            let ignored = async {
-                tokio::select! {
-                    _ = user_1.recv() => {}
-                    _ = user_2.recv() => {}
-                    _ = alarm.recv() => {}
-                }
-            };
-            let (name, code) = tokio::select! {
-                _ = self.terminate.recv() => ("SIGTERM", ErrorCode::Terminated),
-                _ = self.interrupt.recv() => ("SIGINT", ErrorCode::Interrupted),
-                () = ignored => {
-                    tracing::warn!(event = "signal_ignored", "ignoring SIGUSR1, SIGUSR2 or SIGALRM; send SIGTERM to stop the node");
-                    continue;
-                }
-                _ = self.hangup.recv() => {
-                    if !self.had_terminal || has_terminal() {
-                        reload.notify_one();
-                        continue;
-                    }
-                    // The terminal was closed, so the user expects the node to exit.
-                    ("SIGHUP", ErrorCode::Terminated)
-                }
-            };
-
+            let (name, code) = self.next_stop_signal(&reload).await;
             match first {
                 None => {
                     tracing::info!(event = "stopping", signal = name, "shutting down");
@@ -102,6 +78,34 @@ impl Signals {
                         "exiting immediately; acknowledged writes are safe"
                     );
                     exit(code.exit().into());
+                }
+            }
+        }
+    }
+
+    /// Handles the other signals until one asks the node to stop. Returns its name and error code.
+    async fn next_stop_signal(&mut self, reload: &Notify) -> (&'static str, ErrorCode) {
+        let [user_1, user_2, alarm] = &mut self.ignored;
+        loop {
+            let ignored = async {
+                tokio::select! {
+                    _ = user_1.recv() => {}
+                    _ = user_2.recv() => {}
+                    _ = alarm.recv() => {}
+                }
+            };
+            tokio::select! {
+                _ = self.terminate.recv() => return ("SIGTERM", ErrorCode::Terminated),
+                _ = self.interrupt.recv() => return ("SIGINT", ErrorCode::Interrupted),
+                () = ignored => {
+                    tracing::warn!(event = "signal_ignored", "ignoring SIGUSR1, SIGUSR2 or SIGALRM; send SIGTERM to stop the node");
+                }
+                _ = self.hangup.recv() => {
+                    // If the terminal was closed, the user expects the node to exit.
+                    if self.had_terminal && !has_terminal() {
+                        return ("SIGHUP", ErrorCode::Terminated);
+                    }
+                    reload.notify_one();
                 }
             }
         }

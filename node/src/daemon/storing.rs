@@ -62,14 +62,9 @@ pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
             },
         };
 
-        let mut batch = vec![job];
-        batch.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
-        for job in &batch {
-            match job {
-                StoreJob::Identity { identity } => deferred.remove(&identity.publisher()),
-                StoreJob::ForgetIdentity { publisher } => deferred.remove(publisher),
-                _ => None,
-            };
+        let batch = with_queued(job, &mut jobs);
+        for publisher in batch.iter().filter_map(identity_changed_by) {
+            deferred.remove(&publisher);
         }
 
         if let Err(StorageStopped) = submit(batch, &storage, &mut tasks).await {
@@ -79,6 +74,22 @@ pub async fn run(mut jobs: mpsc::Receiver<StoreJob>, storage: StorageHandle) {
 
     while let Some(result) = tasks.join_next().await {
         identity_to_retry(result);
+    }
+}
+
+/// Returns `first`, followed by the jobs that are already waiting.
+fn with_queued(first: StoreJob, jobs: &mut mpsc::Receiver<StoreJob>) -> Vec<StoreJob> {
+    let mut batch = vec![first];
+    batch.extend((0..jobs.len()).map_while(|_| jobs.try_recv().ok()));
+    batch
+}
+
+/// Returns the publisher whose identity `job` stores or deletes. Such a job supersedes a retry.
+fn identity_changed_by(job: &StoreJob) -> Option<PublisherId> {
+    match job {
+        StoreJob::Identity { identity } => Some(identity.publisher()),
+        StoreJob::ForgetIdentity { publisher } => Some(*publisher),
+        _ => None,
     }
 }
 

@@ -73,17 +73,26 @@ fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
         text += &format!("{} = (…)\n", item.key);
         // File names follow the documentation and need no redaction.
         if !item.key.ends_with("_file") {
-            let values = match &item.value {
-                Value::Array(values) => values.clone(),
-                value => vec![value.clone()],
-            };
-            names.extend(values.iter().filter_map(Value::as_str).flat_map(names_in));
+            names.extend(names_in_value(&item.value));
         }
     }
 
     // Replace longer names first, since one name may contain another.
     names.sort_by_key(|name| std::cmp::Reverse(name.len()));
     (text, names)
+}
+
+/// Applies [`names_in`] to a setting that is a string or a list of strings.
+fn names_in_value(value: &Value) -> Vec<String> {
+    let values = match value {
+        Value::Array(values) => values.as_slice(),
+        value => std::slice::from_ref(value),
+    };
+    values
+        .iter()
+        .filter_map(Value::as_str)
+        .flat_map(names_in)
+        .collect()
 }
 
 /// Returns the parts of an address that could be a host name or password.

@@ -98,28 +98,7 @@ pub(super) struct WebResult {
 pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<ProbeResults> {
     let proxy = rules.proxy().address().map(str::to_owned);
     let mut probe = Probe::new(rules)?;
-
-    let mut dials = Vec::new();
-    let mut tried = BTreeMap::new();
-    for target in targets {
-        for address in probe.routes(&target.address) {
-            let route = Route::from_address(&address);
-            let tried = tried.entry(route).or_insert(0);
-            if *tried < PROBES_PER_ROUTE_MAX {
-                *tried += 1;
-                let dial = probe.dial(&address);
-                let expected = target.peer;
-                dials.push(async move {
-                    DialResult {
-                        route,
-                        address: display_address(&address),
-                        expected,
-                        result: dial.await,
-                    }
-                });
-            }
-        }
-    }
+    let dials = start_dials(&mut probe, targets);
 
     let web: Vec<&Multiaddr> = targets
         .iter()
@@ -146,6 +125,37 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Pro
         web,
         own: Vec::new(),
     })
+}
+
+/// Dials the targets over each of their routes, up to [`PROBES_PER_ROUTE_MAX`] per route.
+fn start_dials(
+    probe: &mut Probe,
+    targets: &[&Target],
+) -> Vec<impl Future<Output = DialResult> + use<>> {
+    let mut dials = Vec::new();
+    let mut counts: BTreeMap<Route, usize> = BTreeMap::new();
+    for target in targets {
+        for address in probe.routes(&target.address) {
+            let route = Route::from_address(&address);
+            let count = counts.entry(route).or_default();
+            if *count >= PROBES_PER_ROUTE_MAX {
+                continue;
+            }
+            *count += 1;
+
+            let dial = probe.dial(&address);
+            let expected = target.peer;
+            dials.push(async move {
+                DialResult {
+                    route,
+                    address: display_address(&address),
+                    expected,
+                    result: dial.await,
+                }
+            });
+        }
+    }
+    dials
 }
 
 /// Sends requests to this node's own web addresses, to check their certificates.
@@ -200,12 +210,14 @@ async fn test_proxy(
         let result = result.unwrap_or_else(|_| timed_out())?;
         Some((display_address(address), result))
     });
-    let mut results: Vec<_> = join_all(results).await.into_iter().flatten().collect();
-    if results.is_empty() {
-        return None;
-    }
-    let best = results.iter().position(|(_, result)| result.is_ok());
-    Some(results.swap_remove(best.unwrap_or_default()))
+    let results = join_all(results).await.into_iter().flatten().collect();
+    best_attempt(results)
+}
+
+/// Returns the first attempt that succeeded, or else the first of all.
+fn best_attempt<A, T, E>(attempts: Vec<(A, Result<T, E>)>) -> Option<(A, Result<T, E>)> {
+    let success = attempts.iter().position(|(_, result)| result.is_ok());
+    attempts.into_iter().nth(success.unwrap_or(0))
 }
 
 /// Probes the web addresses, then tests uploads and long polls on the first that responds.
@@ -219,12 +231,7 @@ async fn probe_web(probe: &Probe, addresses: &[&Multiaddr]) -> Option<WebResult>
         let greeting = with_timeout(SHORT_TIMEOUT, address, TestRequest::Greet).await;
         (*address, greeting)
     });
-    let mut greetings = join_all(greetings).await;
-    if greetings.is_empty() {
-        return None;
-    }
-    let best = greetings.iter().position(|(_, greeting)| greeting.is_ok());
-    let (address, greeting) = greetings.swap_remove(best.unwrap_or_default());
+    let (address, greeting) = best_attempt(join_all(greetings).await)?;
 
     let follow_up = if greeting.is_ok() {
         let (upload, wait) = tokio::join!(

@@ -85,29 +85,11 @@ pub(super) fn reachability_check(
     expects_inbound: bool,
     language: Language,
 ) -> Check {
-    let mut builder = CheckBuilder {
+    let builder = CheckBuilder {
         language,
         is_uninitialised: false,
         checks: Vec::new(),
     };
-
-    let is_untested = data.unreached.is_empty() && !data.untested.is_empty();
-    let failed = if is_untested {
-        &data.untested
-    } else {
-        &data.unreached
-    };
-    let attempts: Vec<String> = failed
-        .iter()
-        .take(LISTED_MAX)
-        .map(|unreached| {
-            let reason = language.say(&format!("unreached-{}", unreached.reason));
-            format!(
-                "{}: {reason}",
-                unreached.address.as_deref().unwrap_or_default()
-            )
-        })
-        .collect();
 
     let first = data.unreached.first();
     let is_web = |unreached: &UnreachablePeer| {
@@ -116,38 +98,88 @@ pub(super) fn reachability_check(
     };
     let args = args![
         "reached" => data.reached.join(", "),
-        "tries" => attempts.join(", "),
+        "tries" => failed_dial_backs(data, language),
         "web" => if first.is_some_and(is_web) { "yes" } else { "no" },
         "reason" => first.map_or("none", |unreached| unreached.reason.as_str()),
     ];
 
-    let (outcome, level) = match (data.asked, data.reached.is_empty(), first) {
-        (0, ..) => ("unasked", Level::Ok),
-        (_, true, None) if is_untested => ("untested", Level::Ok),
-        (_, true, None) if expects_inbound => ("unknown", Level::Warning),
-        (_, true, None) => ("unnamed", Level::Ok),
-        (_, false, None) => ("everywhere", Level::Ok),
-        (_, true, Some(_)) if expects_inbound => ("nowhere", Level::Warning),
-        (_, true, Some(_)) => ("nowhere", Level::Ok),
-        (_, false, Some(_)) if expects_inbound => ("partly", Level::Warning),
-        (_, false, Some(_)) => ("partly", Level::Ok),
+    let (outcome, level) = reachability_outcome(data, expects_inbound);
+    builder.check("reached", outcome, level, &args)
+}
+
+/// Lists the addresses that were not reached, or else the untested ones, each with its reason.
+fn failed_dial_backs(data: &ReachData, language: Language) -> String {
+    let failed = if data.unreached.is_empty() {
+        &data.untested
+    } else {
+        &data.unreached
     };
-    builder.add("reached", outcome, level, &args);
-    builder.checks.remove(0)
+    let attempts: Vec<String> = failed
+        .iter()
+        .take(LISTED_MAX)
+        .map(|unreached| {
+            let address = unreached.address.as_deref().unwrap_or_default();
+            let reason = language.say(&format!("unreached-{}", unreached.reason));
+            format!("{address}: {reason}")
+        })
+        .collect();
+    attempts.join(", ")
+}
+
+fn reachability_outcome(data: &ReachData, expects_inbound: bool) -> (&'static str, Level) {
+    let is_reached = !data.reached.is_empty();
+    let has_failures = !data.unreached.is_empty();
+    let failure_level = if expects_inbound {
+        Level::Warning
+    } else {
+        Level::Ok
+    };
+
+    if data.asked == 0 {
+        ("unasked", Level::Ok)
+    } else if is_reached && has_failures {
+        ("partly", failure_level)
+    } else if is_reached {
+        ("everywhere", Level::Ok)
+    } else if has_failures {
+        ("nowhere", failure_level)
+    } else if !data.untested.is_empty() {
+        ("untested", Level::Ok)
+    } else if expects_inbound {
+        ("unknown", Level::Warning)
+    } else {
+        ("unnamed", Level::Ok)
+    }
 }
 
 impl CheckBuilder {
-    /// Adds a check whose localised message and hint are selected by `id` and `outcome`.
-    fn add(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
+    /// Returns a check whose localised message and hint are selected by `id` and `outcome`.
+    fn check(&self, id: &str, outcome: &str, level: Level, args: &Args) -> Check {
         let key = format!("doctor-{id}-{outcome}");
         let mut args = args.clone();
         args.set("pre", if self.is_uninitialised { "yes" } else { "no" });
-        self.checks.push(Check {
+        Check {
             id: id.to_owned(),
             level,
             message: self.language.text(&key, &args),
             hint: self.language.try_text(&format!("{key}-hint"), &args),
-        });
+        }
+    }
+
+    /// Returns a failed check, which is an error only if `is_needed` is true.
+    fn failed_check(&self, id: &str, outcome: &str, is_needed: bool, args: &Args) -> Check {
+        if is_needed {
+            return self.check(id, outcome, Level::Error, args);
+        }
+        Check {
+            hint: Some(self.language.say("doctor-unneeded")),
+            ..self.check(id, outcome, Level::Ok, args)
+        }
+    }
+
+    fn add(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
+        let check = self.check(id, outcome, level, args);
+        self.checks.push(check);
     }
 
     /// Adds a pass/fail check. A failure is an error only if `is_needed` is true.
@@ -159,18 +191,12 @@ impl CheckBuilder {
         is_needed: bool,
         args: &Args,
     ) {
-        let level = if passed || !is_needed {
-            Level::Ok
+        let check = if passed {
+            self.check(id, outcome, Level::Ok, args)
         } else {
-            Level::Error
+            self.failed_check(id, outcome, is_needed, args)
         };
-        self.add(id, outcome, level, args);
-        if !passed
-            && !is_needed
-            && let Some(check) = self.checks.last_mut()
-        {
-            check.hint = Some(self.language.say("doctor-unneeded"));
-        }
+        self.checks.push(check);
     }
 
     fn proxy(&mut self, results: &ProbeResults, is_cut_off: bool) {
@@ -205,16 +231,15 @@ impl CheckBuilder {
     }
 
     fn route(&mut self, route: Route, results: &ProbeResults, is_cut_off: bool) {
-        let mut closed: Vec<(DialFailure, &str)> = Vec::new();
-        for dial in results.dials.iter().filter(|dial| dial.route == route) {
-            match dial.result {
-                Ok(_) => {
-                    let args = args!["address" => &dial.address];
-                    return self.add(route.as_str(), "open", Level::Ok, &args);
-                }
-                Err(failure) => closed.push((failure, &dial.address)),
-            }
+        let dials = results.dials.iter().filter(|dial| dial.route == route);
+        if let Some(open) = dials.clone().find(|dial| dial.result.is_ok()) {
+            let args = args!["address" => &open.address];
+            return self.add(route.as_str(), "open", Level::Ok, &args);
         }
+
+        let mut closed: Vec<(DialFailure, &str)> = dials
+            .filter_map(|dial| Some((dial.result.err()?, dial.address.as_str())))
+            .collect();
         closed.sort_by_key(|(failure, _)| *failure);
         let Some((first, address)) = closed.first() else {
             return;
@@ -234,22 +259,29 @@ impl CheckBuilder {
         ];
 
         let bypasses_proxy = results.proxy.is_some() && matches!(route, Route::Tcp | Route::Tcp443);
-        self.add_pass_fail(
-            route.as_str(),
-            "closed",
-            false,
-            is_cut_off && !bypasses_proxy,
-            &args,
-        );
-        if is_cut_off
-            && bypasses_proxy
-            && let Some(check) = self.checks.last_mut()
-        {
+        let is_needed = is_cut_off && !bypasses_proxy;
+        let mut check = self.failed_check(route.as_str(), "closed", is_needed, &args);
+        if is_cut_off && bypasses_proxy {
             check.hint = Some(self.language.say("doctor-past_proxy"));
         }
+        self.checks.push(check);
     }
 
     fn web(&mut self, web: &WebResult, now: Timestamp, is_needed: bool) {
+        self.greeting(web, now, is_needed);
+        let Some([upload, wait]) = &web.follow_up else {
+            return;
+        };
+
+        let upload = self.request_check("upload", &web.address, upload, is_needed);
+        let mut wait = self.request_check("wait", &web.address, wait, is_needed);
+        // Only a warning, since an interrupted long poll is retried.
+        wait.level = wait.level.min(Level::Warning);
+        self.checks.extend([upload, wait]);
+    }
+
+    /// Checks the certificate and the clock, which the first response of a web server shows.
+    fn greeting(&mut self, web: &WebResult, now: Timestamp, is_needed: bool) {
         let mut args = args!["address" => &web.address];
         match &web.greeting {
             Ok(visit) => {
@@ -265,27 +297,25 @@ impl CheckBuilder {
                 }
             }
         }
+    }
 
-        let follow_up = web.follow_up.iter().flatten();
-        for (id, result) in ["upload", "wait"].into_iter().zip(follow_up) {
-            let reason = result.as_ref().err().map(|error| match https_error(error) {
-                Some(HttpsError::NoNode { status, .. }) => status.to_string(),
-                _ => self.reason(DialFailure::from(error)),
-            });
-            args.set("why", reason.as_deref().unwrap_or_default());
-            let outcome = if reason.is_none() {
-                "passed"
-            } else {
-                "stopped"
-            };
-            self.add_pass_fail(id, outcome, reason.is_none(), is_needed, &args);
-            // Only a warning, since an interrupted long poll is retried.
-            if id == "wait"
-                && let Some(check) = self.checks.last_mut()
-            {
-                check.level = check.level.min(Level::Warning);
-            }
-        }
+    /// Returns the check for the test request `id`.
+    fn request_check(
+        &self,
+        id: &str,
+        address: &str,
+        result: &io::Result<Visit>,
+        is_needed: bool,
+    ) -> Check {
+        let Err(error) = result else {
+            return self.check(id, "passed", Level::Ok, &args!["address" => address]);
+        };
+        let why = match https_error(error) {
+            Some(HttpsError::NoNode { status, .. }) => status.to_string(),
+            _ => self.reason(DialFailure::from(error)),
+        };
+        let args = args!["address" => address, "why" => why];
+        self.failed_check(id, "stopped", is_needed, &args)
     }
 
     /// Reports an invalid certificate on this node's own web server. Other failures are ignored,

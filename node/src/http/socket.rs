@@ -39,28 +39,32 @@ pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketLi
 
     SocketListener::open(path, mode)
         .await
-        .map_err(|(path, error)| match error.kind() {
-            ErrorKind::PermissionDenied => {
-                Failure::new(ErrorCode::PermissionDenied).with("path", path.display())
-            }
-            ErrorKind::AddrInUse => Failure::new(ErrorCode::AddressInUse)
-                .hint("socket")
+        .map_err(|(path, error)| open_failure(key, &path, &error))
+}
+
+fn open_failure(key: &str, path: &Path, error: &io::Error) -> Failure {
+    match error.kind() {
+        ErrorKind::PermissionDenied => {
+            Failure::new(ErrorCode::PermissionDenied).with("path", path.display())
+        }
+        ErrorKind::AddrInUse => Failure::new(ErrorCode::AddressInUse)
+            .hint("socket")
+            .with("key", key)
+            .with("address", path.display()),
+        ErrorKind::AlreadyExists => Failure::new(ErrorCode::ConfigInvalid)
+            .detail("no_socket")
+            .hint("no_socket")
+            .with("key", key)
+            .with("path", path.display()),
+        ErrorKind::NotFound | ErrorKind::NotADirectory | ErrorKind::ReadOnlyFilesystem => {
+            Failure::new(ErrorCode::ConfigInvalid)
+                .detail("socket")
+                .hint("socket_folder")
                 .with("key", key)
-                .with("address", path.display()),
-            ErrorKind::AlreadyExists => Failure::new(ErrorCode::ConfigInvalid)
-                .detail("no_socket")
-                .hint("no_socket")
-                .with("key", key)
-                .with("path", path.display()),
-            ErrorKind::NotFound | ErrorKind::NotADirectory | ErrorKind::ReadOnlyFilesystem => {
-                Failure::new(ErrorCode::ConfigInvalid)
-                    .detail("socket")
-                    .hint("socket_folder")
-                    .with("key", key)
-                    .with("path", path.display())
-            }
-            _ => Failure::internal(format!("opening the socket {}: {error}", path.display())),
-        })
+                .with("path", path.display())
+        }
+        _ => Failure::internal(format!("opening the socket {}: {error}", path.display())),
+    }
 }
 
 /// A Unix listener that recreates its socket file if it is deleted.

@@ -122,11 +122,24 @@ impl Composer {
         let county = county.map_or_else(|| language.say("mail-partner"), str::to_owned);
         let values = args!["what" => item.what.name(), "county" => county];
 
+        let details = self.item_details(item);
+        Section {
+            heading: language.text("mail-heading", &values),
+            details: details.iter().map(|detail| defang(detail)).collect(),
+            next: Some(self.entry_link(&item.reference)),
+            origin: Some(Origin::Inbox(item.id.clone())),
+        }
+    }
+
+    /// Returns the paragraphs about an inbox item. They contain foreign text, not yet defanged.
+    fn item_details(&self, item: &InboxItem) -> Vec<String> {
+        let language = self.language;
         let summary = notices::summary(
             language,
             item,
             &item.about_title.as_ref().map(line).unwrap_or_default(),
         );
+
         let mut details = Vec::new();
         if let Some(title) = &item.title {
             let title = quoted(language, title, SUMMARY_CHARS);
@@ -135,6 +148,7 @@ impl Composer {
             }
         }
         details.push(summary);
+
         if let Some(after) = &item.version_after {
             let versions = match &item.version_before {
                 Some(before) => args!["before" => before, "after" => after],
@@ -153,13 +167,7 @@ impl Composer {
             let contact = labels::format_contact(contact);
             details.push(language.text("mail-contact", &args!["contact" => contact]));
         }
-
-        Section {
-            heading: language.text("mail-heading", &values),
-            details: details.iter().map(|detail| defang(detail)).collect(),
-            next: Some(self.entry_link(&item.reference)),
-            origin: Some(Origin::Inbox(item.id.clone())),
-        }
+        details
     }
 
     pub(super) fn hit(&self, words: &str, entry: &Entry) -> Section {

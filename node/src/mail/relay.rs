@@ -189,24 +189,19 @@ impl Smtp {
         timeout: Duration,
     ) -> Result<AsyncSmtpConnection, MailError> {
         let name = ClientId::Domain(from.domain().to_owned());
-        // This loads the system's certificate authorities, so a new one needs no restart.
-        // A pinned certificate is compared below, before anything but the greeting is sent.
-        let tls = TlsParameters::builder(self.host.clone())
-            .dangerous_accept_invalid_certs(self.pinned.is_some())
-            .dangerous_accept_invalid_hostnames(self.pinned.is_some());
-        let mut tls = if self.has_tls {
-            Some(tls.build().map_err(|error| MailError::new("tls", error))?)
+        let tls = self.tls_parameters()?;
+        let (implicit_tls, starttls) = if self.port == IMPLICIT_TLS_PORT {
+            (tls, None)
         } else {
-            None
+            (None, tls)
         };
 
-        let implicit = tls.take_if(|_| self.port == IMPLICIT_TLS_PORT);
         let server = (self.host.as_str(), self.port);
         let mut connection =
-            AsyncSmtpConnection::connect_tokio1(server, Some(timeout), &name, implicit, None)
+            AsyncSmtpConnection::connect_tokio1(server, Some(timeout), &name, implicit_tls, None)
                 .await
                 .map_err(|error| connection_error("unreachable", &error))?;
-        if let Some(tls) = tls {
+        if let Some(tls) = starttls {
             if !connection.can_starttls() {
                 return Err(MailError::new("no_starttls", ""));
             }
@@ -223,19 +218,39 @@ impl Smtp {
         }
 
         if let Some(login) = &self.login {
-            let mechanisms = [Mechanism::Plain, Mechanism::Login];
-            if connection
-                .server_info()
-                .get_auth_mechanism(&mechanisms)
-                .is_none()
-            {
-                return Err(MailError::new("login_method", ""));
-            }
-            let accepted = connection.auth(&mechanisms, login).await;
-            accepted.map_err(|error| MailError::new("login", error))?;
+            log_in(&mut connection, login).await?;
         }
         Ok(connection)
     }
+
+    /// Returns `None` if TLS is disabled.
+    fn tls_parameters(&self) -> Result<Option<TlsParameters>, MailError> {
+        if !self.has_tls {
+            return Ok(None);
+        }
+        // This loads the system's certificate authorities, so a new one needs no restart.
+        // `connect` compares a pinned certificate before anything but the greeting is sent.
+        let parameters = TlsParameters::builder(self.host.clone())
+            .dangerous_accept_invalid_certs(self.pinned.is_some())
+            .dangerous_accept_invalid_hostnames(self.pinned.is_some())
+            .build()
+            .map_err(|error| MailError::new("tls", error))?;
+        Ok(Some(parameters))
+    }
+}
+
+async fn log_in(
+    connection: &mut AsyncSmtpConnection,
+    login: &Credentials,
+) -> Result<(), MailError> {
+    let mechanisms = [Mechanism::Plain, Mechanism::Login];
+    let offered = connection.server_info().get_auth_mechanism(&mechanisms);
+    if offered.is_none() {
+        return Err(MailError::new("login_method", ""));
+    }
+    let accepted = connection.auth(&mechanisms, login).await;
+    accepted.map_err(|error| MailError::new("login", error))?;
+    Ok(())
 }
 
 /// Converts an error of connecting, which has `cause` unless the relay's certificate was refused.

@@ -84,6 +84,29 @@ struct CheckState {
     observed: Option<(bool, u64)>,
 }
 
+impl CheckState {
+    /// Records the latest result, and returns whether it has been stable for [`SETTLE_TIME`]. A
+    /// stable success ends the reported failure.
+    fn observe(&mut self, is_failing: bool, now: u64) -> bool {
+        let since = match self.observed {
+            Some((was_failing, since)) if was_failing == is_failing => since,
+            _ => now,
+        };
+        self.observed = Some((is_failing, since));
+
+        let is_settled = now.abs_diff(since) >= SETTLE_TIME;
+        if is_settled && !is_failing {
+            self.is_reported = false;
+        }
+        is_settled
+    }
+
+    /// Whether the current failure is unreported, and the last mail about the check is a day old.
+    fn may_report(&self, now: u64) -> bool {
+        !self.is_reported && self.mailed_at.is_none_or(|at| now.abs_diff(at) >= DAY)
+    }
+}
+
 /// The persistent mail state: reported events and unsent messages. Times are Unix seconds.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(super) struct Schedule {
@@ -117,37 +140,20 @@ impl Schedule {
         alarm: Option<&str>,
     ) {
         let now = composer.now;
-        let is_among =
-            |ids: &[CheckId], check: &Check| ids.iter().any(|id| id.as_str() == check.id);
-
         let mut due = Vec::new();
         for check in checks {
             let is_failing = check.level != Level::Ok;
-            if is_failing
-                && is_among(&[CheckId::ForeignHead], check)
-                && self.alarm.as_deref() != alarm
-                && self.outbox.push(composer.alarm(check))
-            {
-                self.alarm = alarm.map(str::to_owned);
+            if is_failing && check.id == CheckId::ForeignHead.as_str() {
+                self.report_alarm(composer, check, alarm);
             }
             if is_among(&COVERED, check) {
                 continue;
             }
 
             let state = self.checks.entry(check.id.clone()).or_default();
-            state
-                .observed
-                .take_if(|(was_failing, _)| *was_failing != is_failing);
-            let (_, since) = *state.observed.get_or_insert((is_failing, now));
-            let is_settled = now.abs_diff(since) >= SETTLE_TIME;
-            if !is_failing {
-                if is_settled {
-                    state.is_reported = false;
-                }
-            } else if !state.is_reported
-                && (is_settled || !is_among(&TRANSIENT, check))
-                && state.mailed_at.is_none_or(|at| now.abs_diff(at) >= DAY)
-            {
+            let is_settled = state.observe(is_failing, now);
+            let is_lasting = is_settled || !is_among(&TRANSIENT, check);
+            if is_failing && is_lasting && state.may_report(now) {
                 due.push(check);
             }
         }
@@ -161,16 +167,23 @@ impl Schedule {
         }
     }
 
+    /// Queues a message about `alarm`, unless it was already reported.
+    fn report_alarm(&mut self, composer: &Composer, check: &Check, alarm: Option<&str>) {
+        if self.alarm.as_deref() == alarm {
+            return;
+        }
+        let is_queued = self.outbox.push(composer.alarm(check));
+        if is_queued {
+            self.alarm = alarm.map(str::to_owned);
+        }
+    }
+
     /// Queues alerts for new urgent inbox items, one message per county. On the very first call,
     /// only recalls and contracts trigger an alert.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
-            self.last_digest = Some(now);
-            self.digested = ids(items.iter());
-            self.alerted = ids(items.iter().filter(|item| {
-                !matches!(item.what, InboxKind::Recall | InboxKind::ContractEnding)
-            }));
+            self.skip_backlog(items, now);
         }
 
         let urgent = || items.iter().filter(|item| is_urgent(item.what));
@@ -195,6 +208,16 @@ impl Schedule {
                 self.alerted.extend(ids(items.into_iter()));
             }
         }
+    }
+
+    /// Marks the items of the first run as reported, except recalls and ending contracts.
+    fn skip_backlog(&mut self, items: &[InboxItem], now: u64) {
+        self.last_digest = Some(now);
+        self.digested = ids(items.iter());
+        let skipped = items
+            .iter()
+            .filter(|item| !matches!(item.what, InboxKind::Recall | InboxKind::ContractEnding));
+        self.alerted = ids(skipped);
     }
 
     /// Queues a message for newly submitted proposals, and one for newly returned ones.
@@ -298,6 +321,10 @@ impl Schedule {
     pub(super) fn retain_searches(&mut self, saved: &[String]) {
         self.searches.retain(|words, _| saved.contains(words));
     }
+}
+
+fn is_among(ids: &[CheckId], check: &Check) -> bool {
+    ids.iter().any(|id| id.as_str() == check.id)
 }
 
 /// Whether inbox items of this kind are mailed immediately.

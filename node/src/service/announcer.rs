@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use kreisnetz_authoring::Announce;
 use kreisnetz_catalog::Head;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
-use kreisnetz_net::handle::{NetworkEvent, NetworkHandle};
+use kreisnetz_net::handle::{NetworkEvent, NetworkHandle, NetworkStopped};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::storage::{PublishedHead, StoreView};
@@ -119,6 +119,62 @@ impl Announce for Announcer {
     }
 }
 
+/// Schedules the checks of which peers have received our latest head.
+struct Checks {
+    /// Time of the next check. `None` if no more are needed.
+    next: Option<Instant>,
+    delay: Duration,
+}
+
+impl Checks {
+    const IDLE: Self = Self {
+        next: None,
+        delay: CHECK_DELAY_MIN,
+    };
+
+    fn restart(&mut self) {
+        self.delay = CHECK_DELAY_MIN;
+        self.next = Some(Instant::now() + self.delay);
+    }
+
+    /// Waits until the next check is due.
+    async fn due(&self) {
+        match self.next {
+            Some(next) => sleep_until(next.into()).await,
+            None => std::future::pending().await,
+        }
+    }
+
+    /// Compares heads with the peers, unless all of them have ours, and schedules the next check.
+    async fn check(
+        &mut self,
+        network: &NetworkHandle,
+        holders: &Mutex<Holders>,
+    ) -> Result<(), NetworkStopped> {
+        let confirmed = holders.lock().map_or(0, |holders| holders.peers.len());
+        let status = network.status().await?;
+        let is_first = self.delay == CHECK_DELAY_MIN;
+        if !is_first && confirmed >= status.connected {
+            self.next = None;
+            return Ok(());
+        }
+
+        self.delay *= 2;
+        self.next = if self.delay > CHECK_DELAY_MAX {
+            None
+        } else {
+            Some(Instant::now() + self.delay)
+        };
+
+        // Skip the comparison while catching up. The node reconciles anyway during that time, and
+        // the lists to exchange would be long.
+        if !status.is_catching_up {
+            network.reconcile_now().await?;
+        }
+        Ok(())
+    }
+}
+
 async fn run(
     network: NetworkHandle,
     mut commands: mpsc::UnboundedReceiver<Command>,
@@ -128,66 +184,59 @@ async fn run(
     let Ok(mut events) = network.events() else {
         return;
     };
-    let mut check_at = None;
-    let mut check_delay = CHECK_DELAY_MIN;
+    let mut checks = Checks::IDLE;
 
     loop {
-        let command = tokio::select! {
+        let result = tokio::select! {
             () = stop.cancelled() => return,
-            command = commands.recv() => command,
-            () = sleep_until(check_at.unwrap_or_else(Instant::now).into()), if check_at.is_some() => {
-                let seen = holders.lock().map_or(0, |holders| holders.peers.len() as u64);
-                let Ok(status) = network.status().await else { return };
-                let all_confirmed = check_delay > CHECK_DELAY_MIN && seen >= status.connected as u64;
-                check_delay *= 2;
-                check_at = if all_confirmed || check_delay > CHECK_DELAY_MAX {
-                    None
-                } else {
-                    Some(Instant::now() + check_delay)
-                };
-
-                // Skip the comparison while catching up. The node reconciles anyway during that
-                // time, and the lists to exchange would be long.
-                if all_confirmed || status.is_catching_up {
-                    continue;
-                }
-                Some(Command::Reconcile)
-            }
-            event = events.recv() => {
-                match event {
-                    Ok(NetworkEvent::Reconciled { peer, holds_own, .. }) => {
-                        if let Ok(mut holders) = holders.lock() {
-                            if holds_own {
-                                holders.peers.insert(peer);
-                            } else {
-                                holders.peers.remove(&peer);
-                            }
-                        }
-                    }
-                    Ok(NetworkEvent::Disconnected { peer }) => {
-                        if let Ok(mut holders) = holders.lock() {
-                            holders.peers.remove(&peer);
-                        }
-                    }
-                    Ok(_) | Err(RecvError::Lagged(_)) => {}
-                    Err(RecvError::Closed) => return,
-                }
-                continue;
-            }
-        };
-
-        if matches!(command, Some(Command::Announce(_))) {
-            check_delay = CHECK_DELAY_MIN;
-            check_at = Some(Instant::now() + check_delay);
-        }
-        let result = match command {
-            Some(Command::Announce(signed)) => network.published(signed.head, signed.change).await,
-            Some(Command::GreetAll) => network.greet_all().await,
-            Some(Command::Reconcile) => network.reconcile_now().await.map(|_| ()),
-            None => return,
+            command = commands.recv() => match command {
+                Some(command) => execute(command, &network, &mut checks).await,
+                None => return,
+            },
+            () = checks.due() => checks.check(&network, &holders).await,
+            event = events.recv() => track_holders(event, &holders),
         };
         if result.is_err() {
             return;
         }
     }
+}
+
+async fn execute(
+    command: Command,
+    network: &NetworkHandle,
+    checks: &mut Checks,
+) -> Result<(), NetworkStopped> {
+    match command {
+        Command::Announce(signed) => {
+            checks.restart();
+            network.published(signed.head, signed.change).await
+        }
+        Command::GreetAll => network.greet_all().await,
+        Command::Reconcile => network.reconcile_now().await.map(|_| ()),
+    }
+}
+
+/// Updates `holders` if `event` tells whether a peer has our latest head.
+fn track_holders(
+    event: Result<NetworkEvent, RecvError>,
+    holders: &Mutex<Holders>,
+) -> Result<(), NetworkStopped> {
+    let (peer, is_holder) = match event {
+        Ok(NetworkEvent::Reconciled {
+            peer, holds_own, ..
+        }) => (peer, holds_own),
+        Ok(NetworkEvent::Disconnected { peer }) => (peer, false),
+        Ok(_) | Err(RecvError::Lagged(_)) => return Ok(()),
+        Err(RecvError::Closed) => return Err(NetworkStopped),
+    };
+
+    if let Ok(mut holders) = holders.lock() {
+        if is_holder {
+            holders.peers.insert(peer);
+        } else {
+            holders.peers.remove(&peer);
+        }
+    }
+    Ok(())
 }

@@ -9,6 +9,7 @@ use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
 use kreisnetz_net::translate::Direction;
 use kreisnetz_protocol::DialBackResult;
+use libp2p::Multiaddr;
 
 /// Maximum number of peers asked to dial back.
 const PEERS_MAX: usize = 4;
@@ -53,32 +54,25 @@ pub(crate) async fn test_reachability(net: &NetworkHandle) -> Result<ReachData, 
 /// Keeps the most informative result for each address. Malformed results are ignored.
 fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachData {
     let mut data = ReachData::default();
-    let mut results: BTreeMap<String, Vec<Option<DialFailure>>> = BTreeMap::new();
+    let mut outcomes: BTreeMap<String, Vec<Result<(), DialFailure>>> = BTreeMap::new();
     for response in responses {
         data.asked += 1;
-        for DialBackResult { address, failure } in response {
-            let known = DialFailure::ALL
-                .into_iter()
-                .find(|known| known.as_str() == failure);
-            let is_well_formed = known.is_some() || failure.is_empty();
-            if is_well_formed && let Ok(address) = address.parse() {
-                results
-                    .entry(display_address(&address))
-                    .or_default()
-                    .push(known);
-            }
+        for (address, outcome) in response.iter().filter_map(parse_result) {
+            outcomes.entry(address).or_default().push(outcome);
         }
     }
 
     let is_peer_side = |failure: &DialFailure| PEER_SIDE_FAILURES.contains(failure);
-    for (address, results) in results {
-        let best = results
+    for (address, outcomes) in outcomes {
+        // A success says the most, and a problem at the peer the least.
+        let best = outcomes
             .into_iter()
-            .min_by_key(|result| result.map(|failure| (is_peer_side(&failure), failure)));
-        let Some(failure) = best.flatten() else {
+            .min_by_key(|outcome| outcome.map_err(|failure| (is_peer_side(&failure), failure)));
+        let Some(Err(failure)) = best else {
             data.reached.push(address);
             continue;
         };
+
         let list = if is_peer_side(&failure) {
             &mut data.untested
         } else {
@@ -90,6 +84,18 @@ fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachD
         });
     }
     data
+}
+
+/// Returns the readable address and the outcome of a dial, or `None` if the result is malformed.
+fn parse_result(result: &DialBackResult) -> Option<(String, Result<(), DialFailure>)> {
+    let address: Multiaddr = result.address.parse().ok()?;
+    let outcome = if result.failure.is_empty() {
+        Ok(())
+    } else {
+        let mut failures = DialFailure::ALL.into_iter();
+        Err(failures.find(|known| known.as_str() == result.failure)?)
+    };
+    Some((display_address(&address), outcome))
 }
 
 #[cfg(test)]

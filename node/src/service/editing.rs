@@ -9,7 +9,7 @@ use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
 use kreisnetz_authoring::{lost_entries, undo};
 use kreisnetz_entries::Slug;
 use kreisnetz_system::clock::moment_of;
-use kreisnetz_web::{Outcome, Request, Response};
+use kreisnetz_web::{Outcome, Request, Response, Settings};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::task::spawn_blocking;
@@ -63,45 +63,57 @@ impl Node {
         self.home.require_publisher()?;
         let node = self.clone();
         let settings = self.web_settings();
-        let runtime = Handle::current();
 
         let handled = tokio::spawn(async move {
-            let id = proposal_id(&request.path).to_owned();
-            let (_permit, action) = node.wait_for_slot(&id).await?;
+            let (_permit, action) = node.wait_for_slot(proposal_id(&request.path)).await?;
             let may_erase = form.is_some() && matches!(action, Some(Action::Withdraw { .. }));
             if form.is_some() {
                 node.disk_space.make_space();
             }
 
-            let inner = node.clone();
-            let mut form = form;
-            let page = node.with_context(move |context| {
-                if let Some((form, files)) = &mut form {
-                    assign_names(inner.proposals(), (&id, &user.name), form, files);
-                }
-                let (form, uploads) = form.unzip();
-                let desk = ProposalDesk {
-                    proposals: inner.proposals(),
-                    authoring: &inner.authoring,
-                    context,
-                    runtime,
-                    user,
-                    uploads: uploads.as_deref().unwrap_or_default(),
-                };
-                let page = kreisnetz_web::edit(context, &desk, &settings, &request, form.as_ref());
-                if form.is_some() && request.path == "/edit/searches" {
-                    inner.search_saved.notify_one();
-                }
-                page
-            });
-            let page = page.await;
-
+            let page = node.run_editing_page(settings, request, user, form).await;
             if may_erase {
                 node.erase_copies().await;
             }
             page
         });
         handled.await.map_err(Failure::internal)?
+    }
+
+    /// Runs the page for `request` on a blocking thread. The caller must hold a slot.
+    async fn run_editing_page(
+        &self,
+        settings: Settings,
+        request: Request,
+        user: User,
+        mut form: Option<(Submission, Vec<ReceivedFile>)>,
+    ) -> Result<Outcome, Failure> {
+        let node = self.clone();
+        let runtime = Handle::current();
+        self.with_context(move |context| {
+            if let Some((submission, files)) = &mut form {
+                let id = proposal_id(&request.path);
+                assign_names(node.proposals(), (id, &user.name), submission, files);
+            }
+
+            let (submission, uploads) = form.unzip();
+            let desk = ProposalDesk {
+                proposals: node.proposals(),
+                authoring: &node.authoring,
+                context,
+                runtime,
+                user,
+                uploads: uploads.as_deref().unwrap_or_default(),
+            };
+            let page =
+                kreisnetz_web::edit(context, &desk, &settings, &request, submission.as_ref());
+
+            if submission.is_some() && request.path == "/edit/searches" {
+                node.search_saved.notify_one();
+            }
+            page
+        })
+        .await
     }
 
     /// Acquires a permit to work on the proposal `id`. Spreadsheet imports use a separate

@@ -97,10 +97,27 @@ impl Node {
             return Ok(());
         }
 
+        self.collect_confirmations(&mut handover.holders).await?;
+        let may_greet = handover
+            .greeted
+            .is_none_or(|at| at.elapsed() >= GREET_INTERVAL);
+        if handover.holders.is_empty() && may_greet {
+            handover.greeted = Some(Instant::now());
+            self.net.greet_all().await?;
+        }
+        Ok(())
+    }
+
+    /// Compares heads with the connected peers, and adds the members that have ours to `holders`.
+    async fn collect_confirmations(
+        &self,
+        holders: &mut BTreeSet<PublisherId>,
+    ) -> Result<(), NetworkStopped> {
         let mut events = self.net.events()?;
         let asked = self.net.reconcile_now().await?;
         let mut deadline = Instant::now() + COMPARE_TIMEOUT;
         let mut responded = BTreeSet::new();
+
         while responded.len() < asked {
             match timeout_at(deadline, events.recv()).await {
                 Ok(Ok(NetworkEvent::Reconciled {
@@ -108,7 +125,7 @@ impl Node {
                 })) => {
                     responded.insert(peer);
                     if holds_own {
-                        handover.holders.extend(self.book.members(&[peer].into()));
+                        holders.extend(self.book.members(&[peer].into()));
                         deadline = deadline.min(Instant::now() + COMPARE_GRACE);
                     }
                 }
@@ -116,14 +133,6 @@ impl Node {
                 Ok(Err(RecvError::Closed)) => return Err(NetworkStopped),
                 Err(_) => break,
             }
-        }
-
-        let may_greet = handover
-            .greeted
-            .is_none_or(|at| at.elapsed() >= GREET_INTERVAL);
-        if handover.holders.is_empty() && may_greet {
-            handover.greeted = Some(Instant::now());
-            self.net.greet_all().await?;
         }
         Ok(())
     }

@@ -62,24 +62,21 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
         Link::Backoff { retry_at } => Moment::from_unix(retry_at.as_secs()).ok(),
         _ => None,
     };
+    let address = match &connection {
+        Some(connection) => Some(connection.address),
+        None => report.addresses.first(),
+    };
 
     PeerItem {
         publisher: owners.get(&peer_id).cloned(),
         peer_id,
         version: report.version.clone(),
-        state: if report.addresses.is_empty() && report.link == Link::Idle {
-            PeerState::Unreachable
-        } else {
-            state(&report.link)
-        },
+        state: state(report),
         path: connection.as_ref().map(|connection| connection.path),
         transport: connection
             .as_ref()
             .map(|connection| transport(connection.carrier)),
-        address: connection
-            .as_ref()
-            .map(|connection| connection.address.to_string())
-            .or_else(|| report.addresses.first().map(ToString::to_string)),
+        address: address.map(ToString::to_string),
         outbound: connection
             .as_ref()
             .is_some_and(|connection| connection.is_outbound),
@@ -104,10 +101,11 @@ fn unreached(peer: &dialler::Unreached) -> UnreachablePeer {
     }
 }
 
-const fn state(link: &Link) -> PeerState {
-    match link {
+fn state(report: &PeerReport) -> PeerState {
+    match &report.link {
         Link::Connected { .. } => PeerState::Connected,
         Link::Dialling => PeerState::Dialling,
+        Link::Idle if report.addresses.is_empty() => PeerState::Unreachable,
         Link::Backoff { .. } | Link::Idle => PeerState::Backoff,
         Link::Refused => PeerState::Banned,
     }

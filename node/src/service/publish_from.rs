@@ -30,7 +30,7 @@ pub(super) async fn run(
     for (original, entry) in planned {
         if let Err(failure) = copy_files(node, original, &entry).await {
             let slug = entry.slug();
-            tracing::warn!(event = "files_not_taken_over", %slug, %failure, "failed to copy an entry's  files");
+            tracing::warn!(event = "files_not_taken_over", %slug, %failure, "failed to copy an entry's files");
             missing.push(slug.to_string());
         }
     }

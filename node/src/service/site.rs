@@ -44,12 +44,7 @@ impl Node {
             match self.open(&view, content) {
                 Ok((mut content, size)) => append(path, &mut content, size),
                 // Another county's invalid files must not prevent the export. The next one omits them.
-                Err(failure)
-                    if matches!(
-                        failure.code(),
-                        ErrorCode::HashMismatch | ErrorCode::FilesIncomplete | ErrorCode::NotFound
-                    ) =>
-                {
+                Err(failure) if is_invalid_or_missing(&failure) => {
                     tracing::warn!(event = "site_incomplete", path, %failure, "a file is missing from the exported site");
                     Ok(())
                 }
@@ -116,6 +111,13 @@ impl Node {
             .len();
         Ok((Box::new(file), size))
     }
+}
+
+fn is_invalid_or_missing(failure: &Failure) -> bool {
+    matches!(
+        failure.code(),
+        ErrorCode::HashMismatch | ErrorCode::FilesIncomplete | ErrorCode::NotFound
+    )
 }
 
 fn write_failure(error: io::Error) -> Failure {

@@ -14,11 +14,11 @@ use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::addresses::AddressSource;
-use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped};
-use kreisnetz_protocol::{PeerOffer, SyncCommand};
+use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
+use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::derived::Derived;
+use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_system::clock::day_of;
 use tokio::sync::OwnedMutexGuard;
 use tokio::task::spawn_blocking;
@@ -125,6 +125,60 @@ impl Tally {
     }
 }
 
+/// The timers of a running sync.
+struct Timers {
+    started: Instant,
+    progressed: Instant,
+    retried: Instant,
+    /// How long the first peer took to respond.
+    first_response: Option<Duration>,
+    /// The derived state at the last progress.
+    derived: Arc<Derived>,
+    /// The number of peers at the last progress.
+    peers: usize,
+}
+
+impl Timers {
+    fn start(derived: Arc<Derived>) -> Self {
+        let now = Instant::now();
+        Self {
+            started: now,
+            progressed: now,
+            retried: now,
+            first_response: None,
+            derived,
+            peers: 0,
+        }
+    }
+
+    /// Notes any progress: data that is arriving or was stored, or a further peer.
+    fn observe(&mut self, status: &SyncStatus, derived: &Arc<Derived>) {
+        let has_stored = !Arc::ptr_eq(&self.derived, derived);
+        if status.is_receiving || has_stored || status.peers.len() > self.peers {
+            self.derived = Arc::clone(derived);
+            self.peers = status.peers.len();
+            self.progressed = Instant::now();
+        }
+        if self.first_response.is_none() && !status.peers.is_empty() {
+            self.first_response = Some(self.started.elapsed());
+        }
+    }
+
+    /// Returns how long a complete sync waits for further peers.
+    fn patience(&self, report: &SyncReport, tally: &Tally) -> Duration {
+        if tally.failed > 0 {
+            return PATIENCE_MAX;
+        }
+        if report.status.awaited == 0 && !report.is_dialling {
+            return Duration::ZERO;
+        }
+        match self.first_response {
+            Some(response) if tally.exhausted >= QUORUM => response.min(PATIENCE_MAX),
+            _ => PATIENCE_MAX,
+        }
+    }
+}
+
 impl Handler for SyncRequest {
     async fn handle(self, node: &Node) -> ApiResult<SyncData> {
         tokio::select! {
@@ -222,43 +276,21 @@ impl Node {
 
     /// Fetches the newer catalogs that peers offer, and waits until they are stored.
     async fn fetch_offered(&self) -> Result<Tally, Failure> {
-        let start = Instant::now();
+        let mut timers = Timers::start(self.store_view.derived());
         let mut command = Some(SyncCommand::Start);
-        let mut progressed = start;
-        let mut retried = start;
-        let mut first_response = None;
         let mut complete_since = None;
-        // The derived state and the number of peers at the last progress.
-        let mut seen_derived = self.store_view.derived();
-        let mut seen_peers = 0;
         // The derived state that admission last ran on.
         let mut admitted: Option<Arc<Derived>> = None;
 
-        while start.elapsed() < TOTAL_TIMEOUT {
+        while timers.started.elapsed() < TOTAL_TIMEOUT {
             let report = self.net.sync(command.take()).await.map_err(stopping)?;
             let status = &report.status;
             // Read these after the report, so that they include everything that it counts as stored.
             let derived = self.store_view.derived();
             let membership = self.store_view.membership();
-            let referenced = membership.register.referenced_publishers();
-            let tally = Tally::new(&status.peers, |id| {
-                referenced.contains(id)
-                    && derived.publisher(id).is_none()
-                    && !membership.is_blocked(id)
-            });
+            let tally = tally_offers(status, &derived, &membership);
             self.set_progress(status.peers.len(), tally.missing.len());
-
-            if status.is_receiving
-                || !Arc::ptr_eq(&seen_derived, &derived)
-                || seen_peers < status.peers.len()
-            {
-                seen_derived = Arc::clone(&derived);
-                seen_peers = status.peers.len();
-                progressed = Instant::now();
-            }
-            if !status.peers.is_empty() {
-                first_response.get_or_insert_with(|| start.elapsed());
-            }
+            timers.observe(status, &derived);
 
             let is_admitted = admitted
                 .as_ref()
@@ -269,22 +301,15 @@ impl Node {
                 self.forward().await?;
                 continue;
             }
-            if *status.admission != membership.admission
-                || status.charter != Some(membership.charter.digest())
-            {
+            if !engine_knows(status, &membership) {
                 self.forward().await?;
                 continue;
             }
 
             // A publisher signs right after a sync, so its own catalog must have arrived.
             if tally.is_complete() && (membership.is_reader() || self.net.is_caught_up()) {
-                let patience = match first_response {
-                    _ if tally.failed > 0 => PATIENCE_MAX,
-                    _ if status.awaited == 0 && !report.is_dialling => Duration::ZERO,
-                    Some(response) if tally.exhausted >= QUORUM => response.min(PATIENCE_MAX),
-                    _ => PATIENCE_MAX,
-                };
-                if complete_since.get_or_insert_with(Instant::now).elapsed() >= patience {
+                let since = *complete_since.get_or_insert_with(Instant::now);
+                if since.elapsed() >= timers.patience(&report, &tally) {
                     return Ok(tally);
                 }
             } else {
@@ -293,29 +318,17 @@ impl Node {
                     return Err(Failure::new(ErrorCode::DiskFull).detail("others"));
                 }
 
-                let idle = progressed.elapsed();
-                // Catalogs from a disconnected peer may still be queued for storage.
-                let may_be_alone =
-                    !report.is_dialling && (status.peers.is_empty() || idle >= RETRY_INTERVAL);
-                // If every peer has failed on the missing catalogs, keep those that have arrived.
-                let is_exhausted =
-                    tally.delivering == 0 && tally.failed > 0 && idle >= UNDELIVERED_TIMEOUT;
-                let is_over = is_exhausted
-                    || idle >= STALL_TIMEOUT
-                    || may_be_alone && self.net.status().await.map_err(stopping)?.connected == 0;
-                let has_some =
-                    !tally.missing.is_empty() && !ranks(&self.store_view.derived()).is_empty();
-                if is_over && (has_some || membership.is_alone()) {
-                    return Ok(tally);
-                }
-                if is_over {
+                let idle = timers.progressed.elapsed();
+                if self.has_stalled(&report, &tally, idle).await? {
+                    if self.has_partial_result(&tally) || membership.is_alone() {
+                        return Ok(tally);
+                    }
                     break;
                 }
-
-                if idle.min(retried.elapsed()) >= RETRY_INTERVAL {
+                if idle >= RETRY_INTERVAL && timers.retried.elapsed() >= RETRY_INTERVAL {
                     self.forward().await?;
                     command = Some(SyncCommand::Retry);
-                    retried = Instant::now();
+                    timers.retried = Instant::now();
                 }
             }
             sleep(POLL_INTERVAL).await;
@@ -323,6 +336,33 @@ impl Node {
 
         let network = self.net.status().await.map_err(stopping)?;
         Err(timeout_failure(&self.progress(), &network))
+    }
+
+    /// Whether an incomplete sync can expect no more data, after `idle` without progress.
+    async fn has_stalled(
+        &self,
+        report: &SyncReport,
+        tally: &Tally,
+        idle: Duration,
+    ) -> Result<bool, Failure> {
+        let has_every_peer_failed = tally.delivering == 0 && tally.failed > 0;
+        if idle >= STALL_TIMEOUT || (has_every_peer_failed && idle >= UNDELIVERED_TIMEOUT) {
+            return Ok(true);
+        }
+
+        // Catalogs from a disconnected peer may still be queued for storage.
+        let may_be_storing = !report.status.peers.is_empty() && idle < RETRY_INTERVAL;
+        if report.is_dialling || may_be_storing {
+            return Ok(false);
+        }
+        let network = self.net.status().await.map_err(stopping)?;
+        Ok(network.connected == 0)
+    }
+
+    /// Whether some catalogs are stored while others are undelivered. A stalled sync then succeeds
+    /// with a warning.
+    fn has_partial_result(&self, tally: &Tally) -> bool {
+        !tally.missing.is_empty() && !ranks(&self.store_view.derived()).is_empty()
     }
 
     /// Sends the current charter, addresses and members to the network task.
@@ -386,6 +426,19 @@ impl Node {
         let progress = self.sync.progress.lock();
         progress.unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Summarises the offers. A non-member counts if it is referenced, not yet known, and not blocked.
+fn tally_offers(status: &SyncStatus, derived: &Derived, membership: &MembershipView) -> Tally {
+    let referenced = membership.register.referenced_publishers();
+    Tally::new(&status.peers, |id| {
+        referenced.contains(id) && derived.publisher(id).is_none() && !membership.is_blocked(id)
+    })
+}
+
+/// Whether the engine works with the members and the charter of `membership`.
+fn engine_knows(status: &SyncStatus, membership: &MembershipView) -> bool {
+    *status.admission == membership.admission && status.charter == Some(membership.charter.digest())
 }
 
 fn ranks(derived: &Derived) -> BTreeMap<PublisherId, Rank> {

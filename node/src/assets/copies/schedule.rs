@@ -172,6 +172,70 @@ struct Backoff {
     until: Option<Instant>,
 }
 
+/// What one round has shown about the members, over all its assets.
+#[derive(Debug, Default)]
+struct RoundOutcome {
+    reached: Members,
+    unreachable: Members,
+    /// The members that responded, but lack the files of an asset.
+    lacking: Members,
+    /// The members with a copy that is newly confirmed or newly missing.
+    changed: Members,
+}
+
+impl AssetState {
+    /// Applies the results of one audit to the replicas, and adds them to `outcome`.
+    fn record(
+        &mut self,
+        due: &DueAudit,
+        results: &ChallengeResults,
+        outcome: &mut RoundOutcome,
+        now: Instant,
+    ) {
+        self.is_audited |= due.is_full;
+        outcome.reached.extend(results.keys());
+
+        for (id, replica) in &mut self.replicas {
+            match results.get(id) {
+                Some(true) => {
+                    if !replica.is_confirmed {
+                        outcome.changed.insert(*id);
+                    }
+                    replica.mark_confirmed();
+                }
+                Some(false) => {
+                    if replica.missing_since.is_none() {
+                        outcome.changed.insert(*id);
+                    }
+                    outcome.lacking.insert(*id);
+                    replica.mark_missing(now);
+                }
+                None if due.members.contains(id) => {
+                    outcome.unreachable.insert(*id);
+                    replica.is_confirmed = false;
+                }
+                None if due.is_full => replica.is_confirmed = false,
+                None => {}
+            }
+        }
+    }
+}
+
+impl Replica {
+    fn mark_confirmed(&mut self) {
+        *self = Self {
+            is_confirmed: true,
+            ..Self::default()
+        };
+    }
+
+    fn mark_missing(&mut self, now: Instant) {
+        self.is_confirmed = false;
+        self.missing_since.get_or_insert(now);
+        self.backoff.fail(now);
+    }
+}
+
 impl Backoff {
     fn fail(&mut self, now: Instant) {
         let pause = RETRY_MIN.saturating_mul(1 << self.failures.min(16));
@@ -210,7 +274,24 @@ impl Schedule {
     pub(super) fn plan(&mut self, watched: &[WatchedAsset], now: Instant) -> Vec<DueAudit> {
         self.synchronize(watched);
         let renewals = self.renewals(watched, now);
+        let candidates = self.candidates(watched, &renewals, now);
+        let round = self.fill_round(candidates);
 
+        if round.iter().any(|due| renewals.contains(&due.key)) {
+            let start = self.renewals_until.map_or(now, |until| until.max(now));
+            self.renewals_until = Some(start + RENEW_PAUSE);
+        }
+        round
+    }
+
+    /// Returns an audit for each asset: those with the fewest failures first, and among them our
+    /// own. Also updates `retry_at`.
+    fn candidates(
+        &mut self,
+        watched: &[WatchedAsset],
+        renewals: &BTreeSet<AssetKey>,
+        now: Instant,
+    ) -> Vec<DueAudit> {
         let mut candidates = Vec::new();
         self.retry_at = None;
         for asset in watched {
@@ -227,24 +308,28 @@ impl Schedule {
             };
             candidates.push(((failures, !asset.is_own), due));
         }
-        candidates.sort_by_key(|(order, _)| *order);
 
+        candidates.sort_by_key(|(order, _)| *order);
+        candidates.into_iter().map(|(_, due)| due).collect()
+    }
+
+    /// Returns the first [`ROUND_ASSETS_MAX`] candidates that are full audits or have a member to ask.
+    fn fill_round(&self, candidates: Vec<DueAudit>) -> Vec<DueAudit> {
         // One asset is enough to find out whether a member is still unreachable.
         let mut probed = Members::new();
         let mut round = Vec::new();
-        for (_, mut due) in candidates {
-            due.members
-                .retain(|id| !self.is_unreachable(id) || probed.insert(*id) || due.is_full);
+        for mut due in candidates {
+            if !due.is_full {
+                due.members.retain(|id| !probed.contains(id));
+            }
+            probed.extend(due.members.iter().filter(|id| self.is_unreachable(id)));
+
             if due.is_full || !due.members.is_empty() {
                 round.push(due);
             }
             if round.len() == ROUND_ASSETS_MAX {
                 break;
             }
-        }
-
-        if round.iter().any(|due| renewals.contains(&due.key)) {
-            self.renewals_until = Some(self.renewals_until.unwrap_or(now).max(now) + RENEW_PAUSE);
         }
         round
     }
@@ -255,55 +340,27 @@ impl Schedule {
         results: &[ChallengeResults],
         now: Instant,
     ) {
-        let mut unreachable = Members::new();
-        let mut reached = Members::new();
-        let mut lacking = Members::new();
-        let mut changed = Members::new();
-
+        let mut outcome = RoundOutcome::default();
         for (due, results) in round.iter().zip(results) {
-            let Some(asset) = self.assets.get_mut(&due.key) else {
-                continue;
-            };
-            asset.is_audited |= due.is_full;
-            for (id, replica) in &mut asset.replicas {
-                match results.get(id) {
-                    Some(true) => {
-                        if !replica.is_confirmed {
-                            changed.insert(*id);
-                        }
-                        *replica = Replica {
-                            is_confirmed: true,
-                            ..Replica::default()
-                        };
-                    }
-                    Some(false) => {
-                        if replica.missing_since.is_none() {
-                            changed.insert(*id);
-                        }
-                        lacking.insert(*id);
-                        replica.is_confirmed = false;
-                        replica.missing_since.get_or_insert(now);
-                        replica.backoff.fail(now);
-                    }
-                    None if due.members.contains(id) => {
-                        unreachable.insert(*id);
-                        replica.is_confirmed = false;
-                    }
-                    None if due.is_full => replica.is_confirmed = false,
-                    None => {}
-                }
+            if let Some(asset) = self.assets.get_mut(&due.key) {
+                asset.record(due, results, &mut outcome, now);
             }
-            reached.extend(results.keys());
         }
+        self.update_peers(&outcome, now);
+    }
 
+    /// Updates the retry state of the members after a round.
+    fn update_peers(&mut self, outcome: &RoundOutcome, now: Instant) {
         // Reset the back-off only after a change. While the network is idle, the back-off keeps
         // growing.
-        self.peers.retain(|id, _| !changed.contains(id));
-        for (_, peer) in self.peers.iter_mut().filter(|(id, _)| reached.contains(id)) {
-            peer.unreachable_since = None;
+        self.peers.retain(|id, _| !outcome.changed.contains(id));
+        for (id, peer) in &mut self.peers {
+            if outcome.reached.contains(id) {
+                peer.unreachable_since = None;
+            }
         }
 
-        for id in unreachable.union(&lacking) {
+        for id in outcome.unreachable.union(&outcome.lacking) {
             let peer = self.peers.entry(*id).or_insert(PeerState {
                 failed_at: now,
                 unreachable_since: None,
@@ -311,7 +368,7 @@ impl Schedule {
             });
             peer.failed_at = now;
             peer.backoff.fail(now);
-            if unreachable.contains(id) {
+            if outcome.unreachable.contains(id) {
                 peer.unreachable_since.get_or_insert(now);
             }
         }

@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, Write};
 use std::net::{IpAddr, SocketAddrV4};
+use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::Moment;
@@ -170,37 +171,49 @@ fn mask_addresses(line: &str, addresses: LogAddresses) -> Cow<'_, str> {
         return Cow::Borrowed(line);
     }
 
-    let is_part = |byte: &u8| byte.is_ascii_hexdigit() || matches!(*byte, b':' | b'.');
-    let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
-
     let mut text = String::new();
     let mut copied = 0;
-    let mut at = 0;
-    while let Some(found) = line.as_bytes()[at..].iter().position(is_part) {
-        let start = at + found;
-        let (before, rest) = line.split_at(start);
-        let length = rest.bytes().take_while(|byte| is_part(byte)).count();
-        let (part, after) = rest.split_at(length);
-
-        // In coloured output, a value directly follows the reset sequence.
-        let at_boundary =
-            before.ends_with(COLOUR_END) || !before.as_bytes().last().is_some_and(is_word);
-        if at_boundary
-            && !after.as_bytes().first().is_some_and(is_word)
-            && let Some((address, length)) = parse_address(part)
+    for run in address_like_runs(line) {
+        if stands_alone(line, &run)
+            && let Some((address, length)) = parse_address(&line[run.start..run.end])
         {
-            text += &line[copied..start];
+            text += &line[copied..run.start];
             text += &mask(address, addresses);
-            copied = start + length;
+            copied = run.start + length;
         }
-        at = start + length;
     }
 
-    if copied == 0 {
+    if text.is_empty() {
         Cow::Borrowed(line)
     } else {
         Cow::Owned(text + &line[copied..])
     }
+}
+
+/// Returns the maximal runs of characters that can occur in an IP address.
+fn address_like_runs(line: &str) -> impl Iterator<Item = Range<usize>> {
+    let is_part = |byte: &u8| byte.is_ascii_hexdigit() || matches!(*byte, b':' | b'.');
+    let bytes = line.as_bytes();
+    let mut end = 0;
+    std::iter::from_fn(move || {
+        let start = end + bytes[end..].iter().position(is_part)?;
+        let length = bytes[start..].iter().copied().take_while(is_part).count();
+        end = start + length;
+        Some(start..end)
+    })
+}
+
+/// Whether `run` is not part of a longer word.
+fn stands_alone(line: &str, run: &Range<usize>) -> bool {
+    let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+    let before = &line[..run.start];
+    let after = &line[run.end..];
+
+    // In coloured output, a value directly follows the reset sequence.
+    let follows_word =
+        before.as_bytes().last().is_some_and(is_word) && !before.ends_with(COLOUR_END);
+    let precedes_word = after.as_bytes().first().is_some_and(is_word);
+    !follows_word && !precedes_word
 }
 
 /// Parses an IP address at the start of `text`. Returns the address and its length.

@@ -28,22 +28,22 @@ pub(super) async fn dcat(
     headers: HeaderMap,
 ) -> Response {
     let (name, extension) = split_extension(&document);
-    let ("catalog", Some(format)) = (name, format(extension, &headers)) else {
+    if name != "catalog" {
+        return reply::error(&not_found(&document));
+    }
+    let Some(format) = format(extension, &headers) else {
         return reply::error(&not_found(&document));
     };
-
-    let result = async {
-        let after = Some(parse_cursor(uri.query())?);
-        shared
-            .node
-            .query(DcatRequest {
-                after,
-                ..own_catalog_request(format)
-            })
-            .await
+    let after = match parse_cursor(uri.query()) {
+        Ok(after) => after,
+        Err(failure) => return reply::error(&failure),
     };
-    let result = result.await;
 
+    let request = DcatRequest {
+        after: Some(after),
+        ..own_catalog_request(format)
+    };
+    let result = shared.node.query(request).await;
     if let Ok(rdf) = &result
         && rdf.left_out > 0
     {

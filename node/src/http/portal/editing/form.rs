@@ -97,14 +97,7 @@ fn parse(media_type: &str, body: &mut Body<'_>, receive: &Receive<'_>) -> Result
         if let Some(name) = field.file_name().map(str::to_owned) {
             upload(&mut feeder, &mut field, (input, &name), receive, &mut form)?;
         } else {
-            let mut value = Vec::new();
-            while text_bytes <= TEXT_BYTES_MAX
-                && let Some(bytes) = feeder.run(field.chunk())?
-            {
-                text_bytes += bytes.len();
-                value.extend_from_slice(&bytes);
-            }
-            let value = String::from_utf8_lossy(&value).into_owned();
+            let value = read_text(&mut feeder, &mut field, &mut text_bytes)?;
             let (submission, _) = &mut form;
             submission.fields.push((input, value));
         }
@@ -133,6 +126,22 @@ fn url_encoded(body: &mut Body<'_>) -> Result<Submission, Rejection> {
         fields,
         uploads: Vec::new(),
     })
+}
+
+/// Reads a text field and adds its size to `text_bytes`. Stops once that exceeds the limit.
+fn read_text(
+    feeder: &mut Feeder<'_, '_>,
+    field: &mut Field<'_>,
+    text_bytes: &mut usize,
+) -> Result<String, Rejection> {
+    let mut value = Vec::new();
+    while *text_bytes <= TEXT_BYTES_MAX
+        && let Some(bytes) = feeder.run(field.chunk())?
+    {
+        *text_bytes += bytes.len();
+        value.extend_from_slice(&bytes);
+    }
+    Ok(String::from_utf8_lossy(&value).into_owned())
 }
 
 /// Writes an uploaded file to disk, or records why it was rejected.

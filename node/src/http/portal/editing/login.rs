@@ -52,31 +52,14 @@ async fn login(
 }
 
 fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
-    let name = single(headers, "remote-user")
-        .map(str::trim)
-        .filter(|user| {
-            // Apache renders an unset variable as "(null)".
-            (1..=USER_BYTES_MAX).contains(&user.len())
-                && *user != "(null)"
-                && !terminal::is_altered(user)
-        });
-    let name = name.ok_or(Rejection::Login)?;
+    let name = user_name(headers).ok_or(Rejection::Login)?;
     let groups = groups(
         single(headers, "remote-groups").unwrap_or_default(),
         &web.group_separator,
     );
 
-    let is_same = |one: &str, other: &str| one.to_lowercase() == other.to_lowercase();
-    let has_role = |members: &[String]| {
-        members.iter().any(|member| match member.strip_prefix('@') {
-            Some(group) => groups
-                .iter()
-                .any(|own_group| is_same(own_group, group.trim_start_matches('/'))),
-            None => member == "*" || is_same(member, name),
-        })
-    };
-    let is_approver = has_role(&web.approvers);
-    if !is_approver && !has_role(&web.editors) {
+    let is_approver = is_listed(&web.approvers, name, &groups);
+    if !is_approver && !is_listed(&web.editors, name, &groups) {
         return Err(Rejection::Role {
             name: name.to_owned(),
             groups,
@@ -87,6 +70,27 @@ fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
         name: name.to_owned(),
         is_approver,
         four_eyes: web.four_eyes,
+    })
+}
+
+/// Returns the header `Remote-User`, if it is a usable name.
+fn user_name(headers: &HeaderMap) -> Option<&str> {
+    let name = single(headers, "remote-user")?.trim();
+    // Apache renders an unset variable as "(null)".
+    let is_valid = (1..=USER_BYTES_MAX).contains(&name.len())
+        && name != "(null)"
+        && !terminal::is_altered(name);
+    is_valid.then_some(name)
+}
+
+/// Whether `members` lists a user: by name, by one of the `groups` as `@group`, or as `*`.
+fn is_listed(members: &[String], name: &str, groups: &[String]) -> bool {
+    let is_same = |one: &str, other: &str| one.to_lowercase() == other.to_lowercase();
+    members.iter().any(|member| match member.strip_prefix('@') {
+        Some(group) => groups
+            .iter()
+            .any(|own_group| is_same(own_group, group.trim_start_matches('/'))),
+        None => member == "*" || is_same(member, name),
     })
 }
 

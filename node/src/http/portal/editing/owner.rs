@@ -139,36 +139,42 @@ async fn admit(
     mut request: Request,
     next: Next,
 ) -> Reply {
-    let mut reply = match secrets.admit(request.method(), request.uri().path(), request.headers()) {
+    match secrets.admit(request.method(), request.uri().path(), request.headers()) {
         Admission::Session => {
             request.extensions_mut().insert(Identified(Ok(User {
                 name: OWNER.to_owned(),
                 is_approver: true,
                 four_eyes: false,
             })));
-            return next.run(request).await;
+            next.run(request).await
         }
         Admission::Link => {
             let cookie = &secrets.cookie;
             let path = &secrets.base_path;
             let cookie = format!("{cookie}; Path={path}; HttpOnly; SameSite=Lax");
             let start = Redirect::to(&format!("{path}/edit/"));
-            ([(header::SET_COOKIE, cookie)], start).into_response()
+            with_page_headers(([(header::SET_COOKIE, cookie)], start).into_response())
         }
-        Admission::Refused => {
-            let mut page = pages::request(request.uri(), request.headers());
-            let base_path = node.web_config().base_path;
-            let path = page.path.strip_prefix(base_path.trim_end_matches('/'));
-            if let Some(asset) = kreisnetz_web::asset(path.unwrap_or(&page.path)) {
-                return ([(header::CONTENT_TYPE, asset.content_type)], asset.bytes).into_response();
-            }
+        Admission::Refused => refuse(&node, request).await,
+    }
+}
 
-            page.path = "/edit/".to_owned();
-            let form = super::typed_text(&node, request).await;
-            reject(&node, page, Rejection::Link, form).await
-        }
-    };
+/// Answers a request from outside the session with the rejection page, or with one of the assets
+/// that this page needs.
+async fn refuse(node: &Node, request: Request) -> Reply {
+    let mut page = pages::request(request.uri(), request.headers());
+    let base_path = node.web_config().base_path;
+    let path = page.path.strip_prefix(base_path.trim_end_matches('/'));
+    if let Some(asset) = kreisnetz_web::asset(path.unwrap_or(&page.path)) {
+        return ([(header::CONTENT_TYPE, asset.content_type)], asset.bytes).into_response();
+    }
 
+    page.path = "/edit/".to_owned();
+    let form = super::typed_text(node, request).await;
+    with_page_headers(reject(node, page, Rejection::Link, form).await)
+}
+
+fn with_page_headers(mut reply: Reply) -> Reply {
     for (name, value) in kreisnetz_web::HEADERS {
         reply
             .headers_mut()
